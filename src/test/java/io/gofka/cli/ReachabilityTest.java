@@ -3,16 +3,15 @@ package io.gofka.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.HostPort;
+import io.gofka.support.Hang;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReachabilityTest {
-  private static final Duration LIMIT = Duration.ofSeconds(5);
 
   @Test
   void oneAddressThatAnswersIsEnough() throws IOException {
@@ -21,10 +20,11 @@ class ReachabilityTest {
       gone = new HostPort("127.0.0.1", closed.getLocalPort());
     }
     assertEquals(
-        Optional.of(gone + ": connection refused"), Reachability.problem(List.of(gone), LIMIT));
+        Optional.of(gone + ": connection refused"),
+        Reachability.problem(List.of(gone), Hang.LIMIT));
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       HostPort localhost = new HostPort("localhost", server.getLocalPort());
-      assertEquals(Optional.empty(), Reachability.problem(List.of(gone, localhost), LIMIT));
+      assertEquals(Optional.empty(), Reachability.problem(List.of(gone, localhost), Hang.LIMIT));
     }
   }
 }

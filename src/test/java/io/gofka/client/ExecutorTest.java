@@ -12,6 +12,7 @@ import io.gofka.client.ConsumerStatus.State;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
+import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Multi;
@@ -162,7 +163,7 @@ class ExecutorTest {
   @Test
   void executorThatDropsAndRejectsTasksLosesNoAcknowledgement() {
     var single = (ThreadPoolExecutor) Executors.newFixedThreadPool(1);
-    single.submit(() -> new CountDownLatch(1).await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isDone();
+    single.submit(() -> new CountDownLatch(1).await(Hang.NEVER_MS, TimeUnit.MILLISECONDS)).isDone();
     try (Gofka kafka = connect(single)) {
       kafka.sendAndForget(topic.record("first"));
       RunningConsumer consumer =

@@ -1,10 +1,12 @@
 package io.gofka.common;
 
 import static io.gofka.support.Hang.LIMIT_MS;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -101,7 +103,7 @@ class HostNamesTest {
     assertThrows(TimeoutException.class, () -> address("added"));
     silent.remove("added");
     hosts.put("added", "10.0.0.2");
-    assertEquals("10.0.0.2", address("added"));
+    awaitAddress("added", "10.0.0.2");
     silence.countDown(); // It says that there is no such name, which was so when it was asked.
     awaitLookups(3, "added");
     assertEquals("10.0.0.2", address("added"));
@@ -128,6 +130,7 @@ class HostNamesTest {
     for (int i = 0; i < 10; i++) {
       all.add(later("gofka-1"));
     }
+    address("127.0.0.1"); // The loop has taken all of them.
     silent.remove("gofka-1").countDown();
     for (Future<List<InetAddress>> one : all) {
       assertEquals("10.0.0.1", await(one).get(0).getHostAddress());
@@ -142,27 +145,17 @@ class HostNamesTest {
     assertEquals(0, lookups.get());
   }
 
-  private void awaitAddress(String host, String wanted) throws Exception {
-    long deadlineMs = nowMs() + LIMIT_MS;
-    while (!address(host).equals(wanted)) {
-      if (nowMs() > deadlineMs) {
-        throw new AssertionError(host + " is still " + address(host));
-      }
-    }
+  private void awaitAddress(String host, String wanted) {
+    Await.until(host + " is " + wanted, () -> address(host).equals(wanted));
   }
 
-  private void awaitLookups(int count, String host) throws Exception {
-    long deadlineMs = nowMs() + LIMIT_MS;
-    while (lookups.get() < count) {
-      address(host);
-      if (nowMs() > deadlineMs) {
-        throw new AssertionError(host + " is not looked up again");
-      }
-    }
-  }
-
-  private static long nowMs() {
-    return Clock.SYSTEM.nowMs();
+  private void awaitLookups(int count, String host) {
+    Await.until(
+        host + " is looked up again",
+        () -> {
+          assertDoesNotThrow(() -> address(host));
+          return lookups.get() >= count;
+        });
   }
 
   private String address(String host) throws Exception {

@@ -12,6 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.Loggers;
 import io.gofka.node.WaitHistory.Sample;
 import io.gofka.node.WaitHistory.Waits;
+import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
@@ -129,7 +130,7 @@ class BlockedThreadLogTest {
       real.watchThisThread();
       long start = System.nanoTime();
       while (real.since(Thread.currentThread(), start).queuedNanos() < nanos(50)) {
-        assertTrue(System.nanoTime() - start < nanos(60_000), "no wait was seen");
+        assertTrue(System.nanoTime() - start < Hang.LIMIT.toNanos(), "no wait was seen");
       }
       assertTrue(real.since(Thread.currentThread(), start).computedNanos() > 0);
       assertEquals(Waits.NONE, real.since(others.get(0), start));

@@ -122,11 +122,18 @@ class EdgeValuesTest {
   private static KafkaConsumer<String, String> consumer(EmbeddedNode node) {
     return new KafkaConsumer<>(
         Map.of(
-            "bootstrap.servers", node.bootstrapServers(),
-            "group.id", "g",
-            "session.timeout.ms", "5000",
-            "auto.offset.reset", "earliest",
-            "isolation.level", "read_committed"),
+            "bootstrap.servers",
+            node.bootstrapServers(),
+            "group.id",
+            "g",
+            "session.timeout.ms",
+            "5000",
+            "heartbeat.interval.ms",
+            "200",
+            "auto.offset.reset",
+            "earliest",
+            "isolation.level",
+            "read_committed"),
         new StringDeserializer(),
         new StringDeserializer());
   }

@@ -1,11 +1,11 @@
 package io.gofka.testing;
 
-import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -91,7 +91,7 @@ class ClusterEndTest {
     sender.join();
     long start = System.nanoTime();
     cluster.close();
-    assertTrue(System.nanoTime() - start < LIMIT.toNanos());
+    Hang.assertWithin(Duration.ofSeconds(20), start, "closing");
     assertThrows(IllegalStateException.class, () -> cluster.restart(1));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,7 @@ class GofkaClusterTest {
     try (var consumer =
         new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
       consumer.subscribe(List.of("orders"));
-      assertEquals("950 cents", consumer.poll(Duration.ofSeconds(20)).iterator().next().value());
+      assertEquals("950 cents", consumer.poll(Hang.LIMIT).iterator().next().value());
       consumer.commitSync();
     }
   }
@@ -91,11 +92,17 @@ class GofkaClusterTest {
   void missingRecordsAreNamed() {
     cluster.createTopic("letters", 1);
     cluster.send("letters", "a", "1");
-    AssertionError missing =
-        assertThrows(
-            AssertionError.class, () -> cluster.awaitRecords("letters", 2, Duration.ofSeconds(2)));
+    int seconds = 1;
+    String missing;
+    do { // On a slow machine, the time can be over before the first record is read.
+      seconds *= 2;
+      Duration limit = Duration.ofSeconds(seconds);
+      missing =
+          assertThrows(AssertionError.class, () -> cluster.awaitRecords("letters", 2, limit))
+              .getMessage();
+    } while (!missing.startsWith("letters has 1") && seconds < Hang.LIMIT.toSeconds());
     assertEquals(
-        "letters has 1 of 2 records: [letters-0@0 a: 1] (waited 2.0 s)", missing.getMessage());
+        "letters has 1 of 2 records: [letters-0@0 a: 1] (waited " + seconds + ".0 s)", missing);
   }
 
   @Test

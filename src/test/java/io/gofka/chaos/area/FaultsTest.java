@@ -25,6 +25,8 @@ import io.gofka.metadata.image.Images;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.DiskFaults;
+import io.gofka.support.HeldTimers;
+import io.gofka.system.process.Await;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -54,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The calls of the page Chaos, on a node whose faults are real. */
 class FaultsTest {
   private final Vertx vertx = Vertx.vertx();
+  private final HeldTimers timers = new HeldTimers(vertx);
   private final Context context = vertx.getOrCreateContext();
   private final Bus bus = new Bus(vertx);
   private final TestCluster cluster = new TestCluster();
@@ -157,7 +160,7 @@ class FaultsTest {
     return new ChaosArea(
         vertx,
         cluster,
-        new FaultsShell(vertx, bus, cluster, owned, allowed),
+        new FaultsShell(timers, bus, cluster, owned, allowed),
         caller -> Optional.empty());
   }
 
@@ -372,15 +375,15 @@ class FaultsTest {
 
   @Test
   void aKilledNodeComesBackWhenItsTimeIsOver() throws Exception {
+    timers.hold();
     ChaosArea area = area(Optional.of(processes), true);
     call(area, "faults.begin", fault("kill", "broker-2").put("seconds", 1));
     assertEquals(Processes.State.ENDED, processes.state("broker-2"));
     assertEquals(1, report(area).size());
     assertThrows(
         Refused.class, () -> call(area, "faults.begin", fault("pause", "broker-2")), "It is down.");
-    while (!report(area).isEmpty()) {
-      Thread.onSpinWait();
-    }
+    timers.release();
+    Await.until("the fault is over", () -> report(area).isEmpty());
     assertEquals(List.of("broker-2 ENDED", "broker-2 RUNNING"), processes.log);
   }
 

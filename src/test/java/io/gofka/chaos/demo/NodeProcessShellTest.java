@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.chaos.demo.Processes.State;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
@@ -113,7 +114,7 @@ class NodeProcessShellTest {
     start("read -r end && echo stopped");
     node.pause();
     node.beginEnd(true);
-    node.awaitEnd(20_000);
+    node.awaitEnd(Hang.LIMIT_MS);
     assertEquals("stopped\n", Files.readString(folder.resolve("node.log")));
   }
 

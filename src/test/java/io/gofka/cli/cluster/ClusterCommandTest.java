@@ -413,7 +413,12 @@ class ClusterCommandTest {
   @Test
   void silenceEndsWithOneAndTellsOfTheControllers() {
     silent = true;
-    assertEquals(1, run("brokers", "--timeout", "1"));
+    int seconds = 1;
+    do { // On a slow machine, the time can be over before the connection is open.
+      err.getBuffer().setLength(0);
+      assertEquals(1, run("brokers", "--timeout", Integer.toString(seconds)));
+      seconds *= 2;
+    } while (err.toString().contains("ApiVersions not answered"));
     assertTrue(
         err.toString().endsWith("The cluster may have lost the majority of its controllers.\n"),
         err.toString());

@@ -54,6 +54,7 @@ class ScriptedAdminTest {
   private final Vertx vertx = Vertx.vertx();
   private final Queue<ErrorCode> creations = new ArrayDeque<>();
   private final Queue<ErrorCode> descriptions = new ArrayDeque<>();
+  private final long newestTimestampMs = System.currentTimeMillis();
   private int coordinator = 1;
   private int failingSearches;
   private volatile boolean vanishes;
@@ -168,15 +169,20 @@ class ScriptedAdminTest {
   @Test
   void outcomeIsUnknownWhenOnlyTheFirstAttemptCouldBeSent() {
     vanishes = true;
-    try (Gofka hasty =
-        Gofka.builder(nodes.addresses().get(0).toString())
-            .properties(Map.of("request.timeout.ms", 1_000))
-            .connect()) {
-      var failed =
-          assertThrows(
-              GofkaException.Unavailable.class, () -> await(hasty.admin().ensureTopic("new", 3)));
-      assertTrue(failed.outcomeUnknown(), failed.getMessage());
-    }
+    GofkaException.Unavailable failed;
+    int timeoutMs = 1_000;
+    do { // On a slow machine, the time can be over before anything is sent.
+      try (Gofka hasty =
+          Gofka.builder(nodes.addresses().get(0).toString())
+              .properties(Map.of("request.timeout.ms", timeoutMs))
+              .connect()) {
+        failed =
+            assertThrows(
+                GofkaException.Unavailable.class, () -> await(hasty.admin().ensureTopic("new", 3)));
+      }
+      timeoutMs *= 2;
+    } while (!failed.outcomeUnknown() && nodes.received(ApiKey.CREATE_TOPICS).isEmpty());
+    assertTrue(failed.outcomeUnknown(), failed.getMessage());
   }
 
   @Test
@@ -261,7 +267,7 @@ class ScriptedAdminTest {
   }
 
   private ListOffsetsResponse offsets(ListOffsetsRequest request) {
-    long nowMs = System.currentTimeMillis();
+
     return new ListOffsetsResponse()
         .topics(
             request.topics().stream()
@@ -276,7 +282,7 @@ class ScriptedAdminTest {
                                             new ListOffsetsResponse.ListOffsetsPartitionResponse()
                                                 .partitionIndex(each.partitionIndex())
                                                 .errorCode(errorOfSearch(each).code())
-                                                .offset(offset(each.timestamp(), nowMs)))
+                                                .offset(offset(each.timestamp())))
                                     .toList()))
                 .toList());
   }
@@ -287,11 +293,11 @@ class ScriptedAdminTest {
         : ErrorCode.NONE;
   }
 
-  private static long offset(long timestamp, long nowMs) {
+  private long offset(long timestamp) {
     if (timestamp < 0) {
       return timestamp == -2 ? 0 : END;
     }
-    return Math.max(0, END - (nowMs - timestamp) / 1000);
+    return Math.max(0, END - Math.max(0, newestTimestampMs - timestamp) / 1000);
   }
 
   /** This user may see the topic, but not read it. */
@@ -322,8 +328,11 @@ class ScriptedAdminTest {
     GroupLag lag = await(kafka.admin().lag("g"));
     assertEquals(MANY, lag.partitions().size());
     assertEquals(IntStream.range(0, MANY).mapToLong(id -> 1 + id % 50).sum(), lag.records());
-    // The oldest is 50 s old; an estimate is between the half and that.
-    assertTrue(lag.time().toSeconds() >= 25 && lag.time().toSeconds() <= 51, lag.time()::toString);
+    long passedSeconds = (System.currentTimeMillis() - newestTimestampMs) / 1_000;
+    // The oldest was 50 s old at the start; an estimate is between half of its age and its age.
+    assertTrue(
+        lag.time().toSeconds() >= 25 && lag.time().toSeconds() <= 51 + passedSeconds,
+        lag.time()::toString);
     assertTrue(nodes.received.size() < 100, () -> nodes.received.size() + " requests");
   }
 

@@ -10,7 +10,9 @@ import io.gofka.client.balance.ClusterLoad.Member;
 import io.gofka.client.balance.ClusterLoad.Participation;
 import io.gofka.client.balance.ClusterLoad.Placement;
 import io.gofka.common.TopicPartition;
+import io.gofka.support.ProcessorTime;
 import io.gofka.support.Seeds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -315,7 +317,9 @@ class BalancePlannerTest {
               random.nextInt(1_000) * MB,
               false));
     }
+    ProcessorTime used = ProcessorTime.start();
     BalancePlan plan = plan();
+    used.assertBelow(Duration.ofSeconds(60));
     assertTrue(spread(plan.after().values(), Share::replicas) <= 1, plan.after().toString());
     assertTrue(spread(plan.after().values(), Share::leaders) <= 1, plan.after().toString());
   }

@@ -20,6 +20,7 @@ import io.gofka.protocol.message.CreateTopicsResponse;
 import io.gofka.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
+import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -72,7 +73,7 @@ class ClusterTest {
   }
 
   private Cluster cluster(HostPort... bootstrap) {
-    return new Cluster(loop, List.of(bootstrap), ClientSettings.defaults());
+    return new Cluster(loop, List.of(bootstrap), settings(Hang.NEVER_MS, Hang.NEVER_MS));
   }
 
   private Cluster cluster() {
@@ -200,12 +201,9 @@ class ClusterTest {
     Cluster cluster = cluster(nodes.addresses().toArray(HostPort[]::new));
     on(() -> cluster.topic("t"));
     nodes.silence(1);
-    long begunMs = Clock.SYSTEM.nowMs();
     on(() -> cluster.refresh("t"));
     Cluster another = cluster(nodes.addresses().toArray(HostPort[]::new));
     on(() -> another.topic("t"));
-    long tookMs = Clock.SYSTEM.nowMs() - begunMs;
-    assertTrue(tookMs < ClientSettings.defaults().requestTimeoutMs() / 2, tookMs + " ms");
   }
 
   @Test
@@ -215,12 +213,9 @@ class ClusterTest {
     on(() -> connections.send(3, question()));
     nodes.silence(3);
     nodes.fence(3);
-    long begunMs = Clock.SYSTEM.nowMs();
     ClientException gone =
         assertThrows(ClientException.class, () -> on(() -> connections.send(3, question())));
     assertEquals(Kind.DISCONNECTED, gone.kind());
-    long tookMs = Clock.SYSTEM.nowMs() - begunMs;
-    assertTrue(tookMs < ClientSettings.defaults().requestTimeoutMs() / 2, tookMs + " ms");
   }
 
   @Test
@@ -374,12 +369,13 @@ class ClusterTest {
     assertTrue(Thread.activeCount() <= threads, "threads besides the event loop");
   }
 
+  /** No request times out, so a test fails if the client waits for a silent node. */
   private static ClientSettings settings(int maxIdleMs, int metadataMaxAgeMs) {
     ClientSettings defaults = ClientSettings.defaults();
     return new ClientSettings(
         "test",
-        defaults.connectTimeoutMs(),
-        defaults.requestTimeoutMs(),
+        Hang.NEVER_MS,
+        Hang.NEVER_MS,
         defaults.maxInFlight(),
         defaults.maxWaiting(),
         defaults.maxResponseBytes(),

@@ -60,6 +60,22 @@ class HostExecutorsTest {
         });
   }
 
+  @Test
+  void executorThatIsShutDownIsNotWaitedFor() {
+    ForkJoinPool dropping =
+        new ForkJoinPool() {
+          @Override
+          public void execute(Runnable task) {
+            held.add(task);
+          }
+        };
+    new HostExecutors(() -> dropping, vertx.getOrCreateContext(), clock)
+        .capture()
+        .execute(() -> ran.add(1));
+    dropping.shutdown();
+    Await.until("the task has run while the clock stands still", () -> ran.contains(1));
+  }
+
   private void assertTakenOver(Executor executor) {
     UserContext context =
         new HostExecutors(() -> executor, vertx.getOrCreateContext(), clock).capture();

@@ -20,6 +20,8 @@ import io.gofka.protocol.message.ProduceRequest;
 import io.gofka.protocol.message.ProduceRequest.PartitionProduceData;
 import io.gofka.protocol.message.ProduceRequest.TopicProduceData;
 import io.gofka.protocol.message.ProduceResponse;
+import io.gofka.support.Hang;
+import io.gofka.support.HeldTimers;
 import io.gofka.system.process.Await;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Context;
@@ -40,10 +42,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class KafkaConnectionTest {
-  private static final int LONG_MS = 20_000;
+  private static final int LONG_MS = Hang.NEVER_MS;
   private static final int SHORT_MS = 200;
 
   private final Vertx vertx = Vertx.vertx();
+  private final HeldTimers timers = new HeldTimers(vertx);
   private final Context context = vertx.getOrCreateContext();
 
   /** Vert.x closes the connections of clients that are garbage. */
@@ -77,12 +80,15 @@ class KafkaConnectionTest {
   }
 
   private KafkaConnection open(HostPort address, ClientSettings settings) throws Exception {
-    return onContext(() -> connect(address, settings));
+    timers.hold(); // A short request timeout is not meant for ApiVersions.
+    KafkaConnection connection = onContext(() -> connect(address, settings));
+    timers.release();
+    return connection;
   }
 
   private Future<KafkaConnection> connect(HostPort address, ClientSettings settings) {
     NodeAddresses addresses = new NodeAddresses(List.of(address), settings, new Random(1));
-    Connector connector = new Connector(new ClientLoop(vertx, context), settings, addresses);
+    Connector connector = new Connector(new ClientLoop(timers, context), settings, addresses);
     connectors.add(connector);
     return connector.open(address);
   }

@@ -15,6 +15,7 @@ import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.Scram;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.MetadataResponse;
+import io.gofka.support.Hang;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -46,7 +47,10 @@ class LoginTest {
         Gofka.builder(node.address().toString())
             .vertx(vertx)
             .login("ann", password)
-            .properties(Map.of("request.timeout.ms", 100_000))
+            // A test fails if the client retries a refused login until its time is over.
+            .properties(
+                Map.of(
+                    "request.timeout.ms", Hang.NEVER_MS, "delivery.timeout.ms", 2 * Hang.NEVER_MS))
             .connect();
   }
 

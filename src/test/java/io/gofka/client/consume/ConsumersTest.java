@@ -25,6 +25,7 @@ import io.gofka.client.RunningConsumer;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.group.Subscription;
 import io.gofka.common.TopicPartition;
+import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.smallrye.mutiny.Uni;
@@ -42,6 +43,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -312,17 +314,28 @@ class ConsumersTest {
     records(0, 3);
     records(1, 3);
     BlockingQueue<Long> begun = new LinkedBlockingQueue<>();
+    CountDownLatch mayEnd = new CountDownLatch(1);
     RunningConsumer consumer =
         orders()
             .startBlocking(
                 record -> {
                   begun.add(record.offset());
-                  TimeUnit.MILLISECONDS.sleep(200);
+                  mayEnd.await();
                   handled.add(record.offset());
                 });
     assign(P0, P1);
     begun.poll(LIMIT_MS, TimeUnit.MILLISECONDS);
-    consumer.close();
+    Thread closer = new Thread(consumer::close);
+    closer.start();
+    await(
+        () ->
+            closer.getState() == Thread.State.TIMED_WAITING
+                || closer.getState() == Thread.State.WAITING);
+    onLoop(() -> {});
+    assertTrue(closer.isAlive(), "closing waits for the handlers");
+    assertFalse(cluster.hasLeft);
+    mayEnd.countDown();
+    closer.join();
     assertEquals(begun.size() + 1, handled.size());
     assertEquals(handled.size(), cluster.committed.values().stream().mapToLong(o -> o).sum());
     assertTrue(cluster.hasLeft);
@@ -371,7 +384,7 @@ class ConsumersTest {
     AssertSubscriber<Delivery<KafkaRecord<String, byte[]>>> subscriber =
         orders().stream().subscribe().withSubscriber(AssertSubscriber.create(3));
     assign(P0);
-    subscriber.awaitItems(3);
+    subscriber.awaitItems(3, Hang.LIMIT);
     onLoop(() -> {});
     List<Delivery<KafkaRecord<String, byte[]>>> first = List.copyOf(subscriber.getItems());
     assertEquals(List.of(0L, 1L, 2L), first.stream().map(each -> each.item().offset()).toList());
@@ -381,7 +394,7 @@ class ConsumersTest {
     first.get(1).ack();
     await(() -> isCommitted(P0, 3));
     subscriber.request(2);
-    subscriber.awaitItems(5);
+    subscriber.awaitItems(5, Hang.LIMIT);
     subscriber.getItems().get(3).ack();
     subscriber.cancel();
     await(() -> cluster.hasLeft);

@@ -15,6 +15,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.OffsetCommitRequest;
+import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
@@ -50,7 +51,7 @@ class GroupMemberTest {
   private Cluster cluster;
   private Optional<String> instanceId = Optional.empty();
   private final Map<TopicPartition, StartingPoint> points = new ConcurrentHashMap<>();
-  private GroupSettings settings = new GroupSettings(6_000, 200, 10_000);
+  private GroupSettings settings = new GroupSettings(Hang.NEVER_MS, 200, Hang.NEVER_MS);
   private String topic = "orders";
   private Place ifNoOffset = new Place.Earliest();
   private final Set<TopicPartition> everAssigned = ConcurrentHashMap.newKeySet();

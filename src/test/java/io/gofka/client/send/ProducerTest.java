@@ -25,6 +25,8 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.record.compression.Compression;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -35,7 +37,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,6 @@ import org.junit.jupiter.api.Test;
 
 /** The producer with real connections, to nodes that do what the test says. */
 class ProducerTest {
-  private static final Duration SHORT_LIMIT = Duration.ofSeconds(5);
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
   private static final int BUFFER_BYTES = 100_000;
 
@@ -68,7 +68,7 @@ class ProducerTest {
     nodes = new ScriptedCluster(vertx, 2, stored);
     nodes.create("orders", 1);
     stored.name(nodes.topicId("orders"), "orders");
-    producer = producer(Compression.NONE, 120_000);
+    producer = producer(Compression.NONE, Hang.NEVER_MS);
   }
 
   @AfterEach
@@ -83,7 +83,7 @@ class ProducerTest {
         new Cluster(
             loop,
             nodes.addresses(),
-            new ClientSettings("gofka", 10_000, 10_000, 5, 1_000, 100 << 20));
+            new ClientSettings("gofka", Hang.NEVER_MS, Hang.NEVER_MS, 5, 1_000, 100 << 20));
     return new Producer(
         cluster, new SendSettings(5, 16_384, BUFFER_BYTES, 50_000, deliveryTimeoutMs, compression));
   }
@@ -124,7 +124,13 @@ class ProducerTest {
   @Test
   void recordsOfManySendsTravelTogether() throws Exception {
     List<CompletableFuture<SentRecord>> sent =
-        records(500).stream().map(record -> begin(producer.send(record))).toList();
+        TestLoop.await(
+            loop.call( // In one turn of the loop, so that linger.ms cannot expire in between.
+                () ->
+                    Future.succeededFuture(
+                        records(500).stream()
+                            .map(record -> begin(producer.send(record)))
+                            .toList())));
 
     for (int i = 0; i < sent.size(); i++) {
       assertEquals(i, sent.get(i).get().offset());
@@ -177,7 +183,7 @@ class ProducerTest {
   void recordThatIsSentAgainCountsAsOneRetryAndOneRecord() {
     var registry = new SimpleMeterRegistry();
     observer = new Observer(new MicrometerMeters(registry), Tracer.NONE, "shop");
-    producer = producer(Compression.NONE, 120_000);
+    producer = producer(Compression.NONE, Hang.NEVER_MS);
     stored.refusals.add(ErrorCode.NOT_ENOUGH_REPLICAS);
 
     producer.send(ORDERS.record("value 0")).await().atMost(LIMIT);
@@ -200,7 +206,8 @@ class ProducerTest {
   @Test
   void zstdIsRefusedWhereTheBrokerDoesNotKnowIt() {
     nodes.offer(ApiKey.PRODUCE, 0, 6);
-    producer = producer(Compression.of(io.gofka.protocol.record.compression.Codec.ZSTD), 120_000);
+    producer =
+        producer(Compression.of(io.gofka.protocol.record.compression.Codec.ZSTD), Hang.NEVER_MS);
 
     var refused =
         assertThrows(
@@ -212,7 +219,8 @@ class ProducerTest {
   /** Large requests are compressed on another thread, and small ones behind them aren't faster. */
   @Test
   void compressedRequestsOfAllSizesKeepTheirOrder() {
-    producer = producer(Compression.of(io.gofka.protocol.record.compression.Codec.GZIP), 120_000);
+    producer =
+        producer(Compression.of(io.gofka.protocol.record.compression.Codec.GZIP), Hang.NEVER_MS);
     String large = "x".repeat(45_000);
     List<String> values =
         IntStream.range(0, 300).mapToObj(i -> i + (i % 10 < 3 ? large : "")).toList();
@@ -224,8 +232,9 @@ class ProducerTest {
   }
 
   @Test
+  @InCi
   void recordWithoutAnswerFailsWhenItsTimeIsOver() {
-    producer = producer(Compression.NONE, 2_000);
+    producer = producer(Compression.NONE, 10_000); // The answered records must make it, too.
     producer.send(ORDERS.record("value 0")).await().atMost(LIMIT);
     stored.silent = true;
 
@@ -248,12 +257,11 @@ class ProducerTest {
     NewRecord unwritable = badCodec.record("key", "x");
 
     for (NewRecord bad : List.of(unplaceable, unwritable)) {
-      assertThrows(
-          GofkaException.BadData.class, () -> producer.send(bad).await().atMost(SHORT_LIMIT));
+      assertThrows(GofkaException.BadData.class, () -> producer.send(bad).await().atMost(LIMIT));
       Multi<NewRecord> stream = Multi.createFrom().items(ORDERS.record("value"), bad);
       assertThrows(
           GofkaException.BadData.class,
-          () -> producer.sendAll(stream).collect().asList().await().atMost(SHORT_LIMIT));
+          () -> producer.sendAll(stream).collect().asList().await().atMost(LIMIT));
     }
     assertEquals(3, producer.send(ORDERS.record("value")).await().atMost(LIMIT).offset());
   }
@@ -287,7 +295,7 @@ class ProducerTest {
               public void onCompletion() {}
             });
 
-    cancelled.orTimeout(10, TimeUnit.SECONDS).join();
+    cancelled.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   @Test
@@ -384,7 +392,7 @@ class ProducerTest {
   void closingSendsWhatIsBuffered() throws Exception {
     records(100).forEach(producer::sendAndForget);
 
-    TestLoop.await(producer.close(30_000));
+    TestLoop.await(producer.close(Hang.NEVER_MS));
 
     assertEquals(values(100), stored.values("orders", 0));
     assertThrows(IllegalStateException.class, () -> producer.sendAndForget(ORDERS.record("x")));
@@ -414,7 +422,7 @@ class ProducerTest {
     Future<Void> closed;
     try {
       producer.sendAndForget(watched.record("key", "value 1"));
-      closed = producer.close(30_000);
+      closed = producer.close(Hang.NEVER_MS);
     } finally {
       released.complete(null);
     }

@@ -21,6 +21,7 @@ import io.gofka.metadata.raft.Hello;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsResponse;
+import io.gofka.support.Hang;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -99,7 +100,10 @@ class BrokenConnectionTest {
         heartbeat = TalkingNode.next(heartbeats);
         CommandRequest<?, ?> wanted =
             new CommandRequest<>(
-                Commands.CREATE_TOPICS, new CreateTopicsRequest(), Principal.ANONYMOUS, 10_000);
+                Commands.CREATE_TOPICS,
+                new CreateTopicsRequest(),
+                Principal.ANONYMOUS,
+                Hang.NEVER_MS);
         broker.later(() -> broker.bus.request(CommandAddresses.FORWARD_COMMAND, wanted));
         command = TalkingNode.next(commands);
       }

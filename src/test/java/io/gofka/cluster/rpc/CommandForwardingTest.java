@@ -1,6 +1,7 @@
 package io.gofka.cluster.rpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,13 +19,14 @@ import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.raft.core.RaftMessage;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
+import io.gofka.support.Hang;
+import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -46,12 +48,12 @@ class CommandForwardingTest {
           });
       a.knows(b);
       a.sees(1, b);
-      assertEquals(done(42), forward(a, 10_000));
+      assertEquals(done(42), forward(a, Hang.NEVER_MS));
       CommandRequest<?, ?> command = TalkingNode.next(commands);
       assertEquals(Commands.ALLOCATE_PRODUCER_IDS, command.command());
       assertEquals(ASKED, command.asked());
       assertEquals(ALICE, command.principal());
-      assertTrue(command.timeoutMs() > 0 && command.timeoutMs() <= 10_000);
+      assertTrue(command.timeoutMs() > 0 && command.timeoutMs() <= Hang.NEVER_MS);
     }
   }
 
@@ -66,7 +68,7 @@ class CommandForwardingTest {
                   new ApiException(ErrorCode.TOPIC_ALREADY_EXISTS, "there is one")));
       a.knows(b);
       a.sees(1, b);
-      ApiException refused = assertThrows(ApiException.class, () -> forward(a, 10_000));
+      ApiException refused = assertThrows(ApiException.class, () -> forward(a, Hang.NEVER_MS));
       assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS, refused.errorCode());
       assertEquals("there is one", refused.getMessage());
     }
@@ -87,7 +89,7 @@ class CommandForwardingTest {
             return Future.failedFuture(new ApiException(ErrorCode.NOT_CONTROLLER, "not me"));
           });
       c.serve(CommandAddresses.CONTROLLER_COMMAND, command -> Future.succeededFuture(done(7)));
-      assertEquals(done(7), ask(a, 10_000));
+      assertEquals(done(7), ask(a, Hang.NEVER_MS));
     }
   }
 
@@ -108,7 +110,7 @@ class CommandForwardingTest {
       a.knows(b);
       a.sees(1, b);
       taken.future().onSuccess(v -> b.vertx.close());
-      ApiException unknown = assertThrows(ApiException.class, () -> ask(a, 10_000));
+      ApiException unknown = assertThrows(ApiException.class, () -> ask(a, Hang.NEVER_MS));
       assertEquals(ErrorCode.REQUEST_TIMED_OUT, unknown.errorCode());
       assertEquals(1, times.get());
     }
@@ -135,7 +137,7 @@ class CommandForwardingTest {
                   : Promise.<CommandResult<?>>promise().future());
       a.knows(b);
       a.sees(1, b);
-      forward(a, 10_000); // There is a connection now: the next one is sent for sure.
+      forward(a, Hang.NEVER_MS); // There is a connection now: the next one is sent for sure.
       ApiException unknown = assertThrows(ApiException.class, () -> forward(a, 200));
       assertEquals(ErrorCode.REQUEST_TIMED_OUT, unknown.errorCode());
     }
@@ -169,16 +171,18 @@ class CommandForwardingTest {
       broker.sees(1, controller);
       BrokerHeartbeat heartbeat = new BrokerHeartbeat(3, 17, 99, false, false);
       broker.ask(CommandAddresses.FORWARD_HEARTBEAT, heartbeat);
-      Future<CommandResult<?>> patient = later(broker, 60_000);
+      Future<CommandResult<?>> patient = later(broker, Hang.NEVER_MS);
       Promise<CommandResult<?>> reply = TalkingNode.next(taken);
-      for (int i = 0; i < timeouts; i += 100) {
+      // A command that times out before it is sent does not count.
+      for (int i = 0; i < timeouts || taken.size() <= timeouts / 2; i += 100) {
+        assertFalse(patient.isComplete(), "the connection has ended");
         List<Future<CommandResult<?>>> impatient = new ArrayList<>();
         for (int j = 0; j < 100; j++) {
           impatient.add(later(broker, 100));
         }
         TalkingNode.await(Future.join(impatient).otherwiseEmpty());
       }
-      assertTrue(taken.size() > timeouts / 2, "only " + taken.size() + " commands have arrived");
+
       reply.complete(done(42));
       assertEquals(done(42), TalkingNode.await(patient));
       broker.ask(CommandAddresses.FORWARD_HEARTBEAT, heartbeat);
@@ -204,10 +208,7 @@ class CommandForwardingTest {
               node ->
                   node.serve(CommandAddresses.METADATA_FEED, fed -> Future.succeededFuture(0L)))) {
         BrokerHeartbeat heartbeat = new BrokerHeartbeat(3, 17, 99, false, false);
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!isAnswered(broker, heartbeat)) {
-          assertTrue(System.nanoTime() < deadline, "it never finds the controller");
-        }
+        Await.until("the broker finds the controller", () -> isAnswered(broker, heartbeat));
         way.takeNoMore();
         assertThrows(ApiException.class, () -> forward(broker, 300));
         assertTrue(isAnswered(broker, heartbeat));
@@ -226,7 +227,7 @@ class CommandForwardingTest {
       Detour toPeer = behindDetour(peer);
       node.knows(asked, peer);
       node.sees(1, asked);
-      forward(node, 10_000);
+      forward(node, Hang.NEVER_MS);
       node.send(peer, new RaftMessage.TransferNow(1));
       TalkingNode.next(peer.received);
 
@@ -234,10 +235,7 @@ class CommandForwardingTest {
         way.takeNoMore();
         way.breakAll();
       }
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-      while (toPeer.refused() < 5) {
-        assertTrue(System.nanoTime() < deadline, "a peer is looked for again and again");
-      }
+      Await.until("the peer is looked for again and again", () -> toPeer.refused() >= 5);
       assertEquals(0, toAsked.refused());
     }
   }

@@ -17,6 +17,7 @@ import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsResponse;
+import io.gofka.support.Hang;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -77,7 +78,7 @@ class NodeConnectionTest {
   }
 
   private Future<CommandReply> command() {
-    return connection.call(NodeMethods.COMMAND, COMMAND, 10_000);
+    return connection.call(NodeMethods.COMMAND, COMMAND, Hang.NEVER_MS);
   }
 
   private static Throwable failure(Future<?> failing) throws Exception {
@@ -139,7 +140,7 @@ class NodeConnectionTest {
   private ErrorCode refusal(ForwardedCommand command) throws Exception {
     CommandReply reply =
         connection
-            .call(NodeMethods.COMMAND, command, 10_000)
+            .call(NodeMethods.COMMAND, command, Hang.NEVER_MS)
             .toCompletionStage()
             .toCompletableFuture()
             .get(LIMIT.toSeconds(), TimeUnit.SECONDS);

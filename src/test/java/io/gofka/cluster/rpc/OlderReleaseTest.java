@@ -12,6 +12,7 @@ import io.gofka.metadata.raft.formation.Ballot;
 import io.gofka.metadata.raft.formation.PromiseCall;
 import io.gofka.metadata.raft.formation.PromiseRequest;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.Hang;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -89,7 +90,7 @@ class OlderReleaseTest {
     HostPort address = new HostPort("127.0.0.1", server.actualPort());
     Buffer nothing = Buffer.buffer();
     assertTooOld(() -> links.report("old", address, 0, nothing));
-    assertTooOld(() -> links.call("old", address, "faults.begin", nothing, 10_000));
+    assertTooOld(() -> links.call("old", address, "faults.begin", nothing, Hang.NEVER_MS));
   }
 
   @Test

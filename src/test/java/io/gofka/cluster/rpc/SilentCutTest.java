@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
-import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.command.BrokerHeartbeat;
@@ -13,10 +12,12 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.raft.PeerAddresses;
 import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.Hang;
 import io.vertx.core.Promise;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** A connection whose packets vanish from some moment on, without anybody being told. */
 class SilentCutTest {
   private volatile boolean cut;
-  private volatile long cutMs;
+  private volatile long cutNanos;
 
   @Test
   void aConnectionThatCarriesNothingAnyMoreIsGivenUpWellWithinASession() {
@@ -38,7 +39,7 @@ class SilentCutTest {
       controller.serve(
           CommandAddresses.BROKER_HEARTBEAT,
           heartbeat -> {
-            cutMs = nowMs();
+            cutNanos = System.nanoTime();
             cut = true;
             return Promise.<BrokerHeartbeat.Reply>promise().future();
           });
@@ -58,8 +59,9 @@ class SilentCutTest {
                       CommandAddresses.FORWARD_HEARTBEAT,
                       new BrokerHeartbeat(1, 2, 3, false, false)));
       assertEquals(ErrorCode.NETWORK_EXCEPTION, lost.errorCode());
-      long tookMs = nowMs() - cutMs;
-      assertTrue(tookMs < 4_500, "after " + tookMs + " ms");
+      Duration bound = Duration.ofMillis(4_500);
+      assertTrue(Limits.PING_INTERVAL_MS + Limits.PING_TIMEOUT_MS < bound.toMillis());
+      Hang.assertWithin(bound, cutNanos, "noticing the cut");
       TalkingNode.await(noticed.future()); // The other side, too, hears nothing any more.
     }
   }
@@ -91,9 +93,5 @@ class SilentCutTest {
             to.write(bytes);
           }
         });
-  }
-
-  private static long nowMs() {
-    return Clock.SYSTEM.nowMs();
   }
 }

@@ -6,6 +6,7 @@ import io.gofka.cluster.rpc.replica.ReplicaShards;
 import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
+import io.gofka.metadata.raft.Hello;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.NodeStatus.Standing;
 import io.gofka.metadata.raft.PeerAddresses;
@@ -19,6 +20,7 @@ import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
 import io.gofka.platform.bus.Bus;
+import io.gofka.system.process.Await;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -35,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,6 +46,8 @@ import java.util.function.Supplier;
 public final class TalkingNode implements AutoCloseable {
   /** For a node that follows nobody's metadata. */
   public static final RpcSettings SETTINGS = settings(List.of(), false, 50);
+
+  private static final AtomicBoolean CLASSES_LOADED = new AtomicBoolean();
 
   public final Vertx vertx;
   public final Bus bus;
@@ -84,6 +89,9 @@ public final class TalkingNode implements AutoCloseable {
       Optional<ReplicaShards> shards,
       int loops,
       Consumer<TalkingNode> beforeStart) {
+    if (CLASSES_LOADED.compareAndSet(false, true)) {
+      loadClasses();
+    }
     this.vertx =
         Vertx.vertx(
             new VertxOptions()
@@ -111,6 +119,20 @@ public final class TalkingNode implements AutoCloseable {
     beforeStart.accept(this);
     deploy(rpc);
     address = new HostPort("127.0.0.1", rpc.actualPort());
+  }
+
+  /** A JVM's first greeting loads HTTP/2 and gRPC, which can take longer than a greeting may. */
+  private static void loadClasses() {
+    try (TalkingNode caller = new TalkingNode("first-caller", "first");
+        TalkingNode called = new TalkingNode("first-called", "first")) {
+      Await.until(
+          "the first greeting is answered",
+          () ->
+              caller
+                  .ask(RaftAddresses.HELLO, new Hello(called.address()))
+                  .nodeId()
+                  .equals(called.nodeId));
+    }
   }
 
   public NodeStatus status() {

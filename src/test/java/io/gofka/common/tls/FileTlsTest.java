@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
@@ -90,7 +91,7 @@ class FileTlsTest {
             "pkcs8 -topk8 -in ec.key -v1 PBE-SHA1-3DES" + out + "ec.locked4",
             "ec -in ec.key -des3" + out + "ec.locked5",
             "ec -in ec.key -out ec.sec1");
-    var made = ForkedProcess.run(List.of("sh", "-c", script), Duration.ofMinutes(2));
+    var made = ForkedProcess.run(List.of("sh", "-c", script), Hang.LIMIT);
     assertEquals(0, made.exitCode(), made.all());
     for (String key :
         "rsa.key ed.key rsa.pkcs1 ec.sec1 rsa.locked1 rsa.locked2 ec.locked3 ec.locked4 ec.locked5"

@@ -38,6 +38,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
+import io.gofka.support.Hang;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.FileRegion;
 import io.vertx.core.Future;
@@ -216,7 +217,7 @@ class LogShardVerticleTest {
   void readerIsAnsweredByTheAppendItWaitsFor() {
     startShard();
     TopicIdPartition topic = create("topic", Map.of());
-    Future<ReadResult> waiting = read(topic, 0, 1, 60_000, Form.BUFFER);
+    Future<ReadResult> waiting = read(topic, 0, 1, Hang.NEVER_MS, Form.BUFFER);
     await(append(topic, Batches.plain(NOW, "a")));
     assertEquals(List.of("a"), values((ByteBuf) await(waiting).records().part()));
   }
@@ -235,7 +236,7 @@ class LogShardVerticleTest {
     startShard();
     TopicIdPartition topic = create("topic", Map.of());
     long readId = nextReadId;
-    Future<ReadResult> waiting = read(topic, 0, 1, 60_000, Form.BUFFER);
+    Future<ReadResult> waiting = read(topic, 0, 1, Hang.NEVER_MS, Form.BUFFER);
     await(bus.request(LogAddresses.LOG_COMPLETE_READ.at(0), new ReadRecords.CompleteRead(readId)));
     assertEquals(0, await(waiting).records().size());
   }
@@ -245,7 +246,7 @@ class LogShardVerticleTest {
     startShard();
     TopicIdPartition old = create("topic", Map.of());
     await(append(old, Batches.plain(NOW, "old")));
-    Future<ReadResult> waiting = read(old, 1, 1, 60_000, Form.BUFFER);
+    Future<ReadResult> waiting = read(old, 1, 1, Hang.NEVER_MS, Form.BUFFER);
     delete(old);
     TopicIdPartition recreated = create("topic", Map.of());
     assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, await(waiting).error());

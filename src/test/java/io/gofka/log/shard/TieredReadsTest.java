@@ -18,9 +18,9 @@ import io.gofka.log.message.ReadResult.AbortedTransaction;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.support.Hang;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -186,7 +186,7 @@ class TieredReadsTest {
     List<ReadResult> results = new ArrayList<>();
     var request = new ReadRecords(2, reads, 100, 100, 5_000, IsolationLevel.READ_UNCOMMITTED);
     shard.reads().read(request, results::addAll);
-    assertTimeoutPreemptively(Duration.ofMinutes(1), tiered.cluster::settle);
+    assertTimeoutPreemptively(Hang.LIMIT, tiered.cluster::settle);
     assertEquals(List.of(0L), offsets(results.get(0)));
     assertEquals(List.of(), offsets(results.get(1)));
   }

@@ -46,8 +46,10 @@ import io.gofka.protocol.message.DescribeQuorumResponse.PartitionData;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.TopicRecord;
 import io.gofka.protocol.message.TopicRemovalRecord;
+import io.gofka.support.Hang;
 import io.gofka.support.Requests;
 import io.gofka.support.TestLoop;
+import io.gofka.system.process.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -178,7 +180,7 @@ class ActiveControllerTest {
    */
   private ClusterImage awaitImageWhileTimePasses(Predicate<ClusterImage> wanted) throws Exception {
     long lastMs = Clock.SYSTEM.nowMs();
-    long deadlineMs = lastMs + 30_000;
+    long deadlineMs = lastMs + Hang.LIMIT_MS;
     ClusterImage image = image();
     while (!wanted.test(image) && lastMs < deadlineMs) {
       long nowMs = Clock.SYSTEM.nowMs();
@@ -191,7 +193,7 @@ class ActiveControllerTest {
   }
 
   private ClusterImage awaitImage(Predicate<ClusterImage> wanted) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    long deadline = System.nanoTime() + Hang.LIMIT.toNanos();
     ClusterImage image = image();
     while (!wanted.test(image) && System.nanoTime() < deadline) {
       image = image();
@@ -553,12 +555,8 @@ class ActiveControllerTest {
     }
   }
 
-  private void awaitFailure() throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-    while (log.failure().isEmpty() && System.nanoTime() < deadline) {
-      image();
-    }
-    assertTrue(log.failure().isPresent(), "it goes on");
+  private void awaitFailure() {
+    Await.until("the replica fails", () -> log.failure().isPresent());
   }
 
   private static ByteBuf largeSnapshot() {
@@ -643,10 +641,7 @@ class ActiveControllerTest {
     for (int i = 0; i < 3 && log.taken().isEmpty(); i++) {
       ask(Commands.CREATE_TOPICS, Requests.create(Requests.topic("big" + i, 9_000, 1)));
     }
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-    while (log.taken().isEmpty() && System.nanoTime() < deadline) {
-      image();
-    }
+    Await.until("a snapshot is taken", () -> log.taken().isPresent());
     ByteBuf content = log.takenContent();
     long index = log.taken().orElseThrow().index();
     ClusterImage then = MetadataSnapshot.decode(index, content);

@@ -18,6 +18,7 @@ import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -81,11 +82,12 @@ class ShortSessionTest {
     }
 
     long lastMs = Clock.SYSTEM.nowMs();
-    long deadlineMs = lastMs + 20_000;
+    long deadlineMs = lastMs + Hang.LIMIT_MS;
     while (!fenced()) {
       long nowMs = Clock.SYSTEM.nowMs();
       assertTrue(
-          nowMs < deadlineMs, "it sent no heartbeat for " + 20_000 / SESSION_MS + " sessions");
+          nowMs < deadlineMs,
+          "it sent no heartbeat for " + Hang.LIMIT_MS / SESSION_MS + " sessions");
       log.elapse(nowMs - lastMs);
       lastMs = nowMs;
     }

@@ -16,7 +16,9 @@ import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
+import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -28,7 +30,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class BeforeStopVerticleTest {
-  private static final int LONG_MS = 25_000;
   private static final Answer WAIT = new Answer("broker 2 is about to stop");
 
   private final Vertx vertx = Vertx.vertx();
@@ -78,12 +79,13 @@ class BeforeStopVerticleTest {
   @Test
   void nodeAsksUntilItMayStop() throws Exception {
     refusals = 1;
-    assertEquals(Answer.GO, ask(LONG_MS));
+    assertEquals(Answer.GO, ask(Hang.NEVER_MS));
     assertEquals(2, asked.get());
   }
 
   private Future<Answer> advise() {
-    return bus.request(CommandAddresses.BEFORE_STOP, new AskToStop.Await(LONG_MS, Kind.ADVICE));
+    return bus.request(
+        CommandAddresses.BEFORE_STOP, new AskToStop.Await(Hang.NEVER_MS, Kind.ADVICE));
   }
 
   private Answer signal() throws Exception {
@@ -124,13 +126,19 @@ class BeforeStopVerticleTest {
   @Test
   void obstacleIsReportedWhenTheTimeIsOver() throws Exception {
     refusals = Integer.MAX_VALUE;
+    // The second question shows that the node has the first answer.
+    loop.begin(
+        () ->
+            bus.request(
+                CommandAddresses.BEFORE_STOP, new AskToStop.Await(Hang.NEVER_MS, Kind.PERMIT)));
+    Await.until("the node asks again", () -> asked.get() >= 2);
     assertEquals(WAIT, ask(200));
   }
 
   @Test
   void nodeDecidesByItselfWhenTheControllerIsOfAnEarlierRelease() throws Exception {
     old = true;
-    assertEquals(Answer.GO, ask(LONG_MS));
+    assertEquals(Answer.GO, ask(Hang.NEVER_MS));
   }
 
   @Test
@@ -143,11 +151,12 @@ class BeforeStopVerticleTest {
               for (int i = 0; i < BeforeStopVerticle.MAX_WAITING; i++) {
                 all.add(
                     bus.request(
-                        CommandAddresses.BEFORE_STOP, new AskToStop.Await(LONG_MS, Kind.PERMIT)));
+                        CommandAddresses.BEFORE_STOP,
+                        new AskToStop.Await(Hang.NEVER_MS, Kind.PERMIT)));
               }
               return Future.succeededFuture(all);
             });
-    ApiException refused = assertThrows(ApiException.class, () -> ask(LONG_MS));
+    ApiException refused = assertThrows(ApiException.class, () -> ask(Hang.NEVER_MS));
     assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED, refused.errorCode());
     refusals = 0;
     assertEquals(Answer.GO, await(waiting.get(0)));

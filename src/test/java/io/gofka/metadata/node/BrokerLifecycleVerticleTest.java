@@ -10,9 +10,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
+import io.gofka.common.ManualClock;
 import io.gofka.common.Role;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.CommandAddresses;
@@ -27,6 +29,7 @@ import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
+import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -38,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -91,10 +95,10 @@ class BrokerLifecycleVerticleTest {
   }
 
   private BrokerLifecycleVerticle broker() {
-    return broker(20_000);
+    return broker(Hang.NEVER_MS, Clock.SYSTEM);
   }
 
-  private BrokerLifecycleVerticle broker(long sessionTimeoutMs) {
+  private BrokerLifecycleVerticle broker(long sessionTimeoutMs, Clock clock) {
     RegisterBroker command =
         new RegisterBroker(
             "n3",
@@ -107,7 +111,11 @@ class BrokerLifecycleVerticleTest {
             OptionalLong.empty(),
             NO_LOGIN.addedTo(Map.of()));
     return new BrokerLifecycleVerticle(
-        bus, command, new BrokerLifecycle.Settings(20, sessionTimeoutMs, 20_000, 20_000));
+        bus,
+        command,
+        new BrokerLifecycle.Settings(20, sessionTimeoutMs, Hang.NEVER_MS, Hang.NEVER_MS),
+        new SplittableRandom(1),
+        clock);
   }
 
   private void serveRegistrations(Function<RegisterBroker, Future<Registration>> answer)
@@ -163,6 +171,8 @@ class BrokerLifecycleVerticleTest {
   void whoLosesTheControllersSaysSoWithTheReason() throws Exception {
     acceptRegistrations();
     AtomicBoolean gone = new AtomicBoolean();
+    ManualClock clock = new ManualClock();
+    clock.advanceWithEachRead(1); // The session does not end while the machine stands still.
     serve(
         CommandAddresses.FORWARD_HEARTBEAT,
         beat ->
@@ -183,7 +193,7 @@ class BrokerLifecycleVerticleTest {
     listener.start();
     log.addAppender(listener);
     try {
-      BrokerLifecycleVerticle broker = broker(500);
+      BrokerLifecycleVerticle broker = broker(500, clock);
       await(vertx.deployVerticle(broker));
       await(broker.serve(CONFIGURED, NO_LOGIN));
       gone.set(true);

@@ -22,6 +22,8 @@ import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
+import io.gofka.support.Hang;
+import io.gofka.support.HeldTimers;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -44,6 +46,7 @@ class ForwardingVerticleTest {
   private static final long OFFSET = 7;
 
   private final Vertx vertx = Vertx.vertx();
+  private final HeldTimers timers = new HeldTimers(vertx);
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final AtomicInteger asked = new AtomicInteger();
@@ -52,7 +55,13 @@ class ForwardingVerticleTest {
   @BeforeEach
   void start() throws Exception {
     await(vertx.deployVerticle(new MetadataVerticle(bus)));
-    await(vertx.deployVerticle(new ForwardingVerticle(bus, clock)));
+    var verticle = new ForwardingVerticle(bus, clock);
+    await(
+        vertx.deployVerticle(
+            context -> {
+              verticle.init(timers, context);
+              return verticle.start();
+            }));
   }
 
   @AfterEach
@@ -145,14 +154,14 @@ class ForwardingVerticleTest {
   void whatMayHaveBeenDoneIsNotTriedAgain() throws Exception {
     hear();
     answerThere(ErrorCode.REQUEST_TIMED_OUT);
-    assertEquals(ErrorCode.REQUEST_TIMED_OUT, errorWithin(5_000));
+    assertEquals(ErrorCode.REQUEST_TIMED_OUT, errorWithin(Hang.NEVER_MS));
     assertEquals(1, asked.get());
   }
 
   @Test
   void refusalOfTheCommandIsHandedOn() throws Exception {
     answerThere(ErrorCode.BROKER_ID_NOT_REGISTERED);
-    assertEquals(ErrorCode.BROKER_ID_NOT_REGISTERED, errorWithin(5_000));
+    assertEquals(ErrorCode.BROKER_ID_NOT_REGISTERED, errorWithin(Hang.NEVER_MS));
   }
 
   @Test
@@ -162,6 +171,7 @@ class ForwardingVerticleTest {
 
   @Test
   void askerLearnsFromTheControllerHereWhyNoneIsActive() throws Exception {
+    timers.hold();
     loop.run(
         () ->
             bus.serve(
@@ -175,6 +185,7 @@ class ForwardingVerticleTest {
                 CommandAddresses.FORWARD_COMMAND,
                 request -> {
                   clock.advance(request.timeoutMs());
+                  timers.release();
                   return Future.failedFuture(
                       new ApiException(ErrorCode.NOT_CONTROLLER, "nobody was found in time"));
                 }));
@@ -182,9 +193,10 @@ class ForwardingVerticleTest {
     assertTrue(told.endsWith("n2 and n3 are missing"), told);
   }
 
-  /** The pause between two tries would take longer than the test. */
+  /** The pause between two tries never ends. */
   @Test
   void newControllerIsAskedAtOnce() throws Exception {
+    timers.hold();
     hear();
     ErrorCode[] refusals = new ErrorCode[200];
     Arrays.fill(refusals, ErrorCode.NOT_CONTROLLER);
@@ -217,21 +229,21 @@ class ForwardingVerticleTest {
     loop.run(
         () -> {
           for (int i = 0; i < ForwardingVerticle.MAX_FORWARDED; i++) {
-            ForwardingVerticle.ask(bus, request(60_000));
+            ForwardingVerticle.ask(bus, request(Hang.NEVER_MS));
           }
           return Future.succeededFuture();
         });
     while (asked.get() < ForwardingVerticle.MAX_FORWARDED) {
       Thread.onSpinWait();
     }
-    assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED, errorWithin(5_000));
+    assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED, errorWithin(Hang.NEVER_MS));
     loop.run(
         () -> {
           unanswered.remove(0).fail(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "gone"));
           return Future.succeededFuture();
         });
     Future<?> next =
-        loop.run(() -> Future.succeededFuture(ForwardingVerticle.ask(bus, request(60_000))));
+        loop.run(() -> Future.succeededFuture(ForwardingVerticle.ask(bus, request(Hang.NEVER_MS))));
     while (asked.get() == ForwardingVerticle.MAX_FORWARDED) {
       assertFalse(next.isComplete());
     }
@@ -244,7 +256,7 @@ class ForwardingVerticleTest {
     loop.run(
         () -> {
           for (int i = 0; i < ForwardingVerticle.MAX_FORWARDED; i++) {
-            ForwardingVerticle.ask(bus, request(60_000));
+            ForwardingVerticle.ask(bus, request(Hang.NEVER_MS));
           }
           return Future.succeededFuture();
         });

@@ -23,6 +23,7 @@ import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.node.metrics.MetricsVerticle.Parts;
 import io.gofka.platform.bus.Bus;
+import io.gofka.support.Hang;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -34,7 +35,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -176,7 +176,7 @@ class MetricsVerticleTest {
   }
 
   private HttpResponse<String> readyAnswer(int expected) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    long deadline = System.nanoTime() + Hang.LIMIT.toNanos();
     var answer = ask("GET", "/health/ready");
     while (answer.statusCode() != expected && System.nanoTime() < deadline) {
       answer = ask("GET", "/health/ready");

@@ -3,12 +3,14 @@ package io.gofka.platform.bucket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.TestCertificates;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
+import io.gofka.support.Hang;
 import io.gofka.system.process.S3Server;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,7 +27,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /** Servers that fail, each with one fixed answer. */
-@Timeout(value = 25, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // Below the socket's timeout.
 class S3BucketTest {
   private static final Map<String, String> KEYS =
       Map.of("AWS_ACCESS_KEY_ID", "the-id\n", "AWS_SECRET_ACCESS_KEY", "the-secret");
@@ -139,8 +139,13 @@ class S3BucketTest {
   void uploadThatStopsEndsAtTheDeadlineWithoutAnInterrupt() {
     Bucket bucket = open("HTTP/1.1 100 Continue\r\n\r\n", SHORT);
     Bucket.Source zeros = (target, at) -> target.position(target.limit());
-    fails("in time", () -> bucket.put("k", zeros, 0, 16 << 20, new byte[16]));
-    assertFalse(Thread.interrupted());
+    // No interrupt ends a write to a socket.
+    assertTimeoutPreemptively(
+        Hang.LIMIT,
+        () -> {
+          fails("in time", () -> bucket.put("k", zeros, 0, 16 << 20, new byte[16]));
+          assertFalse(Thread.interrupted());
+        });
   }
 
   @Test
@@ -165,7 +170,10 @@ class S3BucketTest {
   }
 
   private static void fails(String part, Executable call) {
+    long startNanos = System.nanoTime();
     BucketException failure = assertThrows(BucketException.class, call);
+    // The timeout of the socket must not be what ends the call.
+    Hang.assertWithin(S3Bucket.CALL_TIMEOUT.minusSeconds(5), startNanos, "the call");
     assertTrue(failure.getMessage().contains(part), failure.getMessage());
     assertFalse(failure.getMessage().contains("the-id"));
     assertFalse(failure.isMissingObject());

@@ -42,6 +42,7 @@ import io.gofka.protocol.message.InitProducerIdRequest;
 import io.gofka.protocol.message.InitProducerIdResponse;
 import io.gofka.protocol.message.ListConfigResourcesRequest;
 import io.gofka.protocol.message.ListConfigResourcesResponse;
+import io.gofka.support.Hang;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +121,7 @@ class AdminHandlersTest {
     start();
     for (int version = 1; version <= 6; version++) {
       create("t", 1, 7);
-      DeleteTopicsRequest request = new DeleteTopicsRequest().timeoutMs(10_000);
+      DeleteTopicsRequest request = new DeleteTopicsRequest().timeoutMs(Hang.LIMIT_MS);
       if (version < 6) {
         request.topicNames(List.of("t"));
       } else {
@@ -136,7 +137,7 @@ class AdminHandlersTest {
   @Test
   void topicUnknownByIdIsAnsweredWithoutAName() throws Exception {
     start();
-    DeleteTopicsRequest request = new DeleteTopicsRequest().timeoutMs(10_000);
+    DeleteTopicsRequest request = new DeleteTopicsRequest().timeoutMs(Hang.LIMIT_MS);
     request.topics().add(new DeleteTopicState().name(null).topicId(new java.util.UUID(3, 3)));
     request.topics().add(new DeleteTopicState().name(null));
     var results = delete(request, 6).responses();
@@ -150,7 +151,9 @@ class AdminHandlersTest {
     start(Map.of("delete.topic.enable", "false"));
     for (int version = 1; version <= 5; version++) {
       var result =
-          delete(new DeleteTopicsRequest().timeoutMs(10_000).topicNames(List.of("t")), version)
+          delete(
+                  new DeleteTopicsRequest().timeoutMs(Hang.LIMIT_MS).topicNames(List.of("t")),
+                  version)
               .responses()
               .get(0);
       ErrorCode expected =
@@ -164,7 +167,7 @@ class AdminHandlersTest {
     start();
     create("t", 1, 7);
     for (int version = 0; version <= 3; version++) {
-      CreatePartitionsRequest request = new CreatePartitionsRequest().timeoutMs(10_000);
+      CreatePartitionsRequest request = new CreatePartitionsRequest().timeoutMs(Hang.LIMIT_MS);
       request
           .topics()
           .add(new CreatePartitionsTopic().name("t").count(2 + version).assignments(null));

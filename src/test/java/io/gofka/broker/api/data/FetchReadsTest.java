@@ -17,6 +17,7 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.support.Hang;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -150,7 +151,7 @@ class FetchReadsTest {
   @Test
   void minimumAboveWhatAnAnswerMayHoldCountsAsThat() throws Exception {
     start(MAX_BYTES / 2, MAX_BYTES / 2);
-    fetch(Integer.MAX_VALUE, 50_000).forEach(result -> result.records().release());
+    fetch(Integer.MAX_VALUE, Hang.NEVER_MS).forEach(result -> result.records().release());
     assertEquals(2, rounds.get(), "one for each shard");
   }
 
@@ -158,14 +159,14 @@ class FetchReadsTest {
   void shardThatAnswersWithLessThanItIsAskedForEndsTheWaiting() throws Exception {
     await(vertx.deployVerticle(new FixedShard(0, 10, false)));
     await(vertx.deployVerticle(new FixedShard(1, 10, true)));
-    assertEquals(2, fetch(1_000, 50_000).size());
+    assertEquals(2, fetch(1_000, Hang.NEVER_MS).size());
     assertEquals(4, rounds.get());
   }
 
   @Test
   void bytesOfBothShardsTogetherAreEnough() throws Exception {
     start(60, 40);
-    List<ReadResult> results = fetch(100, 5_000);
+    List<ReadResult> results = fetch(100, Hang.NEVER_MS);
     assertEquals(60, results.get(0).records().size());
     assertEquals(40, results.get(1).records().size());
     assertEquals(2, rounds.get());

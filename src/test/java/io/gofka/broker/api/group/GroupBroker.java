@@ -42,6 +42,7 @@ import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.protocol.message.SyncGroupRequest;
 import io.gofka.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import io.gofka.protocol.message.SyncGroupResponse;
+import io.gofka.support.Hang;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Deployable;
@@ -131,8 +132,8 @@ public abstract class GroupBroker {
             .groupId(group)
             .memberId(memberId)
             .groupInstanceId(instanceId)
-            .sessionTimeoutMs(10_000)
-            .rebalanceTimeoutMs(20_000)
+            .sessionTimeoutMs(Hang.LIMIT_MS)
+            .rebalanceTimeoutMs(2 * Hang.LIMIT_MS)
             .protocolType("consumer");
     request.protocols().add(new JoinGroupRequestProtocol().name("range").metadata(bytes("wants")));
     return ask(JoinGroupHandler::new, request, version, JoinGroupResponse::read);

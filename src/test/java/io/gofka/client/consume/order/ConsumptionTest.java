@@ -10,6 +10,7 @@ import io.gofka.client.consume.order.HandlingRules.Lists;
 import io.gofka.client.consume.order.HandlingRules.Order;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.TopicPartition;
+import io.gofka.support.ProcessorTime;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -230,6 +231,8 @@ class ConsumptionTest {
 
   @Test
   void thousandsOfPartitionsMoveWithoutDelay() {
+    ProcessorTime used = ProcessorTime.start();
+
     Consumption consumption = partitionOrder();
     List<TopicPartition> all = new ArrayList<>();
     for (int i = 0; i < 10_000; i++) {
@@ -243,6 +246,8 @@ class ConsumptionTest {
     List<PartitionStay> stays = consumption.onMoving(all);
     assertTrue(tasks.stream().allMatch(HandlerTask::isInterrupted));
     assertEquals(all.size(), consumption.onMoved(stays).size());
+    // It takes a few milliseconds, unless each partition looks at all handlers.
+    used.assertBelow(Duration.ofSeconds(20));
   }
 
   @Test

@@ -1,10 +1,10 @@
 package io.gofka.client.group.assign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.support.ProcessorTime;
 import io.gofka.support.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -258,8 +258,9 @@ class AssignorTest {
         Set<TopicPartition> had = i == 0 ? all : Set.of(); // The others have just started.
         members.add(new Subscriber("m" + i, Optional.empty(), own, had, had, 1));
       }
-      Map<String, List<TopicPartition>> assignment =
-          assertTimeout(Duration.ofSeconds(5), () -> StickyAssignment.of(topics, members));
+      ProcessorTime used = ProcessorTime.start();
+      Map<String, List<TopicPartition>> assignment = StickyAssignment.of(topics, members);
+      used.assertBelow(Duration.ofSeconds(5));
       assertTrue(assignment.values().stream().allMatch(own -> own.size() == 10));
     }
   }

@@ -10,8 +10,11 @@ import io.gofka.common.PartitionId;
 import io.gofka.log.replica.FindLeaderEpochs;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.platform.bus.ToBroker;
+import io.gofka.support.Hang;
+import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -32,10 +35,9 @@ class LeaderEpochCallsTest {
   @BeforeEach
   void meet() {
     one.sees(ReplicatingNode.image(20, 1, List.of(one.registration(), two.registration())));
-    long deadlineNs = System.nanoTime() + 30_000_000_000L;
-    while (refusal(2, QUESTION).errorCode() == ErrorCode.BROKER_NOT_AVAILABLE) {
-      assertTrue(System.nanoTime() < deadlineNs, "there is no connection");
-    }
+    Await.until(
+        "the brokers are connected",
+        () -> refusal(2, QUESTION).errorCode() != ErrorCode.BROKER_NOT_AVAILABLE);
   }
 
   @AfterEach
@@ -77,6 +79,7 @@ class LeaderEpochCallsTest {
     refusal(2, QUESTION);
     long tookMs = (System.nanoTime() - beganNs) / 1_000_000;
     assertTrue(tookMs >= TIMEOUT_MS - 1, tookMs + " ms");
+    Hang.assertWithin(Duration.ofSeconds(20), beganNs, "giving up");
   }
 
   @Test

@@ -31,6 +31,7 @@ import io.gofka.log.replica.LeaderMessage.Watermark;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ToLeader;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.system.process.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -81,16 +82,12 @@ class ReplicaStreamTest {
 
   /** Tries again until it succeeds. */
   private static void awaitTrue(java.util.function.Supplier<Future<Void>> attempt) {
-    long deadline = System.nanoTime() + 30_000_000_000L;
-    while (true) {
-      try {
-        TalkingNode.await(attempt.get());
-        return;
-      } catch (ApiException notYet) {
-        assertTrue(System.nanoTime() < deadline, "still " + notYet);
-        Thread.onSpinWait();
-      }
-    }
+    Await.until(
+        "the attempt succeeds",
+        () -> {
+          TalkingNode.await(attempt.get());
+          return true;
+        });
   }
 
   private static List<FollowerMessage> nextOf(ReplicatingNode leader, int count) {

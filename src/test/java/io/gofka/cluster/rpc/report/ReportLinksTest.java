@@ -1,6 +1,5 @@
 package io.gofka.cluster.rpc.report;
 
-import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -8,12 +7,13 @@ import io.gofka.cluster.rpc.TalkingNode;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.support.Hang;
+import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,17 +53,14 @@ class ReportLinksTest {
 
   /** As the dashboard does, tries again when the machine is too busy for a greeting in time. */
   private void connect() {
-    long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LIMIT_MS);
-    while (true) {
-      try {
-        looking.call(() -> links.call("reporting", reporting.address(), "echo", NOTHING, 10_000));
-        return;
-      } catch (ApiException late) {
-        if (System.nanoTime() > deadlineNs) {
-          throw late;
-        }
-      }
-    }
+    Await.until(
+        "the nodes are connected",
+        () ->
+            NOTHING.equals(
+                looking.call(
+                    () ->
+                        links.call(
+                            "reporting", reporting.address(), "echo", NOTHING, Hang.NEVER_MS))));
   }
 
   @AfterEach
@@ -127,13 +124,16 @@ class ReportLinksTest {
     Buffer hello = Buffer.buffer("{\"text\":\"hello\"}");
     assertEquals(
         hello,
-        looking.call(() -> links.call("reporting", reporting.address(), "echo", hello, 10_000)));
+        looking.call(
+            () -> links.call("reporting", reporting.address(), "echo", hello, Hang.NEVER_MS)));
     ApiException refused =
         assertThrows(
             ApiException.class,
             () ->
                 looking.call(
-                    () -> links.call("reporting", reporting.address(), "other", hello, 10_000)));
+                    () ->
+                        links.call(
+                            "reporting", reporting.address(), "other", hello, Hang.NEVER_MS)));
     assertEquals("Nothing was done.", refused.getMessage());
   }
 }

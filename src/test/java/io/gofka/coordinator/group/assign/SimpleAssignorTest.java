@@ -1,7 +1,6 @@
 package io.gofka.coordinator.group.assign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.PartitionId;
@@ -11,6 +10,7 @@ import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.support.Amount;
+import io.gofka.support.ProcessorTime;
 import io.gofka.support.Seeds;
 import java.time.Duration;
 import java.util.Collections;
@@ -172,7 +172,9 @@ class SimpleAssignorTest {
     assign();
     IntStream.range(0, 200)
         .forEach(i -> join("m" + i, IntStream.range(i, Math.min(200, i + 2 + i % 7))));
-    assertTimeout(Duration.ofSeconds(30), () -> assign());
+    ProcessorTime used = ProcessorTime.start();
+    assign();
+    used.assertBelow(Duration.ofSeconds(30));
     assertEquals(200 * numPartitions, numMembers().size());
     members
         .keySet()

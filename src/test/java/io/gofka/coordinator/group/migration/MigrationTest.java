@@ -5,7 +5,6 @@ import static io.gofka.coordinator.group.CoordinatorDriver.SESSION_MS;
 import static io.gofka.coordinator.group.migration.DrivenMember.settle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
@@ -19,6 +18,7 @@ import io.gofka.coordinator.group.migration.ClassicProtocolMember.Next;
 import io.gofka.coordinator.group.story.Cause;
 import io.gofka.coordinator.group.story.Rebalance;
 import io.gofka.coordinator.group.story.StoryText;
+import io.gofka.support.ProcessorTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -429,7 +429,9 @@ class MigrationTest {
 
     JoinGroup other =
         cooperative().join(Collections.nCopies(500_000, new JoinGroup.Protocol("b", empty)));
-    long request = assertTimeoutPreemptively(Duration.ofSeconds(10), () -> world.join(other));
+    ProcessorTime used = ProcessorTime.start();
+    long request = world.join(other);
+    used.assertBelow(Duration.ofSeconds(10));
     assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, world.joined(request).error());
   }
 

@@ -13,6 +13,7 @@ import io.gofka.log.replica.LeaderReplica.FollowerState;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -33,8 +34,11 @@ class ManyPartitionsTest {
   private static final int PARTITIONS = 100_000;
   private static final int SELF = 1;
 
-  /** Processor time that almost every step takes at most; elapsed time depends on the machine. */
-  private static final long STEP_NANOS = 5_000_000;
+  /**
+   * Processor time that almost every step takes at most. Only the long run has the processors for
+   * itself.
+   */
+  private static final long STEP_NANOS = Amount.of(25_000_000, 5_000_000);
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 

@@ -12,6 +12,7 @@ import io.gofka.metadata.raft.core.RaftSend;
 import io.gofka.metadata.raft.core.RaftSettings;
 import io.gofka.metadata.raft.storage.RaftStorage;
 import io.gofka.platform.bus.Bus;
+import io.gofka.system.process.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Context;
@@ -31,15 +32,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** One process as far as the quorum goes: loop, bus, shell, disk; and what its listener heard. */
 final class ShellNode implements ReplicatedLog.Listener {
-  private static final long ELECTION_TIMEOUT_MS = 300;
+  static final long ELECTION_TIMEOUT_MS = 300;
 
   /** The network: who can be reached. Messages travel in memory. */
   static final class Network {
     private final Map<String, ShellNode> nodes = new ConcurrentHashMap<>();
     long electionTimeoutMs = ELECTION_TIMEOUT_MS;
+
+    /** Runs on the sender's loop, after each message that is not lost. */
+    volatile Consumer<RaftSend> onSent = send -> {};
 
     private void deliver(RaftSend send) {
       ShellNode to = nodes.get(send.toNodeId());
@@ -47,6 +52,7 @@ final class ShellNode implements ReplicatedLog.Listener {
         to.loop.runOnContext(
             v ->
                 to.bus.request(RaftAddresses.RAFT_RECEIVED, send.envelope()).onFailure(lost -> {}));
+        onSent.accept(send);
       }
     }
   }
@@ -63,6 +69,8 @@ final class ShellNode implements ReplicatedLog.Listener {
   private final Promise<ReplicatedLog.LogBroken> broken = Promise.promise();
   private volatile boolean cut;
   private volatile boolean leads;
+  private volatile String leaderNodeId = "";
+  private long deliveredTerm;
   private long snapshotIndex = -1;
   private final SortedMap<Long, Integer> state = new TreeMap<>();
 
@@ -135,6 +143,10 @@ final class ShellNode implements ReplicatedLog.Listener {
     return leads;
   }
 
+  String leaderNodeId() {
+    return leaderNodeId;
+  }
+
   /** The state: numbers by the index that brought them. */
   SortedMap<Long, Integer> state() throws Exception {
     return onLoop(() -> Future.succeededFuture(new TreeMap<>(state)));
@@ -142,6 +154,22 @@ final class ShellNode implements ReplicatedLog.Listener {
 
   long propose(int number) throws Exception {
     return onLoop(() -> Future.succeededFuture(shell.propose(Unpooled.copyInt(number))));
+  }
+
+  /** Proposes a number and waits for the outcome: false if a later leader has dropped it. */
+  boolean commit(int number) throws Exception {
+    long term =
+        onLoop(
+            () -> {
+              shell.propose(Unpooled.copyInt(number));
+              return Future.succeededFuture(deliveredTerm);
+            });
+    Await.until(
+        number + " is committed or dropped",
+        () ->
+            onLoop(
+                () -> Future.succeededFuture(state.containsValue(number) || deliveredTerm > term)));
+    return state().containsValue(number);
   }
 
   QuorumState quorum() throws Exception {
@@ -200,7 +228,7 @@ final class ShellNode implements ReplicatedLog.Listener {
     } catch (ExecutionException failed) {
       throw (Exception) failed.getCause();
     } catch (TimeoutException late) {
-      throw new AssertionError("not within 20 s", late);
+      throw new AssertionError(late);
     }
   }
 
@@ -208,6 +236,7 @@ final class ShellNode implements ReplicatedLog.Listener {
   public void onCommitted(List<LogEntry> entries) {
     for (LogEntry entry : entries) {
       lastDelivered = entry.index();
+      deliveredTerm = entry.term();
       if (entry.isData()) {
         int number = entry.payload().getInt(0);
         state.put(entry.index(), number);
@@ -236,7 +265,8 @@ final class ShellNode implements ReplicatedLog.Listener {
 
   @Override
   public void onLeadershipChanged(ReplicatedLog.Leadership leadership) {
+    events.add(leadership); // First, because tests read the events as soon as the node leads.
+    leaderNodeId = leadership.leaderNodeId();
     leads = leadership.self();
-    events.add(leadership);
   }
 }

@@ -13,7 +13,9 @@ import io.gofka.metadata.image.AclImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.ProcessorTime;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +93,7 @@ class AclAuthorizerTest {
   @Test
   @InLongRuns
   void eachOfAHundredThousandAclsIsFound() {
+    ProcessorTime used = ProcessorTime.start();
     int count = 100_000;
     AclIndex index = AclIndex.EMPTY;
     for (int i = 0; i < count; i++) {
@@ -102,6 +105,7 @@ class AclAuthorizerTest {
       assertEquals(i % 2 == 0, authorizer.may(ALICE, HERE, READ, TOPIC, "team" + i + "-orders"));
       assertEquals(i % 2 == 1, authorizer.may(ALICE, HERE, READ, TOPIC, "team" + i));
     }
+    used.assertBelow(Duration.ofMinutes(2));
   }
 
   @ParameterizedTest

@@ -1,12 +1,12 @@
 package io.gofka.coordinator.group.streams.assign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.coordinator.group.streams.assign.TaskAssignor.Member;
 import io.gofka.coordinator.group.streams.assign.TaskAssignor.Tasks;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.ProcessorTime;
 import io.gofka.support.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,7 +126,9 @@ class TaskAssignorTest {
     numStandbys = 2;
     for (int round = 1; round <= 2; round++) {
       IntStream.range(0, 500 * round).forEach(i -> members.add("p" + i / 4 + "-" + i));
-      assertTimeout(Duration.ofSeconds(60), () -> assign());
+      ProcessorTime used = ProcessorTime.start();
+      assign();
+      used.assertBelow(Duration.ofSeconds(60));
     }
     assertBalanced("large");
   }

@@ -15,9 +15,23 @@
       <url>https://opensource.org/license/mit</url>
     </license>
   </licenses>
+  <url>${gofka.url}</url>
+  <scm>
+    <url>${gofka.url}</url>
+    <connection>scm:git:${gofka.url}</connection>
+  </scm>
+  <developers>
+    <developer>
+      <name>The Gofka authors</name>
+      <url>${gofka.url}</url>
+    </developer>
+  </developers>
 
   <properties>
-    <skipITs>false</skipITs>
+    <!-- For deploy: the web address of the git repository, and where the artifacts go, as ID::URL. -->
+    <gofka.url/>
+    <altDeploymentRepository>folder::${project.baseUri}target/repository</altDeploymentRepository>
+
     <!-- The quick test run. The first profiles below make the other runs; docs/testing.md describes them all. -->
     <gofka.ci>false</gofka.ci>
     <test.excluded.tags>ci,long</test.excluded.tags>
@@ -73,8 +87,6 @@
 
     <!-- the Kafka whose wire schemas are generated from, and whose clients and tools test us -->
     <kafka.version>4.3.1</kafka.version>
-    <kafka3.version>3.9.1</kafka3.version>
-    <kafka2.version>2.8.2</kafka2.version>
     <junit.version>5.14.1</junit.version>
     <selenium.version>4.38.0</selenium.version>
     <axe.version>4.10.1</axe.version>
@@ -88,9 +100,12 @@
     <compiler.plugin.version>3.14.1</compiler.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
     <dependency.plugin.version>3.9.0</dependency.plugin.version>
+    <deploy.plugin.version>3.1.4</deploy.plugin.version>
     <!-- The last one that runs in a Maven before 3.6.3, which it has to refuse. -->
     <enforcer.plugin.version>3.4.1</enforcer.plugin.version>
     <exec.plugin.version>3.6.2</exec.plugin.version>
+    <flatten.plugin.version>1.7.3</flatten.plugin.version>
+    <gpg.plugin.version>3.2.8</gpg.plugin.version>
     <install.plugin.version>3.1.4</install.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
     <moditect.plugin.version>1.3.0.Final</moditect.plugin.version>
@@ -493,99 +508,7 @@
       <version>${errorprone.version}</version>
       <scope>provided</scope>
     </dependency>
-
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <version>${junit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>${micrometer.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-testing</artifactId>
-      <version>${opentelemetry.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- Drives a browser. -->
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <version>${selenium.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- For its axe.min.js, which checks pages for accessibility. -->
-    <dependency>
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>selenium</artifactId>
-      <version>${axe.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <version>${archunit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- Compares the public types with those of the last release. -->
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>${japicmp.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- Only its reports need them, and their versions would replace those of Kafka Connect. -->
-        <exclusion>
-          <groupId>jakarta.xml.bind</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.glassfish.jaxb</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- The types of the manifests in k8s/. -->
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-apps</artifactId>
-      <version>${kubernetes-model.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-policy</artifactId>
-      <version>${kubernetes-model.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-networking</artifactId>
-      <version>${kubernetes-model.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- Also for KafkaCodec, whose users have it; it is in none of our jars. -->
+    <!-- For tests, and for KafkaCodec, whose users have it; it is in none of our jars. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
@@ -597,19 +520,6 @@
           <artifactId>lz4-java</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <!-- Kafka's own tools, and Kafka itself as the peer of the benchmarks. -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-tools</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -628,6 +538,13 @@
       <resource>
         <directory>webroot</directory>
         <targetPath>webroot</targetPath>
+      </resource>
+      <resource>
+        <directory>docs</directory>
+        <includes>
+          <include>*.md</include>
+        </includes>
+        <targetPath>webroot/manual</targetPath>
       </resource>
     </resources>
     <plugins>
@@ -651,6 +568,23 @@
                   <version>17</version>
                   <message>Gofka needs JDK 17 or later, and Maven runs on ${java.version} in ${java.home}. Set JAVA_HOME to a later JDK, and run ./mvnw again.</message>
                 </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
+            <id>project-address</id>
+            <phase>deploy</phase>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <fail>false</fail>
+              <rules>
+                <requireProperty>
+                  <property>gofka.url</property>
+                  <regex>https?://.+</regex>
+                  <regexMessage>Maven Central refuses these POMs, because they lack the web address of the git repository. Give it with -Dgofka.url=URL.</regexMessage>
+                </requireProperty>
               </rules>
             </configuration>
           </execution>
@@ -692,122 +626,6 @@
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-share-coordinator</artifactId>
                   <version>${kafka.version}</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- What a program with the client's jar may have of its own: Vert.x 4, and the oldest Mutiny of Quarkus 3. -->
-          <execution>
-            <id>copy-older-libraries</id>
-            <phase>${artifacts.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <outputDirectory>${project.build.directory}/clients/older-libraries</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-core</artifactId>
-                  <version>4.1.4</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-all</artifactId>
-                  <version>4.1.68.Final</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.smallrye.reactive</groupId>
-                  <artifactId>mutiny</artifactId>
-                  <version>2.1.0</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- Clients of older lines, each in a JVM of its own with the libraries of its day. -->
-          <execution>
-            <id>copy-kafka3-client</id>
-            <phase>${artifacts.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <outputDirectory>${project.build.directory}/clients/${kafka3.version}</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-clients</artifactId>
-                  <version>${kafka3.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.lz4</groupId>
-                  <artifactId>lz4-java</artifactId>
-                  <version>1.8.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.xerial.snappy</groupId>
-                  <artifactId>snappy-java</artifactId>
-                  <version>1.1.10.5</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.github.luben</groupId>
-                  <artifactId>zstd-jni</artifactId>
-                  <version>1.5.6-4</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>1.7.36</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-nop</artifactId>
-                  <version>1.7.36</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>copy-kafka2-client</id>
-            <phase>${artifacts.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <outputDirectory>${project.build.directory}/clients/${kafka2.version}</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-clients</artifactId>
-                  <version>${kafka2.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.lz4</groupId>
-                  <artifactId>lz4-java</artifactId>
-                  <version>1.7.1</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.xerial.snappy</groupId>
-                  <artifactId>snappy-java</artifactId>
-                  <version>1.1.8.1</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.github.luben</groupId>
-                  <artifactId>zstd-jni</artifactId>
-                  <version>1.4.9-1</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>1.7.30</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-nop</artifactId>
-                  <version>1.7.30</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -953,9 +771,101 @@
               </sources>
             </configuration>
           </execution>
+          <!-- The goals that deploy a file take the two parts of ID::URL separately. Each setting removes the other part. -->
+          <execution>
+            <id>repository</id>
+            <phase>deploy</phase>
+            <goals>
+              <goal>regex-properties</goal>
+            </goals>
+            <configuration>
+              <regexPropertySettings>
+                <regexPropertySetting>
+                  <name>deploy.id</name>
+                  <value>${altDeploymentRepository}</value>
+                  <regex>::.*</regex>
+                </regexPropertySetting>
+                <regexPropertySetting>
+                  <name>deploy.url</name>
+                  <value>${altDeploymentRepository}</value>
+                  <regex>^[^/]*::</regex>
+                </regexPropertySetting>
+              </regexPropertySettings>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
 
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>${surefire.plugin.version}</version>
+        <configuration>
+          <excludedGroups>${test.excluded.tags}</excludedGroups>
+          <forkCount>${test.forks}</forkCount>
+          <!-- Begins with the simulations and the browser: started last, a long test keeps one process waiting. -->
+          <runOrder>reversealphabetical</runOrder>
+          <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true -Dgofka.fork=${surefire.forkNumber}</argLine>
+          <trimStackTrace>false</trimStackTrace>
+          <!-- Leaves out two lines for each class. The tests print their own progress, and Maven the totals. -->
+          <printSummary>false</printSummary>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <systemPropertyVariables>
+            <gofka.ci>${gofka.ci}</gofka.ci>
+            <gofka.reports>${project.build.directory}/surefire-reports</gofka.reports>
+            <gofka.started>${maven.build.timestamp}</gofka.started>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>${surefire.plugin.version}</version>
+        <configuration>
+          <!-- Not the jar, which lacks io.gofka.testing. -->
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <includes>
+            <include>${test.system.classes}</include>
+          </includes>
+          <excludedGroups>${test.excluded.tags}</excludedGroups>
+          <forkCount>${test.forks}</forkCount>
+          <runOrder>reversealphabetical</runOrder> <!-- As above. -->
+          <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dgofka.fork=${surefire.forkNumber}</argLine>
+          <trimStackTrace>false</trimStackTrace>
+          <printSummary>false</printSummary>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <systemPropertyVariables>
+            <gofka.ci>${gofka.ci}</gofka.ci>
+            <gofka.reports>${project.build.directory}/failsafe-reports</gofka.reports>
+            <gofka.started>${maven.build.timestamp}</gofka.started>
+            <logback.configurationFile>${project.build.testOutputDirectory}/logback-test.xml</logback.configurationFile>
+            <gofka.jar>${project.build.directory}/gofka.jar</gofka.jar>
+            <gofka.it>${project.build.directory}/it</gofka.it>
+            <gofka.repository>${settings.localRepository}</gofka.repository>
+          </systemPropertyVariables>
+          <environmentVariables>
+            <!-- An example of the client's guide takes its name from there. -->
+            <HOSTNAME>pod-1</HOSTNAME>
+            <!-- Some tests run mvn, which a user of the wrapper hasn't installed. -->
+            <PATH>${maven.home}/bin${path.separator}${env.PATH}</PATH>
+          </environmentVariables>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
+            </configurationParameters>
+          </properties>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+
+      <!-- PACKAGE: target/gofka.jar, which is all that a node needs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -966,7 +876,7 @@
             <exclude>io/gofka/node/packaging/**</exclude>
             <exclude>io/gofka/protocol/codegen/**</exclude>
           </excludes>
-          <!-- The last step below takes classes out of this jar, which the steps before it need again. -->
+          <!-- The step "plain" below takes classes out of this jar, which the steps before it need again. -->
           <forceCreation>true</forceCreation>
           <archive>
             <manifest>
@@ -1068,59 +978,45 @@
                     <exclude>jsv-messages_*</exclude>
                   </excludes>
                 </filter>
-                <!-- What finding other nodes needs; not SQL, streams, clients, plug-ins for clouds, and its own libraries. -->
+                <!-- 9 MB that discovery doesn't use: sample settings, bundled libraries, and the protocol of clients. Test: DiscoveryIT. -->
                 <filter>
                   <artifact>com.hazelcast:hazelcast</artifact>
                   <excludes>
                     <exclude>*</exclude>
-                    <exclude>META-INF/maven/*.*.*/**</exclude>
-                    <exclude>META-INF/maven/com.zaxxer/**</exclude>
-                    <exclude>META-INF/maven/org.*/**</exclude>
-                    <exclude>META-INF/services/com.hazelcast.SerializerHook</exclude>
-                    <exclude>META-INF/services/com.hazelcast.client.**</exclude>
-                    <exclude>META-INF/services/com.hazelcast.dataconnection.**</exclude>
-                    <exclude>META-INF/services/com.hazelcast.internal.util.phonehome.**</exclude>
-                    <exclude>META-INF/services/com.hazelcast.shaded.**</exclude>
-                    <exclude>META-INF/services/com.hazelcast.spi.discovery.**</exclude>
-                    <exclude>META-INF/services/javax.cache.**</exclude>
-                    <exclude>META-INF/versions/**</exclude>
-                    <exclude>com/hazelcast/aws/**</exclude>
-                    <exclude>com/hazelcast/azure/**</exclude>
-                    <exclude>com/hazelcast/cardinality/impl/hyperloglog/impl/**</exclude>
-                    <exclude>com/hazelcast/client/c*/**</exclude>
-                    <exclude>com/hazelcast/client/impl/clientside/Default*</exclude>
-                    <exclude>com/hazelcast/client/impl/clientside/Hazelcast*</exclude>
-                    <exclude>com/hazelcast/client/impl/connection/**</exclude>
+                    <exclude>**/com/hazelcast/shaded/**</exclude>
                     <exclude>com/hazelcast/client/impl/protocol/codec/**</exclude>
-                    <exclude>com/hazelcast/client/impl/protocol/task/*/*MessageTask*</exclude>
-                    <exclude>com/hazelcast/client/impl/proxy/**</exclude>
-                    <exclude>com/hazelcast/client/impl/spi/**</exclude>
-                    <exclude>com/hazelcast/client/map/**</exclude>
-                    <exclude>com/hazelcast/gcp/**</exclude>
-                    <exclude>com/hazelcast/instance/impl/executejar/**</exclude>
-                    <exclude>com/hazelcast/internal/config/*Dom*</exclude>
-                    <exclude>com/hazelcast/internal/config/*Xml*</exclude>
-                    <exclude>com/hazelcast/internal/config/*Yaml*</exclude>
-                    <exclude>com/hazelcast/internal/util/phonehome/Cloud*</exclude>
-                    <exclude>com/hazelcast/jet/aggregate/**</exclude>
-                    <exclude>com/hazelcast/jet/core/processor/**</exclude>
-                    <exclude>com/hazelcast/jet/core/test/**</exclude>
-                    <exclude>com/hazelcast/jet/impl/Master*</exclude>
-                    <exclude>com/hazelcast/jet/impl/client/**</exclude>
-                    <exclude>com/hazelcast/jet/impl/connector/**</exclude>
-                    <exclude>com/hazelcast/jet/impl/pipeline/**</exclude>
-                    <exclude>com/hazelcast/jet/impl/processor/**</exclude>
-                    <exclude>com/hazelcast/jet/impl/submitjob/**</exclude>
-                    <exclude>com/hazelcast/jet/pipeline/**</exclude>
-                    <exclude>com/hazelcast/kubernetes/*Endpoint*</exclude>
-                    <exclude>com/hazelcast/kubernetes/*Strategy*</exclude>
-                    <exclude>com/hazelcast/kubernetes/KubernetesClient*</exclude>
-                    <exclude>com/hazelcast/map/impl/proxy/**</exclude>
-                    <exclude>com/hazelcast/osgi/**</exclude>
-                    <exclude>com/hazelcast/query/impl/bitmap/**</exclude>
-                    <exclude>com/hazelcast/shaded/**</exclude>
-                    <exclude>com/hazelcast/sql/impl/client/**</exclude>
-                    <exclude>lib/**</exclude>
+                    <!-- Descriptions of the bundled libraries. -->
+                    <exclude>META-INF/FastDoubleParser-*</exclude>
+                    <exclude>%regex[META-INF.maven.(?!com.hazelcast).+]</exclude>
+                    <!-- Services that would load those classes, or call other hosts. -->
+                    <exclude>META-INF/services/com.hazelcast.client.*</exclude>
+                    <exclude>META-INF/services/com.hazelcast.dataconnection.*</exclude>
+                    <exclude>META-INF/services/com.hazelcast.internal.util.phonehome.*</exclude>
+                    <exclude>META-INF/services/com.hazelcast.shaded.*</exclude>
+                    <exclude>META-INF/services/com.hazelcast.spi.discovery.*</exclude>
+                    <exclude>META-INF/services/com.hazelcast.SerializerHook</exclude>
+                    <exclude>META-INF/services/javax.cache.*</exclude>
+                  </excludes>
+                </filter>
+                <!-- Files that another jar has too. The plugin warns of each such file. -->
+                <filter>
+                  <artifact>io.netty:*:*:linux-aarch_64</artifact>
+                  <excludes>
+                    <exclude>META-INF/license/**</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.netty:netty-common</artifact>
+                  <excludes>
+                    <exclude>META-INF/maven/org.jctools/jctools-core/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>software.amazon.awssdk:third-party-jackson-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/FastDoubleParser*-LICENSE</exclude>
+                    <exclude>META-INF/Schubfach-LICENSE</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -1130,6 +1026,8 @@
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/DEPENDENCIES</exclude>
+                    <exclude>META-INF/jandex.idx</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                   </excludes>
@@ -1137,6 +1035,9 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/io.netty.versions.properties</resource>
+                </transformer>
                 <!-- Every library's licence is kept, below ours. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/LICENSE</resource>
@@ -1163,10 +1064,22 @@
               </transformers>
             </configuration>
           </execution>
+
+          <!--
+            THE LIBRARY JARS. These steps follow each other from here on, and Maven runs them in this order:
+
+              step              makes, in target/                       test
+              shade testing     gofka-VERSION-testing.jar               JarsIT
+              shade client      relocated/gofka-client-VERSION.jar      ClientJarIT, FrameworkExamplesIT
+              shade plain       gofka-VERSION.jar, in place             JarsIT
+              moditect client   gofka-client-VERSION.jar, as a module   ClientJarIT
+              resources poms    poms/                                   BillingExampleIT, DeployIT
+
+            After a change: ./mvnw verify -Dit.test=JarsIT,ClientJarIT -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false
+          -->
           <!--
             For users' tests: io.gofka.testing and all that it needs, moved to names that no project has. Not there: snappy and
             zstd, which each Kafka client brings (their native code knows its classes by name), and a back end for logging.
-            Who only wants a node doesn't wait for it.
           -->
           <execution>
             <id>testing</id>
@@ -1191,7 +1104,7 @@
                   <exclude>org.reactivestreams:*</exclude>
                   <exclude>org.webjars.npm:*</exclude>
                   <exclude>io.netty:netty-transport-native-epoll</exclude>
-                  <!-- With these classes, Vert.x tries to load native code, and JDK 24 and later print a warning. -->
+                  <!-- With these classes, Vert.x tries to load native code, and JDK 24 and later print a warning. Test: JarsIT. -->
                   <exclude>io.netty:netty-transport-classes-epoll</exclude>
                   <exclude>io.netty:netty-tcnative-*</exclude>
                   <!-- For gRPC in JSON, which no node speaks. -->
@@ -1257,15 +1170,19 @@
                 </filter>
               </filters>
               <relocations>
-                <!-- Not the public package; all that is below it. -->
+                <!--
+                  For each use of a name, the plugin tries these rules until one matches. A rule with includes, excludes or rawString
+                  is a hundred times slower than a plain rule, so those rules come late. The first two rules only end the search early.
+                -->
                 <relocation>
-                  <pattern>io.gofka.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.io.gofka.</shadedPattern>
-                  <excludes>
-                    <exclude>io.gofka.testing.*</exclude>
-                    <exclude>io.gofka.testing.shaded.**</exclude>
-                  </excludes>
+                  <pattern>java.</pattern>
+                  <shadedPattern>java.</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>io.gofka.protocol.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.io.gofka.protocol.</shadedPattern>
+                </relocation>
+                <!-- JarsIT fails if the package of a library is missing here. -->
                 <relocation>
                   <pattern>com.fasterxml.jackson.</pattern>
                   <shadedPattern>io.gofka.testing.shaded.com.fasterxml.jackson.</shadedPattern>
@@ -1330,6 +1247,15 @@
                   <pattern>org.slf4j.</pattern>
                   <shadedPattern>io.gofka.testing.shaded.org.slf4j.</shadedPattern>
                 </relocation>
+                <!-- Not the public package; all that is below it. Test: JarsIT. -->
+                <relocation>
+                  <pattern>io.gofka.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.io.gofka.</shadedPattern>
+                  <excludes>
+                    <exclude>io.gofka.testing.*</exclude>
+                    <exclude>io.gofka.testing.shaded.**</exclude>
+                  </excludes>
+                </relocation>
                 <!-- Vert.x reads its version there. -->
                 <relocation>
                   <pattern>META-INF/vertx/</pattern>
@@ -1344,7 +1270,7 @@
                   <pattern>vertx.</pattern>
                   <shadedPattern>gofka.testing.vertx.</shadedPattern>
                 </relocation>
-                <!-- The JSON Schema validator has files at the root of its jar, and finds some by "classpath:". -->
+                <!-- The JSON Schema validator has files at the root of its jar, and finds some by "classpath:". Test: JarsIT. -->
                 <relocation>
                   <rawString>true</rawString>
                   <pattern>^(classpath:|/(?=ucd/)|(?=draft.*/(schema$|meta/)|ucd/|jsv-messages|leap_second))</pattern>
@@ -1438,7 +1364,7 @@
                     <include>META-INF/LICENSE</include>
                   </includes>
                 </filter>
-                <!-- The client is no server, and speaks only TCP and HTTP/1.1. Vert.x loads the classes after ?! even then. -->
+                <!-- The client is no server, and speaks only TCP and HTTP/1.1. Vert.x loads the classes after ?! even then. Test: ClientJarIT. -->
                 <filter>
                   <artifact>io.netty:*</artifact>
                   <excludes>
@@ -1458,7 +1384,7 @@
                     <exclude>%regex[io.vertx.core.(http|net).impl..*(Http.*Server|NetServer|ServerWebSocket).*]</exclude>
                   </excludes>
                 </filter>
-                <!-- These two load classes by name. -->
+                <!-- These two load classes by name. Test: ClientJarIT. -->
                 <filter>
                   <artifact>io.vertx:vertx-core-logging</artifact>
                   <includes>
@@ -1503,6 +1429,7 @@
                   <pattern>net.jpountz.</pattern>
                   <shadedPattern>io.gofka.shaded.net.jpountz.</shadedPattern>
                 </relocation>
+                <!-- Users can't call a method with a relocated type, so its marker becomes @Deprecated. Test: ClientJarIT. -->
                 <relocation>
                   <pattern>io.gofka.client.facade.NeedsSharedVertx</pattern>
                   <shadedPattern>java.lang.Deprecated</shadedPattern>
@@ -1612,7 +1539,7 @@
         </executions>
       </plugin>
 
-      <!-- After the plugin that makes gofka.jar. -->
+      <!-- THE ARCHIVES: gofka.jar with scripts, settings and docs. Test: ArchiveIT. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -1636,75 +1563,7 @@
         </executions>
       </plugin>
 
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <version>${surefire.plugin.version}</version>
-        <configuration>
-          <excludedGroups>${test.excluded.tags}</excludedGroups>
-          <forkCount>${test.forks}</forkCount>
-          <!-- Begins with the simulations and the browser: started last, a long test keeps one process waiting. -->
-          <runOrder>reversealphabetical</runOrder>
-          <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true -Dgofka.fork=${surefire.forkNumber}</argLine>
-          <trimStackTrace>false</trimStackTrace>
-          <!-- Leaves out two lines for each class. The tests print their own progress, and Maven the totals. -->
-          <printSummary>false</printSummary>
-          <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <systemPropertyVariables>
-            <gofka.ci>${gofka.ci}</gofka.ci>
-            <gofka.reports>${project.build.directory}/surefire-reports</gofka.reports>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <version>${surefire.plugin.version}</version>
-        <configuration>
-          <!-- Not the jar, which lacks io.gofka.testing. -->
-          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <includes>
-            <include>${test.system.classes}</include>
-          </includes>
-          <excludedGroups>${test.excluded.tags}</excludedGroups>
-          <forkCount>${test.forks}</forkCount>
-          <runOrder>reversealphabetical</runOrder> <!-- As above. -->
-          <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dgofka.fork=${surefire.forkNumber}</argLine>
-          <trimStackTrace>false</trimStackTrace>
-          <printSummary>false</printSummary>
-          <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <systemPropertyVariables>
-            <gofka.ci>${gofka.ci}</gofka.ci>
-            <gofka.reports>${project.build.directory}/failsafe-reports</gofka.reports>
-            <logback.configurationFile>${project.build.testOutputDirectory}/logback-test.xml</logback.configurationFile>
-            <gofka.jar>${project.build.directory}/gofka.jar</gofka.jar>
-            <gofka.clients>${project.build.directory}/clients</gofka.clients>
-            <gofka.it>${project.build.directory}/it</gofka.it>
-            <gofka.repository>${settings.localRepository}</gofka.repository>
-          </systemPropertyVariables>
-          <environmentVariables>
-            <!-- An example of the client's guide takes its name from there. -->
-            <HOSTNAME>pod-1</HOSTNAME>
-            <!-- Some tests run mvn, which a user of the wrapper hasn't installed. -->
-            <PATH>${maven.home}/bin${path.separator}${env.PATH}</PATH>
-          </environmentVariables>
-          <properties>
-            <configurationParameters>
-              junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
-            </configurationParameters>
-          </properties>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-
-      <!-- What nobody needs who only builds and tests: bound to install, before its own plugin. -->
+      <!-- INSTALL adds the sources, and DEPLOY the Javadoc and the bill of materials. Test: DeployIT. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
@@ -1737,7 +1596,7 @@
         <executions>
           <execution>
             <id>javadoc</id>
-            <phase>install</phase>
+            <phase>deploy</phase>
             <goals>
               <goal>jar</goal>
             </goals>
@@ -1756,7 +1615,7 @@
         <executions>
           <execution>
             <id>bill-of-materials</id>
-            <phase>install</phase>
+            <phase>deploy</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
@@ -1768,6 +1627,11 @@
         <groupId>io.github.zlika</groupId>
         <artifactId>reproducible-build-maven-plugin</artifactId>
         <version>${reproducible.plugin.version}</version>
+        <configuration>
+          <fixZipExternalFileAttributes>true</fixZipExternalFileAttributes>
+          <zipDateTime>${project.build.outputTimestamp}</zipDateTime>
+          <zipDateTimeFormatPattern>yyyy-MM-dd'T'HH:mm:ssX</zipDateTimeFormatPattern>
+        </configuration>
         <executions>
           <execution>
             <id>same-permissions</id>
@@ -1777,12 +1641,21 @@
             </goals>
             <configuration>
               <includes>
-                <include>.*-(sources|javadoc)\.jar</include>
+                <include>.*-sources\.jar</include>
                 <include>gofka-client-.*\.jar</include>
               </includes>
-              <fixZipExternalFileAttributes>true</fixZipExternalFileAttributes>
-              <zipDateTime>${project.build.outputTimestamp}</zipDateTime>
-              <zipDateTimeFormatPattern>yyyy-MM-dd'T'HH:mm:ssX</zipDateTimeFormatPattern>
+            </configuration>
+          </execution>
+          <execution>
+            <id>same-permissions-in-javadoc</id>
+            <phase>deploy</phase>
+            <goals>
+              <goal>strip-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>.*-javadoc\.jar</include>
+              </includes>
             </configuration>
           </execution>
         </executions>
@@ -1814,7 +1687,6 @@
               <pomFile>${project.build.directory}/poms/gofka-client.pom</pomFile>
               <file>${project.build.directory}/${client.name}.jar</file>
               <sources>${project.build.directory}/${project.build.finalName}-sources.jar</sources>
-              <javadoc>${project.build.directory}/${project.build.finalName}-javadoc.jar</javadoc>
             </configuration>
           </execution>
           <execution>
@@ -1827,7 +1699,80 @@
               <pomFile>${project.build.directory}/poms/gofka-testing.pom</pomFile>
               <file>${project.build.directory}/${project.build.finalName}-testing.jar</file>
               <sources>${project.build.directory}/${project.build.finalName}-sources.jar</sources>
-              <javadoc>${project.build.directory}/${project.build.finalName}-javadoc.jar</javadoc>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Maven would publish this file as it is, without the value of gofka.url. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>${flatten.plugin.version}</version>
+        <executions>
+          <execution>
+            <id>published-pom</id>
+            <phase>deploy</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <outputDirectory>${project.build.directory}/poms</outputDirectory>
+              <flattenedPomFilename>gofka.pom</flattenedPomFilename>
+              <pomElements>
+                <url>expand</url>
+                <scm>expand</scm>
+                <developers>expand</developers>
+                <dependencies>keep</dependencies>
+                <build>remove</build>
+                <profiles>remove</profiles>
+              </pomElements>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-deploy-plugin</artifactId>
+        <version>${deploy.plugin.version}</version>
+        <configuration>
+          <repositoryId>${deploy.id}</repositoryId>
+          <url>${deploy.url}</url>
+          <sources>${project.build.directory}/${project.build.finalName}-sources.jar</sources>
+          <javadoc>${project.build.directory}/${project.build.finalName}-javadoc.jar</javadoc>
+        </configuration>
+        <executions>
+          <execution>
+            <id>default-deploy</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>deploy-all</id>
+            <phase>deploy</phase>
+            <goals>
+              <goal>deploy</goal>
+            </goals>
+          </execution>
+          <execution>
+            <id>deploy-client</id>
+            <phase>deploy</phase>
+            <goals>
+              <goal>deploy-file</goal>
+            </goals>
+            <configuration>
+              <pomFile>${project.build.directory}/poms/gofka-client.pom</pomFile>
+              <file>${project.build.directory}/${client.name}.jar</file>
+            </configuration>
+          </execution>
+          <execution>
+            <id>deploy-testing</id>
+            <phase>deploy</phase>
+            <goals>
+              <goal>deploy-file</goal>
+            </goals>
+            <configuration>
+              <pomFile>${project.build.directory}/poms/gofka-testing.pom</pomFile>
+              <file>${project.build.directory}/${project.build.finalName}-testing.jar</file>
             </configuration>
           </execution>
         </executions>
@@ -1939,27 +1884,121 @@
         </plugins>
       </build>
     </profile>
-    <!-- Without tests, what only system tests need isn't fetched either. -->
-    <profile>
-      <id>without-tests</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-        </property>
-      </activation>
-      <properties>
-        <skipITs>true</skipITs>
-      </properties>
-    </profile>
-    <!-- Kafka Streams, the file connectors and MirrorMaker, for system tests. Connect itself comes with kafka-tools. -->
+    <!-- The libraries of tests, which a build without tests doesn't download. MavenJars fetches older versions. -->
     <profile>
       <id>with-tests</id>
       <activation>
         <property>
-          <name>!maven.test.skip</name>
+          <name>maven.test.skip</name>
+          <value>!true</value>
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-junit5</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <version>${junit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-registry-prometheus</artifactId>
+          <version>${micrometer.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.opentelemetry</groupId>
+          <artifactId>opentelemetry-sdk-testing</artifactId>
+          <version>${opentelemetry.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- Drives a browser. -->
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <version>${selenium.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- For its axe.min.js, which checks pages for accessibility. -->
+        <dependency>
+          <groupId>com.deque.html.axe-core</groupId>
+          <artifactId>selenium</artifactId>
+          <version>${axe.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <version>${archunit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- Compares the public types with those of the last release. -->
+        <dependency>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp</artifactId>
+          <version>${japicmp.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <!-- Only its reports need them, and their versions would replace those of Kafka Connect. -->
+            <exclusion>
+              <groupId>jakarta.xml.bind</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.glassfish.jaxb</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- The types of the manifests in k8s/. -->
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-apps</artifactId>
+          <version>${kubernetes-model.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-policy</artifactId>
+          <version>${kubernetes-model.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-networking</artifactId>
+          <version>${kubernetes-model.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- Kafka's own tools, and Kafka itself as the peer of the benchmarks. -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-tools</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- Kafka Streams, the file connectors and MirrorMaker. Connect itself comes with kafka-tools. -->
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-streams</artifactId>
@@ -2054,6 +2093,75 @@
                     <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StringSplitter:OFF</arg>
                   </compilerArgs>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- With -Dgpg.keyname=KEY, deploy signs every file. This plugin then deploys gofka-client and gofka-testing itself. -->
+    <profile>
+      <id>signed</id>
+      <activation>
+        <property>
+          <name>gpg.keyname</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>${gpg.plugin.version}</version>
+            <configuration>
+              <repositoryId>${deploy.id}</repositoryId>
+              <url>${deploy.url}</url>
+              <sources>${project.build.directory}/${project.build.finalName}-sources.jar</sources>
+              <javadoc>${project.build.directory}/${project.build.finalName}-javadoc.jar</javadoc>
+            </configuration>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>deploy-client</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>sign-and-deploy-file</goal>
+                </goals>
+                <configuration>
+                  <pomFile>${project.build.directory}/poms/gofka-client.pom</pomFile>
+                  <file>${project.build.directory}/${client.name}.jar</file>
+                </configuration>
+              </execution>
+              <execution>
+                <id>deploy-testing</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>sign-and-deploy-file</goal>
+                </goals>
+                <configuration>
+                  <pomFile>${project.build.directory}/poms/gofka-testing.pom</pomFile>
+                  <file>${project.build.directory}/${project.build.finalName}-testing.jar</file>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>deploy-client</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>deploy-testing</id>
+                <phase>none</phase>
               </execution>
             </executions>
           </plugin>

@@ -6,7 +6,7 @@
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip -Dassembly.skipAssembly package
+RUN --mount=type=cache,target=/root/.m2 mvn -B -Dmaven.test.skip package
 # A Java runtime with what the jar uses, jcmd for looking at a running node, all charsets for the command line, and what
 # JMX and agents in KAFKA_OPTS need.
 RUN modules=$(jdeps --ignore-missing-deps --multi-release 25 --print-module-deps target/gofka.jar) \

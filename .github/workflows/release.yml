@@ -22,7 +22,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: ./mvnw -B -Dmaven.test.skip install
+      - run: ./mvnw -B -Dmaven.test.skip deploy "-Dgofka.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - name: Collect the files
         run: |
           version=${GITHUB_REF_NAME#v}
@@ -33,6 +33,7 @@ jobs:
           mkdir release
           cp target/gofka.jar "target/gofka-$version.tar.gz" "target/gofka-$version.zip" "target/gofka-client-$version.jar" \
             "target/gofka-$version-testing.jar" release/
+          jar --create --no-manifest --file "release/gofka-$version-maven-repository.zip" -C target/repository io
       - uses: actions/upload-artifact@v4
         with:
           name: release

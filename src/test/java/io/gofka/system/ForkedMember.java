@@ -4,6 +4,7 @@ import io.gofka.system.clients.PrintingMember;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
+import io.gofka.system.process.MavenJars;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -22,10 +23,9 @@ record ForkedMember(ForkedProcess process) implements AutoCloseable {
 
   /** With Kafka's client of an older line. */
   static ForkedMember java(String version, List<String> args) throws URISyntaxException {
-    Path jars = Path.of(System.getProperty("gofka.clients", "target/clients"), version);
     Path classes =
         Path.of(PrintingMember.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    String classPath = classes + File.pathSeparator + jars.toAbsolutePath() + "/*";
+    String classPath = classes + File.pathSeparator + MavenJars.kafkaClient(version);
     return start(Java.onClassPath(classPath, "64m", PrintingMember.class.getName(), args));
   }
 

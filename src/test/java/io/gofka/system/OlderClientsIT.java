@@ -8,6 +8,7 @@ import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
+import io.gofka.system.process.MavenJars;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -27,10 +28,9 @@ class OlderClientsIT {
   @ParameterizedTest
   @ValueSource(strings = {"2.8.2", "3.9.1"})
   void clientOfAnOlderLineDoesItsWholeDaysWork(String version) throws URISyntaxException {
-    Path jars = Path.of(System.getProperty("gofka.clients", "target/clients"), version);
     Path classes =
         Path.of(OlderClient.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    String classPath = classes + File.pathSeparator + jars.toAbsolutePath() + "/*";
+    String classPath = classes + File.pathSeparator + MavenJars.kafkaClient(version);
 
     var result =
         ForkedProcess.run(

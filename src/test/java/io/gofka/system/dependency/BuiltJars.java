@@ -36,7 +36,7 @@ final class BuiltJars {
   /** By the version of this build, since the folder may still have the jars of another one. */
   private static Path artifact(String classifier) {
     Path jar = GofkaProcess.jar().resolveSibling("gofka-" + version() + classifier + ".jar");
-    assertTrue(Files.exists(jar), () -> "no " + jar + ": mvn -B -Dmaven.test.skip verify");
+    assertTrue(Files.exists(jar), () -> "no " + jar + ": ./mvnw -B -Dmaven.test.skip install");
     return jar;
   }
 }

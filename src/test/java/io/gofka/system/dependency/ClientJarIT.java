@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
+import io.gofka.system.process.MavenJars;
 import io.gofka.testing.GofkaCluster;
 import java.io.File;
 import java.io.IOException;
@@ -135,8 +136,9 @@ class ClientJarIT {
 
   @Test
   void programRunsBesideVertx4AndTheFirstMutinyOfQuarkus3() {
-    Path older = Path.of(System.getProperty("gofka.clients", "target/clients"), "older-libraries");
-    String jars = path(libraries().filter(jar -> !jar.contains("mutiny-")), older + "/*");
+    String older =
+        MavenJars.classPath("io.vertx:vertx-core:4.1.4", "io.smallrye.reactive:mutiny:2.1.0");
+    String jars = path(libraries().filter(jar -> !jar.contains("mutiny-")), older);
 
     assertEquals(RESULTS + NO_AVRO, run("four", "-cp", jars, "shop.ClientProject"));
   }

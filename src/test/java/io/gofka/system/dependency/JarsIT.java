@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
+import io.gofka.system.process.MavenJars;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -40,11 +41,10 @@ class JarsIT {
 
   @Test
   void projectWithAnOldKafkaClientRunsItsTestsOnOurCluster() {
-    Path clients = Path.of(System.getProperty("gofka.clients", "target/clients"), "2.8.2");
     var result =
         run(
             "OldProject.java",
-            Stream.of(BuiltJars.testing().toString(), clients.toAbsolutePath() + "/*"),
+            Stream.of(BuiltJars.testing().toString(), MavenJars.kafkaClient("2.8.2")),
             "none",
             "gzip",
             "snappy",

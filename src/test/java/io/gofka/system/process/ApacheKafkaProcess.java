@@ -2,14 +2,13 @@ package io.gofka.system.process;
 
 import static io.gofka.support.Hang.LIMIT;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.AppInfoParser;
@@ -37,24 +36,12 @@ public final class ApacheKafkaProcess extends BrokerProcess {
   /** A single node that tiers into a folder, with the plug-in of Kafka's own tests. */
   public static Broker withLocalTieredStorage(BrokerSettings settings) throws IOException {
     // Not a dependency of the tests: its log4j2.yaml would configure all of their JVMs.
-    String version = AppInfoParser.getVersion();
-    Path jar = GofkaProcess.jar().resolveSibling("kafka-storage-" + version + "-test.jar");
-    SharedFile.makeOnce(
-        jar,
-        Optional.empty(),
-        folder -> {
-          var maven = new ArrayList<>(List.of("mvn", "-B", "-q"));
-          maven.add("-Dmaven.repo.local=" + System.getProperty("gofka.repository"));
-          maven.add("org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy");
-          maven.add("-Dartifact=org.apache.kafka:kafka-storage:" + version + ":jar:test");
-          maven.add("-DoutputDirectory=" + folder);
-          EarlierRelease.run(maven, Duration.ofMinutes(5));
-          return folder.resolve(jar.getFileName());
-        });
+    String artifact = "org.apache.kafka:kafka-storage:" + AppInfoParser.getVersion() + ":test";
+    String jar = MavenJars.classPath(artifact).split(File.pathSeparator)[0];
     return new ApacheKafkaProcess(
         settings
             .with("remote.log.storage.system.enable", "true")
-            .with("remote.log.storage.manager.class.path", jar.toString())
+            .with("remote.log.storage.manager.class.path", jar)
             .with(
                 "remote.log.storage.manager.class.name",
                 "org.apache.kafka.server.log.remote.storage.LocalTieredStorage")

@@ -3,8 +3,6 @@ package io.gofka.system.process;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,38 +10,15 @@ import java.util.Optional;
  * Brokers of an older Apache Kafka, whose jars Maven fetches. Before 3.0 they share a ZooKeeper.
  */
 public final class OlderKafka implements AutoCloseable {
-  private static final String POM =
-      """
-      <project>
-        <modelVersion>4.0.0</modelVersion>
-        <groupId>io.gofka</groupId><artifactId>older-kafka</artifactId><version>1</version>
-        <dependencies>
-          <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>%s</version></dependency>
-          <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.2.13</version></dependency>
-        </dependencies>
-      </project>
-      """;
-
   private final String classPath;
   private final int zooKeeperPort = Ports.free();
   private final Optional<ForkedProcess> zooKeeper;
 
   public OlderKafka(String version) throws IOException {
-    Path file = GofkaProcess.jar().resolveSibling("kafka-" + version + ".classpath");
-    SharedFile.makeOnce(file, Optional.empty(), folder -> resolve(version, folder));
-    classPath = Files.readString(file);
+    classPath =
+        MavenJars.classPath(
+            "org.apache.kafka:kafka_2.13:" + version, "ch.qos.logback:logback-classic:1.2.13");
     zooKeeper = version.startsWith("2.") ? Optional.of(startZooKeeper()) : Optional.empty();
-  }
-
-  private static Path resolve(String version, Path folder) throws IOException {
-    Path pom = Files.writeString(folder.resolve("pom.xml"), POM.formatted(version));
-    Path file = folder.resolve("classpath");
-    var maven = new ArrayList<>(List.of("mvn", "-B", "-q", "-f", pom.toString()));
-    maven.add("-Dmaven.repo.local=" + System.getProperty("gofka.repository"));
-    maven.add("org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath");
-    maven.add("-Dmdep.outputFile=" + file);
-    EarlierRelease.run(maven, Duration.ofMinutes(5));
-    return file;
   }
 
   private ForkedProcess startZooKeeper() throws IOException {

@@ -1,0 +1,74 @@
+package io.gofka.system.process;
+
+import io.gofka.support.Hang;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Jars that can't be on the tests' own class path. Maven fetches them at their first use. */
+public final class MavenJars {
+  private static final String POM =
+      """
+      <project>
+        <modelVersion>4.0.0</modelVersion>
+        <groupId>io.gofka</groupId><artifactId>jars-for-tests</artifactId><version>1</version>
+        <dependencies>%s</dependencies>
+      </project>
+      """;
+  private static final String DEPENDENCY =
+      """
+      <dependency>
+        <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version><classifier>%s</classifier>
+      </dependency>
+      """;
+
+  private MavenJars() {}
+
+  /** The class path of Kafka's client, which logs nothing. */
+  public static String kafkaClient(String version) {
+    return classPath("org.apache.kafka:kafka-clients:" + version, "org.slf4j:slf4j-nop:1.7.36");
+  }
+
+  /**
+   * The class path of artifacts and their dependencies. It begins with the first artifact.
+   *
+   * @param artifacts each as {@code group:artifact:version[:classifier]}
+   */
+  public static String classPath(String... artifacts) {
+    String name = String.join("+", artifacts).replace(':', '_');
+    Path file = GofkaProcess.jar().resolveSibling("class-paths").resolve(name);
+    try {
+      SharedFile.makeOnce(file, Optional.empty(), folder -> resolve(artifacts, folder));
+      return Files.readString(file);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private static Path resolve(String[] artifacts, Path folder) throws IOException {
+    String dependencies =
+        Stream.of(artifacts).map(MavenJars::dependency).collect(Collectors.joining());
+    Path pom = Files.writeString(folder.resolve("pom.xml"), POM.formatted(dependencies));
+    Path file = folder.resolve("class-path");
+    var maven = new ArrayList<>(List.of("mvn", "-B", "-q", "-f", pom.toString()));
+    String repository = System.getProperty("gofka.repository", "");
+    if (!repository.isEmpty()) {
+      maven.add("-Dmaven.repo.local=" + repository);
+    }
+    maven.add("org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath");
+    maven.add("-Dmdep.outputFile=" + file);
+    EarlierRelease.run(maven, Hang.LONG_LIMIT);
+    return file;
+  }
+
+  private static String dependency(String artifact) {
+    String[] parts = artifact.split(":");
+    return DEPENDENCY.formatted(parts[0], parts[1], parts[2], parts.length > 3 ? parts[3] : "");
+  }
+}

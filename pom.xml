@@ -808,7 +808,9 @@
           <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true -Dgofka.fork=${surefire.forkNumber}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- Leaves out two lines for each class. The tests print their own progress, and Maven the totals. -->
-          <printSummary>false</printSummary>
+          <statelessTestsetInfoReporter>
+            <disable>true</disable>
+          </statelessTestsetInfoReporter>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <gofka.ci>${gofka.ci}</gofka.ci>
@@ -832,7 +834,9 @@
           <runOrder>reversealphabetical</runOrder> <!-- As above. -->
           <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dgofka.fork=${surefire.forkNumber}</argLine>
           <trimStackTrace>false</trimStackTrace>
-          <printSummary>false</printSummary>
+          <statelessTestsetInfoReporter>
+            <disable>true</disable>
+          </statelessTestsetInfoReporter>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <gofka.ci>${gofka.ci}</gofka.ci>

@@ -5,6 +5,7 @@ import static io.gofka.support.Hang.LIMIT_MS;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.gofka.support.TestRun;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.util.ResourceLeakDetector;
 import java.lang.ref.ReferenceQueue;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fails each test class that loses a buffer which nobody has released. It is there for all of them,
- * so that a loss is blamed on the class that made it, and not on one that comes later.
+ * so that a loss is blamed on the class that made it, and not on one that comes later. The quick
+ * run saves the full collection that this takes.
  */
 public final class LeakWatch implements BeforeAllCallback, AfterAllCallback {
 
@@ -27,6 +29,9 @@ public final class LeakWatch implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
+    if (TestRun.CURRENT == TestRun.QUICK) {
+      return;
+    }
     ListAppender<ILoggingEvent> reports = new ListAppender<>();
     reports.start();
     DETECTOR.addAppender(reports);
@@ -36,6 +41,9 @@ public final class LeakWatch implements BeforeAllCallback, AfterAllCallback {
   @Override
   @SuppressWarnings("unchecked")
   public void afterAll(ExtensionContext context) throws InterruptedException {
+    if (TestRun.CURRENT == TestRun.QUICK) {
+      return;
+    }
     collect();
     // Reports are made when a buffer is allocated after an earlier one was collected.
     PooledByteBufAllocator.DEFAULT.directBuffer(1).release();

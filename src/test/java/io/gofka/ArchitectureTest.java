@@ -24,6 +24,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.gofka.common.Clock;
 import io.gofka.protocol.ApiKey;
+import io.gofka.support.InCi;
 import io.gofka.support.PackageOrder;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
@@ -41,6 +42,7 @@ import org.slf4j.LoggerFactory;
  * with this test.
  */
 @AnalyzeClasses(packages = "io.gofka", importOptions = DoNotIncludeTests.class)
+@InCi
 class ArchitectureTest {
   private static final String[] FEATURES = {
     "io.gofka.protocol.record..",

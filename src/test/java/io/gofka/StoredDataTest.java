@@ -4,6 +4,7 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InCi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * with that format version, and has been stopped or killed: three partitions of {@code orders} with
  * records of all codecs, a compacted topic, a deleted one, committed offsets, altered settings.
  */
+@InCi
 class StoredDataTest {
   private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
   private static final int PER_CODEC = 300;

@@ -8,6 +8,7 @@ import io.gofka.node.NodeStarter;
 import io.gofka.node.RunningNode;
 import io.gofka.node.StartException;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.support.InCi;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.ByteArrayOutputStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@InCi
 class GofkaCommandTest {
   @TempDir private Path folder;
 

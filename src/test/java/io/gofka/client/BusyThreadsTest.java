@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.EmbeddedNode;
 import io.gofka.common.tls.TestCertificates;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Multi;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client doesn't depend on the worker threads of its user's Vert.x, which has only one. */
+@InCi
 class BusyThreadsTest {
   private static final int HANDLERS = 64;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InCi;
 import io.gofka.testing.GofkaCluster;
 import io.gofka.testing.StoredRecord;
 import io.smallrye.mutiny.Uni;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client lives as long as its Vert.x, a consumer as long as the verticle that started it. */
+@InCi
 class VerticlesTest {
 
   private static GofkaCluster cluster;

@@ -6,6 +6,7 @@ import io.gofka.EmbeddedNode;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigType;
+import io.gofka.support.InCi;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with extreme values does a transaction, serves a group and keeps its offset. */
+@InCi
 class EdgeValuesTest {
   /** Times that a client would have to wait for. */
   private static final String WAITED_FOR =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.EmbeddedNode;
+import io.gofka.support.InCi;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's client logs in at a node whose passwords are not in its configuration. */
+@InCi
 class SecretsInFilesTest {
   private static final String PLAIN =
       "org.apache.kafka.common.security.plain.PlainLoginModule required";

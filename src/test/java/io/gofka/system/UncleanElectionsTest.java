@@ -4,6 +4,7 @@ import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Two replicas lead in turns, and neither sees what the other has written. */
+@InCi
 class UncleanElectionsTest {
 
   private final GofkaCluster cluster =

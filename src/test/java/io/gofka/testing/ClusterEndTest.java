@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing is left of a cluster, however it ends. */
+@InCi
 class ClusterEndTest {
 
   /** What libraries keep for the whole process is there from now on. */

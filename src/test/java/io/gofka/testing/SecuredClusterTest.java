@@ -12,6 +12,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.common.tls.LogLines;
+import io.gofka.support.InCi;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** TLS, users and fixed ports, as Kafka's producer meets them. */
+@InCi
 class SecuredClusterTest {
   private static void produce(Map<String, String> settings, String value) throws Exception {
     try (var producer =

@@ -6,6 +6,7 @@ import io.gofka.broker.api.group.GroupBroker;
 import io.gofka.log.message.LogDirs;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.support.InCi;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * <p>Messages are YAML, as {@link MessageText} writes them. Fields that these tests are not about
  * are left out of responses.
  */
+@InCi
 class PartialAuthorizationTest extends GroupBroker {
   private static final List<String> ASIDE =
       List.of("errorMessage", "clusterId", "controllerId", "brokers");

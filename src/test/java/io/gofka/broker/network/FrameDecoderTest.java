@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.network.FrameDecoder.InvalidFrameException;
+import io.gofka.support.InCi;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@InCi
 class FrameDecoderTest {
   private static final int MAX_FRAME_BYTES = 1 << 20;
   private static final int LARGE_FRAME_BYTES = 300_000;

@@ -22,10 +22,12 @@ import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.DiskFaults;
 import io.gofka.support.HeldTimers;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -54,6 +56,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The calls of the page Chaos, on a node whose faults are real. */
+@InCi
 class FaultsTest {
   private final Vertx vertx = Vertx.vertx();
   private final HeldTimers timers = new HeldTimers(vertx);

@@ -16,6 +16,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.protocol.ApiKey;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the command makes of a cluster of three brokers, the third of which is new. */
+@InCi
 class BalanceCommandTest {
   private final Vertx vertx = Vertx.vertx();
   private final CommandLineCalls command = new CommandLineCalls();

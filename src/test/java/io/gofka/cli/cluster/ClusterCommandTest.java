@@ -27,6 +27,7 @@ import io.gofka.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterResponse;
+import io.gofka.support.InCi;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.StringWriter;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What people see of a cluster whose node answers as the test says. */
+@InCi
 class ClusterCommandTest {
   private static final UUID DIRECTORY = new UUID(4, 4);
   private static final UUID OTHER_DIRECTORY = new UUID(5, 5);

@@ -34,6 +34,7 @@ import io.gofka.protocol.message.ListOffsetsRequest;
 import io.gofka.protocol.message.ListOffsetsResponse;
 import io.gofka.protocol.message.OffsetFetchRequest;
 import io.gofka.protocol.message.OffsetFetchResponse;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Errors, old versions and large numbers, which a real broker doesn't show on demand. */
+@InCi
 class ScriptedAdminTest {
 
   private final Vertx vertx = Vertx.vertx();

@@ -21,6 +21,7 @@ import io.gofka.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The client's view of a cluster whose nodes and leaders change. */
+@InCi
 class ClusterTest {
   private static final int THROTTLE_MS = 200;
   private static final int IDLE_MS = 50;

@@ -10,6 +10,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.RunningConsumer;
 import io.gofka.client.Topic;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Members of this client join a classic group of Kafka's Java client, and leave it as it is. */
+@InCi
 class ClassicGroupTest {
 
   private static GofkaCluster cluster;

@@ -18,6 +18,7 @@ import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.InCi;
 import io.vertx.core.http.HttpServer;
 import io.vertx.grpc.server.GrpcServer;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Who gets a connection to a node with {@code server.cluster.secret}. */
+@InCi
 class ClusterSecretTest {
   private static final String OLD = "the-old-secret-of-the-cluster";
   private static final String NEW = "the-new-secret-of-the-cluster";

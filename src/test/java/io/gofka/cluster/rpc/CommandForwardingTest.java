@@ -20,6 +20,7 @@ import io.gofka.metadata.raft.core.RaftMessage;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,6 +31,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
+@InCi
 class CommandForwardingTest {
   private static final AllocateProducerIdsRequest ASKED =
       new AllocateProducerIdsRequest().brokerId(3);

@@ -13,6 +13,7 @@ import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.support.InCi;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -23,6 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+@InCi
 class MetadataStreamTest {
   private final BlockingQueue<MetadataFeed> fed = new LinkedBlockingQueue<>();
   private final AtomicLong next = new AtomicLong();

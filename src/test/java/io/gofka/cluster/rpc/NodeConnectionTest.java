@@ -18,6 +18,7 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsResponse;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What is known of a request when its connection breaks. */
+@InCi
 class NodeConnectionTest {
   private static final RpcSettings SETTINGS = TalkingNode.SETTINGS;
 

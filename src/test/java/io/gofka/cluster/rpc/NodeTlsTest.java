@@ -15,6 +15,7 @@ import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.TlsMaterial;
 import io.gofka.common.tls.TlsSettings;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets a connection to a node with {@code server.cluster.tls}. */
+@InCi
 class NodeTlsTest {
   private static final Instant FROM = Instant.EPOCH;
   private static final Instant UNTIL = Instant.parse("2200-01-01T00:00:00Z");

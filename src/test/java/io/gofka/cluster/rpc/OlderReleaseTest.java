@@ -13,6 +13,7 @@ import io.gofka.metadata.raft.formation.PromiseCall;
 import io.gofka.metadata.raft.formation.PromiseRequest;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * The dashboard of this release and a node of the release before, whose protocol is version 2: it
  * must never get a call that it doesn't know.
  */
+@InCi
 class OlderReleaseTest {
   private static final int OLD_VERSION = 2;
 

@@ -15,11 +15,13 @@ import io.gofka.metadata.raft.formation.PromiseCall;
 import io.gofka.metadata.raft.formation.PromiseReply;
 import io.gofka.metadata.raft.formation.PromiseRequest;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.InCi;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+@InCi
 class PromiseCallsTest {
   private static final Ballot BALLOT = new Ballot(7, new UUID(1, 2));
   private static final VoterSet VOTERS =

@@ -12,6 +12,7 @@ import io.gofka.metadata.command.ProbeNode.Outcome;
 import io.gofka.metadata.raft.Hello;
 import io.gofka.metadata.raft.core.RaftMessage;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.InCi;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+@InCi
 class RaftMessagesTest {
   @Test
   void messagesArriveInTheOrderInWhichTheyWereSent() {

@@ -13,6 +13,7 @@ import io.gofka.metadata.raft.PeerAddresses;
 import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.vertx.core.Promise;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A connection whose packets vanish from some moment on, without anybody being told. */
+@InCi
 class SilentCutTest {
   private volatile boolean cut;
   private volatile long cutNanos;

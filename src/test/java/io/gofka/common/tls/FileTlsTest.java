@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@InCi
 class FileTlsTest {
   private static final TestCertificates CA = new TestCertificates("CA");
   private static final Identity ONE = CA.node("one");

@@ -19,6 +19,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -43,6 +44,7 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
 
 /** Two nodes whose dashboards talk to each other without a network. */
+@InCi
 class ClusterShellTest {
   private static final Section<JsonObject> COUNT = new Section<>("count") {};
 

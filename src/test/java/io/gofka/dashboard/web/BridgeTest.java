@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
+import io.gofka.support.InCi;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What browsers can do over their socket. */
+@InCi
 class BridgeTest {
   private static final String STATE = FeedsShell.PREFIX + "state";
 

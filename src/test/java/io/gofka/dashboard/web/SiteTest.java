@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.dashboard.DashboardSettings;
+import io.gofka.support.InCi;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.UpgradeRejectedException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the dashboard's server answers over HTTP, and to whom. */
 @TestInstance(Lifecycle.PER_CLASS)
+@InCi
 class SiteTest {
   private static final String JSON = "application/json";
 

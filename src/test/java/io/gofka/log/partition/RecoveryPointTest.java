@@ -10,6 +10,7 @@ import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.platform.disk.FileDisk;
+import io.gofka.support.InCi;
 import io.gofka.support.TestRun;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a log that is written to is synced, so that a crash costs no more than it has to. */
+@InCi
 class RecoveryPointTest {
   private static final long NOW = 1_700_000_000_000L;
 

@@ -18,6 +18,7 @@ import io.gofka.log.replication.PushFeed;
 import io.gofka.log.replication.ShardLeading;
 import io.gofka.log.replication.ShardPush;
 import io.gofka.log.shard.ReplicatedShards.Broker;
+import io.gofka.support.InCi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Real shards that lead and follow each other. */
+@InCi
 class ReplicatedShardsTest {
   private static final int KIB = 1024;
 

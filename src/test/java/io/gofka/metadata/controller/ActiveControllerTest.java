@@ -47,6 +47,7 @@ import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.TopicRecord;
 import io.gofka.protocol.message.TopicRemovalRecord;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.support.Requests;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
@@ -76,6 +77,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A controller whose log the test commands: leadership, brokers that come and go, snapshots. */
+@InCi
 class ActiveControllerTest {
   private static final ControllerSettings SETTINGS =
       new ControllerSettings(Optional.empty(), 1_000, 2_000, 1_000_000, 0);

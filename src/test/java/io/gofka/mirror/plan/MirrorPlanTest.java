@@ -21,6 +21,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.protocol.message.TieredTopicRecord;
+import io.gofka.support.InCi;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+@InCi
 class MirrorPlanTest {
   private static final long MINUTE_MS = 60_000;
   private static final String[] COMPACTED = {

@@ -14,6 +14,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.plan.PlannedPromotion.End;
+import io.gofka.support.InCi;
 import io.gofka.testing.GofkaCluster;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The source is one node with ACLs. The mirror's user has the permissions that it needs. */
+@InCi
 class SourceReaderTest {
   private static GofkaCluster cluster;
   private static Gofka owner;

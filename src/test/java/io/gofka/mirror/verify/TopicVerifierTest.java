@@ -25,6 +25,7 @@ import io.gofka.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
 import io.gofka.protocol.message.WriteTxnMarkersResponse;
 import io.gofka.protocol.record.compression.Codec;
 import io.gofka.protocol.record.compression.Compression;
+import io.gofka.support.InCi;
 import io.gofka.testing.GofkaCluster;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Two clusters that get the same batches. */
+@InCi
 class TopicVerifierTest {
   private static final int LAST_PRODUCE_WITH_NAMES = 11;
   private static Site source;

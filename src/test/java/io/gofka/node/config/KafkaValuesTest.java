@@ -12,6 +12,7 @@ import io.gofka.platform.config.GroupConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.support.InCi;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gives the same {@code server.properties} to Kafka's broker and to a node. */
+@InCi
 class KafkaValuesTest {
   private static final String COMBINED =
       """

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.KeysInUse;
 import io.gofka.support.ClassesThatUse;
+import io.gofka.support.InCi;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * One of the node's own settings either has its value read by some class, or says in its definition
  * that it has no effect and why.
  */
+@InCi
 class NodeSettingsInUseTest {
   private static final Set<String> HOLDERS =
       Stream.of(ServerSettings.class, HttpEndpoint.class, DiscoverySettings.class)

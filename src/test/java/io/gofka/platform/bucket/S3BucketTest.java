@@ -11,6 +11,7 @@ import io.gofka.common.tls.TestCertificates;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.system.process.S3Server;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /** Servers that fail, each with one fixed answer. */
+@InCi
 class S3BucketTest {
   private static final Map<String, String> KEYS =
       Map.of("AWS_ACCESS_KEY_ID", "the-id\n", "AWS_SECRET_ACCESS_KEY", "the-secret");

@@ -10,6 +10,7 @@ import io.gofka.common.tls.TestCertificates;
 import io.gofka.platform.bucket.MockServer.Request;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
+import io.gofka.support.InCi;
 import io.gofka.system.process.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider
 import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 
 /** What servers and proxies receive, and how their refusals are shown. */
+@InCi
 class S3RequestsTest {
   private static final String ENDPOINT = "gofka.remote.endpoint";
 

@@ -3,6 +3,7 @@ package io.gofka.platform.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.tls.TlsSettings;
+import io.gofka.support.InCi;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A setting either has its value read by the product, or says that it has no effect and why. */
+@InCi
 class SettingsInUseTest {
   /** Read by the node as settings of its own. */
   private static final Set<String> DONE_BY_THE_READER =

@@ -14,6 +14,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Plan;
 import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.support.InCi;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Uni;
 import java.lang.reflect.Proxy;
@@ -23,6 +24,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** On a real node. */
+@InCi
 class ResetTest {
   private static final Topic<byte[], byte[]> STATUS =
       Topic.of("shop.streams", Codec.bytes(), Codec.bytes());

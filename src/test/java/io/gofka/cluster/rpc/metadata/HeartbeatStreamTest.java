@@ -9,11 +9,13 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.BrokerHeartbeat.StreamBroken;
 import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.support.InCi;
 import io.vertx.core.Future;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
+@InCi
 class HeartbeatStreamTest {
   private static final BrokerHeartbeat HEARTBEAT = new BrokerHeartbeat(3, 17, 99, false, true);
   private final BlockingQueue<BrokerHeartbeat> heard = new LinkedBlockingQueue<>();

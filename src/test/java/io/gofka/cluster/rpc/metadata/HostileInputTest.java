@@ -15,6 +15,7 @@ import io.gofka.metadata.raft.Hello;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.core.RaftMessage;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.InCi;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Whoever can reach the port of a node can send it anything. */
+@InCi
 class HostileInputTest {
   private static final byte[] PREFACE =
       "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);

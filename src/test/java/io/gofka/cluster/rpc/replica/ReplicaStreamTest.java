@@ -31,6 +31,7 @@ import io.gofka.log.replica.LeaderMessage.Watermark;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ToLeader;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Two brokers and the stream between them: node 1 leads, node 2 follows. */
+@InCi
 class ReplicaStreamTest {
   private static final int LEADER = 1;
   private static final int FOLLOWER = 2;

@@ -8,6 +8,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Reports and calls between two nodes, over gRPC. */
+@InCi
 class ReportLinksTest {
   private static final Buffer NOTHING = Buffer.buffer();
 

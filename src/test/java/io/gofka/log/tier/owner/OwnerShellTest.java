@@ -21,6 +21,7 @@ import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
+import io.gofka.support.InCi;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Single situations. In each, the {@link SharedBucket} also refuses every early deletion. */
 @ExtendWith(QuietLogs.class)
+@InCi
 class OwnerShellTest {
   private final World world = new World(1, false, 5_000_000);
   private final SharedBucket bucket = new SharedBucket(world);

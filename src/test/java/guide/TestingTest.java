@@ -4,14 +4,10 @@ import static io.gofka.client.Position.earliest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.consume.order.HandlingRules.Order;
-import io.gofka.streams.status.Shop;
-import io.gofka.support.InCi;
 import io.gofka.testing.GofkaCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-@InCi
 class TestingTest extends Shop {
   private static void startBilling(Gofka kafka) {
     kafka

@@ -22,7 +22,6 @@ import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
-import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.DiskFaults;

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,7 +13,6 @@ import io.gofka.system.process.MavenJars;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ class OlderClientsIT {
                 "256m",
                 OlderClient.class.getName(),
                 List.of(FIXTURE.bootstrap(), "line-" + version)),
-            Duration.ofMinutes(3));
+            LONG_LIMIT);
 
     assertEquals(0, result.exitCode(), result::all);
     assertTrue(result.out().endsWith("OK " + version + "\n"), result::all);

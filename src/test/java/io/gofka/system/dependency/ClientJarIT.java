@@ -1,5 +1,6 @@
 package io.gofka.system.dependency;
 
+import static io.gofka.support.Hang.LIMIT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -192,7 +192,7 @@ class ClientJarIT {
         Java.command("200m", List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(List.of(launch));
     command.addAll(List.of(name, cluster.registryUrl(), cluster.bootstrap()));
-    ForkedProcess.Result result = ForkedProcess.run(command, Duration.ofMinutes(2));
+    ForkedProcess.Result result = ForkedProcess.run(command, LIMIT);
     assertEquals(0, result.exitCode(), result::all);
     return result.out();
   }

@@ -1,5 +1,6 @@
 package io.gofka.system.dependency;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -146,7 +146,7 @@ class JarsIT {
                   "300m",
                   source,
                   List.of(args)),
-              Duration.ofMinutes(2));
+              LIMIT);
       assertEquals(0, result.exitCode(), result::all);
       return result;
     } catch (URISyntaxException e) {

@@ -137,6 +137,7 @@ public final class S3Server implements AutoCloseable {
   private S3Server start(List<String> command) {
     // Without inherited keys, proxies and files of settings.
     List<String> isolated = new ArrayList<>(List.of("env", "-i", "HOME=" + folder));
+    isolated.add("PATH=" + System.getenv("PATH"));
     isolated.addAll(command);
     process = ForkedProcess.logging(isolated, Map.of(), logFile());
     try (Bucket bucket = open(Map.of())) {

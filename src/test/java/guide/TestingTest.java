@@ -4,8 +4,6 @@ import static io.gofka.client.Position.earliest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.consume.order.HandlingRules.Order;
-import io.gofka.streams.status.Shop;
 import io.gofka.support.InCi;
 import io.gofka.testing.GofkaCluster;
 import java.time.Duration;

@@ -14,7 +14,7 @@ const MARGINS = 42;
 
 const levels = { running: 'ok', standby: 'info', restoring: 'warn', stuck: 'bad', unassigned: 'bad' };
 
-/** A quiet input is no trouble: time follows the wall clock at a distance. */
+/** A quiet input is no trouble: its time follows a clock at a distance. */
 const holderLevels = { unassigned: 'bad', stuck: 'bad', restoring: 'warn', lag: 'warn' };
 
 export class StreamsApp {

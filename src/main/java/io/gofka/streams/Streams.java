@@ -55,9 +55,20 @@ public interface Streams {
 
   /**
    * When a partition has been read to its end and gets no record for so long, its time follows the
-   * wall clock, at this distance. Default: 10 seconds.
+   * wall clock, at this distance. Older records that come afterwards are late.
+   *
+   * <p>Without this setting, a partition is quiet after 150 seconds. It then follows the timestamps
+   * of its topic, 150 seconds later, which also suits history and delayed input.
    */
   Streams idleAfter(Duration duration);
+
+  /**
+   * How far a timestamp may be ahead of the wall clock where windows or timers follow. A record
+   * beyond that is a failure. Default: an hour.
+   */
+  default Streams maxTimeAhead(Duration duration) {
+    throw new UnsupportedOperationException("this application has no limit for timestamps");
+  }
 
   /**
    * The number of partitions with which the topic of a repartitioning is created. Default: that of

@@ -14,6 +14,9 @@ import java.util.List;
  *
  * <p>A failure policy applies without its pauses. Without a policy, or with {@code stop()}, the
  * method throws what has failed.
+ *
+ * <p>{@link Streams#idleAfter} is 10 seconds here unless the application sets it, so that {@link
+ * #advance} closes windows by the wall clock.
  */
 public interface TestDriver extends Queries {
   /** With three partitions in each topic. */

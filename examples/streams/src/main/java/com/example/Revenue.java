@@ -3,6 +3,7 @@ package com.example;
 import static io.gofka.streams.Aggregate.sum;
 import static io.gofka.streams.Windows.daily;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static java.time.ZoneOffset.UTC;
 
 import io.gofka.client.Codec;
@@ -36,6 +37,8 @@ public final class Revenue {
 
   static Streams describe() {
     Streams app = Streams.named("revenue").onFailure(FailurePolicy.deadLetter("orders.dead"));
+    // For a quick result. Leave it out in production: by default, producers may pause for longer.
+    app.idleAfter(ofSeconds(10));
     GlobalTable<String, String> countries = app.globalTable(CUSTOMERS);
     app.stream(ORDERS, Order::at)
         .grace(ofMinutes(5))

@@ -4,6 +4,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.Task;
+import io.gofka.streams.task.TopicClocks;
 import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.Topology;
 import java.util.Map;
@@ -14,11 +15,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What follows from committed offsets: whether the application has had records, and how much of the
- * repartition topics can be deleted.
+ * What follows from committed offsets: whether the application has had records, the clocks of its
+ * input topics, and how much of the repartition topics can be deleted.
  */
 final class CommittedInputs {
   private static final long ASK_EVERY_MS = 1_000;
+  private static final long ASK_FOR_ENDS_EVERY_MS = 10_000;
   private static final long DELETE_EVERY_MS = 30_000;
 
   private final Scope scope;
@@ -28,6 +30,10 @@ final class CommittedInputs {
   private final Set<String> timed;
   private final Set<String> repartitions;
   private final Map<TopicPartition, Long> deletable = new TreeMap<>();
+  private final boolean usesClocks;
+  private final TopicClocks clocks = new TopicClocks();
+  private TopicClocks.Snapshot snapshot = TopicClocks.Snapshot.NONE;
+  private long endsDueAtMs = Long.MIN_VALUE;
   private boolean hasRecords;
 
   CommittedInputs(Scope scope, ClusterAccess access, Topics topics, Warnings warnings) {
@@ -37,6 +43,7 @@ final class CommittedInputs {
     this.warnings = warnings;
     Topology topology = topics.layout().topology();
     this.timed = new TreeSet<>(topology.timedInputs());
+    this.usesClocks = topology.time().idleAfterMs().isEmpty();
     this.repartitions =
         topology.sources().stream()
             .filter(Source::isInternal)
@@ -45,13 +52,17 @@ final class CommittedInputs {
   }
 
   void start() {
-    askForRecords();
+    askForOffsets();
     scope.every(DELETE_EVERY_MS, this::deleteRecords);
   }
 
   /** See {@link Task#onApplicationHasRecords}. */
   boolean hasRecords() {
     return hasRecords;
+  }
+
+  TopicClocks.Snapshot clocks() {
+    return snapshot;
   }
 
   void onCommitted(Map<TopicPartition, InputOffset> offsets) {
@@ -64,15 +75,29 @@ final class CommittedInputs {
         });
   }
 
-  private void askForRecords() {
-    if (!hasRecords && !timed.isEmpty()) {
-      scope.ask(
-          () -> access.recentOffsets(topics.partitionsOf(timed)),
-          offsets -> {
-            onCommitted(offsets);
-            scope.later(ASK_EVERY_MS, this::askForRecords);
-          });
+  private void askForOffsets() {
+    if (!timed.isEmpty() && (usesClocks || !hasRecords)) {
+      scope.ask(() -> access.recentOffsets(topics.partitionsOf(timed)), this::onOffsets);
     }
+  }
+
+  /**
+   * While the coordinator or the leader of an input is away, no answer comes and the clocks stand.
+   */
+  private void onOffsets(Map<TopicPartition, InputOffset> offsets) {
+    onCommitted(offsets);
+    snapshot = clocks.onOffsets(offsets, scope.now());
+    if (usesClocks && scope.now().nowMs() >= endsDueAtMs) {
+      scope.ask(() -> access.ends(topics.partitionsOf(timed)), this::onEnds);
+    } else {
+      scope.later(ASK_EVERY_MS, this::askForOffsets);
+    }
+  }
+
+  private void onEnds(Map<TopicPartition, ClusterAccess.LogEnds> ends) {
+    ends.forEach((partition, log) -> clocks.onHighWatermark(partition, log.highWatermark()));
+    endsDueAtMs = scope.now().nowMs() + ASK_FOR_ENDS_EVERY_MS;
+    scope.later(ASK_EVERY_MS, this::askForOffsets);
   }
 
   private void deleteRecords() {

@@ -67,6 +67,7 @@ public final class Instance {
 
   private Optional<Throwable> failure = Optional.empty();
   private volatile boolean isClosing;
+  private volatile boolean isPaused;
 
   private Instance(
       Topology topology,
@@ -150,6 +151,7 @@ public final class Instance {
             new CommittedInputs(working, access, topics, warnings),
             warnings,
             queries,
+            () -> isPaused,
             this::stop);
     tasks.start(member, parts, globals::uses);
     topics.onChanged(tasks::onTopicsChanged);
@@ -169,10 +171,12 @@ public final class Instance {
   InstanceStatus health() {
     if (closed.isDone()) { // The failure was noted before that.
       State end = closed.isCompletedExceptionally() ? State.FAILED : State.CLOSED;
-      return new InstanceStatus(end, failure.filter(any -> end == State.FAILED), false, List.of());
+      return new InstanceStatus(
+          end, failure.filter(any -> end == State.FAILED), Optional.empty(), false, List.of());
     }
     List<TaskStatus> all = status();
-    return new InstanceStatus(state(all), Optional.empty(), access.isReached(), all);
+    return new InstanceStatus(
+        state(all), Optional.empty(), topics.problem(), access.isReached(), all);
   }
 
   private State state(List<TaskStatus> all) {
@@ -181,9 +185,16 @@ public final class Instance {
       return State.CLOSING;
     } else if (!isReady) {
       return State.STARTING;
+    } else if (isPaused) {
+      return State.PAUSED;
     }
     boolean restores = all.stream().anyMatch(task -> task.phase() == Phase.RESTORING);
     return restores || member.isRebalancing() ? State.REBALANCING : State.RUNNING;
+  }
+
+  /** From any thread. Each task notices it at its next turn, within a second. */
+  void setPaused(boolean paused) {
+    isPaused = paused;
   }
 
   QueryRouter queries() {

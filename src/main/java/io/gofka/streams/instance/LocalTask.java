@@ -168,6 +168,7 @@ final class LocalTask implements Opening.Listener {
             0,
             0,
             Optional.empty(),
+            Optional.empty(),
             List.of());
   }
 

@@ -3,6 +3,7 @@ package io.gofka.streams.instance;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Threads;
 import io.gofka.streams.query.QueryRouter;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -25,4 +26,5 @@ record Parts(
     CommittedInputs committed,
     Warnings warnings,
     QueryRouter queries,
+    BooleanSupplier isPaused,
     Consumer<Throwable> finishWith) {}

@@ -8,10 +8,13 @@ import io.gofka.streams.task.Now;
 import io.gofka.streams.task.Task;
 import io.gofka.streams.task.TaskEffect;
 import io.gofka.streams.task.TaskStatus;
+import io.gofka.streams.task.TimeWait;
+import io.gofka.streams.task.TopicClocks;
 import io.gofka.streams.topology.TaskId;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +57,7 @@ final class RunningTask {
   private final List<TopicPartition> partitions;
   private final List<TaskInput> inputs = new ArrayList<>();
   private final List<Asked> questions = new ArrayList<>();
+  private final Set<TimeWait.Reason> loggedWaits = EnumSet.noneOf(TimeWait.Reason.class);
   private List<Consumer<Task>> events = new ArrayList<>();
   private boolean hasTurn;
   private boolean isWoken;
@@ -191,13 +195,15 @@ final class RunningTask {
       knowsOfRecords = true;
       tell(Task::onApplicationHasRecords);
     }
+    TopicClocks.Snapshot clocks = parts.committed().clocks();
+    events.add(0, each -> each.onClocks(clocks));
     boolean isLast = finished != null;
     Turn turn =
         new Turn(
             events,
             questions.stream().map(Asked::question).toList(),
             isToSeal,
-            isLast ? 0 : parts.committer().roomBytes(this));
+            isLast || parts.isPaused().getAsBoolean() ? 0 : parts.committer().roomBytes(this));
     boolean isCommitDue =
         !changelogs.isEmpty() && scope.now().nowMs() - sealedAtMs >= COMMIT_EVERY_MS;
     events = new ArrayList<>();
@@ -220,6 +226,7 @@ final class RunningTask {
       inputs.get(i).onTurnEnded(outcome.waitingBytes().get(i));
     }
     owner.onStatus(outcome.status());
+    outcome.status().timeWait().ifPresent(this::logOnce);
     parts.committer().onTurn(id, turn, outcome);
     scope.run(() -> carryOut(outcome.effects()));
     answer(outcome.answerable());
@@ -232,6 +239,12 @@ final class RunningTask {
       finished.tryComplete();
     } else {
       alarm.set(Math.min(outcome.wakeAtMs(), scope.now().nowMs() + TURN_EVERY_MS));
+    }
+  }
+
+  private void logOnce(TimeWait wait) {
+    if (loggedWaits.add(wait.reason())) {
+      parts.warnings().inform(wait.reason(), "Windows and timers wait: " + wait.text());
     }
   }
 

@@ -41,6 +41,16 @@ final class StartedInstance implements RunningStreams, TypedQueries {
   }
 
   @Override
+  public void pause() {
+    instance.setPaused(true);
+  }
+
+  @Override
+  public void resume() {
+    instance.setPaused(false);
+  }
+
+  @Override
   public void close() {
     if (instance.closed().isDone()) {
       return; // The loop may be gone.

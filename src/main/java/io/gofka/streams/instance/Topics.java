@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -67,6 +68,9 @@ final class Topics {
 
   /** The topics that only {@code send} has named. */
   private final Map<String, Future<Void>> named = new TreeMap<>();
+
+  /** The user's topics that were missing when they were first needed. For any thread. */
+  private final Set<String> awaited = new ConcurrentSkipListSet<>();
 
   private Layout layout;
   private Layout first;
@@ -205,15 +209,24 @@ final class Topics {
         topics,
         () -> {
           List<String> missing = missingOf(topics);
-          if (!missing.isEmpty()) {
-            LOG.warn(
-                "{} waits for topics that don't exist: {}. Create them, for instance by: gofka topics create {}",
-                topology.name(),
-                String.join(", ", missing),
-                missing.get(0));
-          }
+          awaited.addAll(missing);
+          waitingFor(missing).ifPresent(LOG::warn);
           awaitMissing(missing, next);
         });
+  }
+
+  /** From any thread. */
+  Optional<String> problem() {
+    return waitingFor(missingOf(awaited));
+  }
+
+  private Optional<String> waitingFor(List<String> missing) {
+    return missing.stream()
+        .findFirst()
+        .map(
+            example ->
+                "%s waits for topics that don't exist: %s. Create them, for instance by: gofka topics create %s"
+                    .formatted(topology.name(), String.join(", ", missing), example));
   }
 
   private void awaitMissing(List<String> missing, Runnable next) {

@@ -25,11 +25,24 @@ final class Warnings {
    * @param subject one of a fixed number of constants
    */
   void warn(Object subject, String text, Optional<Throwable> cause) {
-    long nowMs = threads.now().nowMs();
-    Long lastMs = warnedAtMs.get(subject);
-    if (lastMs == null || nowMs - lastMs >= EVERY_MS) {
-      warnedAtMs.put(subject, nowMs);
+    if (isDue(subject)) {
       LOG.warn(application + ": " + text, cause.orElse(null));
     }
+  }
+
+  void inform(Object subject, String text) {
+    if (isDue(subject)) {
+      LOG.info("{}: {}", application, text);
+    }
+  }
+
+  private boolean isDue(Object subject) {
+    long nowMs = threads.now().nowMs();
+    Long lastMs = warnedAtMs.get(subject);
+    boolean isDue = lastMs == null || nowMs - lastMs >= EVERY_MS;
+    if (isDue) {
+      warnedAtMs.put(subject, nowMs);
+    }
+    return isDue;
   }
 }

@@ -29,6 +29,7 @@ public record InstanceReport(
       long late,
       long skipped,
       Optional<String> problem,
+      Optional<String> waiting,
       Optional<Restore> restore) {}
 
   /**

@@ -60,6 +60,7 @@ final class ReportJson {
             .put("skipped", task.skipped());
     task.timeMs().ifPresent(timeMs -> json.put("timeMs", timeMs));
     task.problem().ifPresent(problem -> json.put("problem", Fields.shortened(problem)));
+    task.waiting().ifPresent(waiting -> json.put("waiting", Fields.shortened(waiting)));
     task.restore().ifPresent(restore -> json.put("restoredPercent", restore.percent()));
     task.restore()
         .flatMap(InstanceReport.Restore::leftMs)
@@ -94,6 +95,7 @@ final class ReportJson {
         task.count("late"),
         task.count("skipped"),
         task.optional("problem", task::text),
+        task.optional("waiting", task::text),
         task.optional(
             "restoredPercent",
             percent ->

@@ -84,6 +84,7 @@ public final class Reporter {
               task.late(),
               task.skipped(),
               task.problem(),
+              task.waiting(),
               restore));
       addOperators(task, seconds, operators);
     }

@@ -77,7 +77,13 @@ public record TimeHolder(TaskRow task, Cause cause, List<String> alsoFor) {
         + (named == 0 ? "" : ", also for " + String.join(", ", alsoFor.subList(0, named)))
         + (named < alsoFor.size() ? " and " + (alsoFor.size() - named) + " more" : "")
         + ": "
-        + cause.text;
+        + waiting().orElse(cause.text);
+  }
+
+  private Optional<String> waiting() {
+    return task.report()
+        .filter(any -> cause == Cause.QUIET || cause == Cause.NO_RECORD)
+        .flatMap(InstanceReport.Task::waiting);
   }
 
   /** By the rank of the cause, then by the oldest time, then the first in the graph. */

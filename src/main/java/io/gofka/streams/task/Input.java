@@ -17,11 +17,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Optional;
 
 /** One partition that a task reads: the records that wait, its offset, and its time. */
 final class Input<K, V> {
-  private static final long MAX_AHEAD_MS = 3_600_000;
-  private static final long NOT_QUIET = Long.MAX_VALUE;
+  /** A timestamp that is further ahead of the wall clock is logged. */
+  private static final long NOTICED_AHEAD_MS = 60_000;
 
   /** Keys are checked for their partition: the first ones, and then one of so many. */
   private static final int CHECK_KEY_EVERY = 64;
@@ -43,7 +44,14 @@ final class Input<K, V> {
 
   private long timeMs;
   private boolean byClock;
-  private long quietSinceMs = NOT_QUIET;
+  private final Silence silence;
+
+  /**
+   * The offset of the record that has raised the time; negative until that happens in this task.
+   */
+  private long raisedAtOffset = -1;
+
+  private int slowestSender = -1;
 
   /** Of a repartition topic: the last mark of each sender. */
   private Envelope.SenderTime[] senders = {};
@@ -70,11 +78,13 @@ final class Input<K, V> {
     this.fetchedOffset = start.offset();
     this.timeMs = start.timeMs();
     this.byClock = start.byClock();
+    this.silence = new Silence(partition, start, task);
+    stage.timeOrigin = this::timeOrigin;
     stage.onSourceTime(timeMs, byClock);
   }
 
   /**
-   * @param mayIdle whether it follows the wall clock also if it has had no record itself
+   * @param mayIdle whether it follows a clock also if it has had no record itself
    */
   void onFetched(Fetched answer, boolean mayIdle) {
     for (StoredRecord record : answer.records()) {
@@ -86,21 +96,40 @@ final class Input<K, V> {
     if (waiting.isEmpty()) {
       offset = fetchedOffset;
     }
-    boolean isQuiet = waiting.isEmpty() && fetchedOffset >= answer.highWatermark();
-    if (!isQuiet || source.isInternal() || !needsTime || !(mayIdle || timeMs != Times.NONE)) {
-      quietSinceMs = NOT_QUIET;
-      return;
-    }
-    long idleAfterMs = task.layout().topology().idleAfterMs();
-    quietSinceMs = Math.min(quietSinceMs, answer.asked().nowMs());
-    if (answer.asked().nowMs() - quietSinceMs >= idleAfterMs) {
-      raiseTime(answer.asked().timestampMs() - idleAfterMs, true);
+    boolean isAtEnd = waiting.isEmpty() && fetchedOffset >= answer.highWatermark();
+    if (isAtEnd && needsTime && !source.isInternal()) {
+      raiseTime(silence.onAtEnd(answer.asked(), mayIdle || timeMs != Times.NONE), true);
+    } else {
+      silence.onRecords();
     }
   }
 
-  /** Producers may have been cut off, too. */
   void onFetchFailed() {
-    quietSinceMs = NOT_QUIET;
+    silence.onFetchFailed();
+  }
+
+  /** Whether the time of a quiet partition has gone on far enough to be committed. */
+  boolean hasClockMoved(InputOffset sealed) {
+    return !source.isInternal() && silence.isCommitDue(sealed, offset());
+  }
+
+  Optional<TimeWait> timeWait() {
+    return slowestSender >= 0 && (byClock || timeMs == Times.NONE)
+        ? Optional.of(TimeWait.forSender(partition, slowestSender))
+        : silence.explain(timeMs);
+  }
+
+  /** The record that the time comes from. A mark tells only its sender. */
+  private String timeOrigin() {
+    if (source.isInternal()) {
+      return "a record%s before %s"
+          .formatted(
+              slowestSender < 0 ? "" : " in partition " + slowestSender + " of the input",
+              source.name());
+    }
+    return raisedAtOffset < 0
+        ? "a record of %s before offset %s".formatted(partition, offset)
+        : "the record of %s at offset %s".formatted(partition, raisedAtOffset);
   }
 
   private boolean raiseTime(long toMs, boolean fromClock) {
@@ -170,6 +199,7 @@ final class Input<K, V> {
     Envelope.SenderTime least =
         Collections.min(
             Arrays.asList(senders), Comparator.comparingLong(Envelope.SenderTime::timeMs));
+    slowestSender = Arrays.asList(senders).indexOf(least);
     raiseTime(least.timeMs(), least.byClock());
   }
 
@@ -232,15 +262,21 @@ final class Input<K, V> {
       return timestamp == null ? Times.NONE : Times.of(timestamp);
     }
 
+    private boolean isTooFarAhead(long atMs) {
+      return atMs > task.now().timestampMs() + task.layout().topology().time().maxAheadMs();
+    }
+
     private void check(long atMs) {
       if (atMs < 0) {
         throw new GofkaException.BadData("the record has no timestamp, or one before 1970", null);
       }
-      if (atMs > task.now().timestampMs() + MAX_AHEAD_MS) {
+      if (needsTime && isTooFarAhead(atMs)) {
         throw new GofkaException.BadData(
-            "the timestamp %s is more than an hour ahead of the wall clock, %s: one of the two is wrong"
+            "the timestamp %s is more than %s ahead of the wall clock, %s: one of the two is wrong. If neither is, raise app.maxTimeAhead(…)"
                 .formatted(
-                    Instant.ofEpochMilli(atMs), Instant.ofEpochMilli(task.now().timestampMs())),
+                    Instant.ofEpochMilli(atMs),
+                    Times.text(task.layout().topology().time().maxAheadMs()),
+                    Instant.ofEpochMilli(task.now().timestampMs())),
             null);
       }
     }
@@ -262,7 +298,24 @@ final class Input<K, V> {
 
     /** Time rises before the record is passed on. Returns whether something may be due by that. */
     boolean raisesTime() {
-      return !source.isInternal() && raiseTime(timestampMs, false) && needsTime;
+      // A time that counts nowhere is committed, too, and a later version with windows begins
+      // there.
+      if (source.isInternal() || (!needsTime && isTooFarAhead(timestampMs))) {
+        return false;
+      }
+      if (!raiseTime(timestampMs, false) || !needsTime) {
+        return false;
+      }
+      raisedAtOffset = record.offset();
+      if (timestampMs > task.now().timestampMs() + NOTICED_AHEAD_MS) {
+        task.warn(
+            TaskEffect.Subject.AHEAD,
+            null,
+            () ->
+                "The timestamp %s of %s is ahead of the wall clock, and can make the records behind it late. To refuse such records, lower app.maxTimeAhead(…)"
+                    .formatted(Instant.ofEpochMilli(timestampMs), timeOrigin()));
+      }
+      return true;
     }
 
     @Override

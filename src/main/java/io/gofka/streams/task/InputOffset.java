@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param offset the next one to read
  * @param timeMs the time of the input there, or {@link Times#NONE}
- * @param byClock that time comes from the wall clock, and not from a record
+ * @param byClock that time comes from the topic's clock or the wall clock, and not from a record
  */
 public record InputOffset(long offset, long timeMs, boolean byClock) {
   private static final String PREFIX = "gofka-streams/";

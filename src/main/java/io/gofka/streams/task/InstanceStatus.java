@@ -9,11 +9,15 @@ import java.util.Optional;
 
 /** A {@link StreamsStatus}. */
 public record InstanceStatus(
-    State state, Optional<Throwable> failure, boolean isConnected, List<TaskStatus> all)
+    State state,
+    Optional<Throwable> failure,
+    Optional<String> problem,
+    boolean isConnected,
+    List<TaskStatus> all)
     implements StreamsStatus {
   /** Of an instance that runs. */
   public InstanceStatus(List<TaskStatus> all) {
-    this(State.RUNNING, Optional.empty(), true, all);
+    this(State.RUNNING, Optional.empty(), Optional.empty(), true, all);
   }
 
   @Override
@@ -31,7 +35,7 @@ public record InstanceStatus(
     for (TaskStatus task : all) {
       String time =
           task.time().map(Instant::toString).orElse("none")
-              + task.problem().map(problem -> ": " + problem).orElse("");
+              + task.problem().or(task::waiting).map(text -> ": " + text).orElse("");
       table.append(
           row.formatted(
               task.id(),
@@ -42,6 +46,7 @@ public record InstanceStatus(
               task.skipped(),
               time));
     }
+    problem.ifPresent(text -> table.append(text).append('\n'));
     return table.toString();
   }
 }

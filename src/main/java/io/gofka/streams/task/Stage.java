@@ -23,11 +23,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** One operator in one task: where its records go, how far its time is, and what is due. */
 final class Stage implements OperatorContext {
@@ -44,6 +46,9 @@ final class Stage implements OperatorContext {
   /** Only where a repartition topic is written behind which time counts. */
   final Marks marks;
 
+  /** Only for a source: names the record that its time comes from. */
+  Supplier<String> timeOrigin;
+
   private final TaskContext task;
   private final TimedState timedState;
   private final Operator<Object, Object> operator;
@@ -58,7 +63,7 @@ final class Stage implements OperatorContext {
   /** What it would pass on by {@link #lookAhead}. */
   private long aheadMs;
 
-  /** Its time comes from the wall clock, and not from a record. */
+  /** Its time comes from a clock, and not from a record. */
   private boolean byClock;
 
   private long records;
@@ -278,11 +283,22 @@ final class Stage implements OperatorContext {
                     task.id,
                     Instant.ofEpochMilli(timeMs),
                     byClock
-                        ? "Time has followed the wall clock, because no records came for %s. To load history, or for producers that pause, raise app.idleAfter(…); time goes back only after: gofka streams reset %s"
-                            .formatted(
-                                Times.text(task.layout().topology().idleAfterMs()),
-                                task.layout().topology().name())
-                        : "If records are so far out of order, raise the grace before it"));
+                        ? Silence.remedy(task.setup)
+                        : "That time comes from %s. If records are so far out of order, raise the grace before it"
+                            .formatted(slowestSource().timeOrigin.get())));
+  }
+
+  private Stage slowestSource() {
+    return inputs.stream()
+        .min(Comparator.comparingLong(input -> input.passedOnMs))
+        .map(Stage::slowestSource)
+        .orElse(this);
+  }
+
+  /** Adds when the next entry is due, if there is an entry and time follows a clock. */
+  Optional<TimeWait> withDeadline(TimeWait wait) {
+    return Optional.ofNullable(byClock && timeMs != Times.NONE ? firstDue(Times.FOREVER_MS) : null)
+        .map(due -> wait.withDeadline(node, task.now().timestampMs() + due.lastMs - timeMs));
   }
 
   @Override

@@ -57,6 +57,7 @@ public final class Task {
 
   private final Map<TopicPartition, Input<?, ?>> inputs = new LinkedHashMap<>();
   private final List<Input<?, ?>> allInputs;
+  private final TimeWaits waits;
   private boolean mayIdle;
 
   /**
@@ -103,6 +104,7 @@ public final class Task {
         stages.stream().filter(stage -> setup.layout().topology().needsTime(stage.node)).toList();
     this.calling = stages.stream().filter(stage -> stage.calls != null).toList();
     this.allInputs = List.copyOf(inputs.values());
+    this.waits = new TimeWaits(allInputs, timed, setup.hasPauses());
   }
 
   public TaskId id() {
@@ -123,6 +125,11 @@ public final class Task {
    */
   public void onApplicationHasRecords() {
     mayIdle = true;
+  }
+
+  /** Quiet partitions take their time from it with the next answer to a fetch. */
+  public void onClocks(TopicClocks.Snapshot clocks) {
+    task.clocks = clocks;
   }
 
   /**
@@ -273,7 +280,9 @@ public final class Task {
 
   private boolean hasMoved(TopicPartition input) {
     InputOffset sealed = sealedOffsets.get(input);
-    return sealed == null || sealed.offset() != inputs.get(input).offset().offset();
+    return sealed == null
+        || inputs.get(input).hasClockMoved(sealed)
+        || sealed.offset() != inputs.get(input).offset().offset();
   }
 
   /** Whether the batch before has been committed, and no call is open. */
@@ -388,6 +397,7 @@ public final class Task {
         counts.stream().mapToLong(TaskStatus.Counts::late).sum(),
         task.skipped,
         problem,
+        waits.current(nowMs),
         counts);
   }
 }

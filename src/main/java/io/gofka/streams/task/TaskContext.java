@@ -31,6 +31,7 @@ final class TaskContext {
   private final Map<TaskEffect.Subject, Long> warnedAtMs = new EnumMap<>(TaskEffect.Subject.class);
   private Now now;
   long skipped;
+  TopicClocks.Snapshot clocks = TopicClocks.Snapshot.NONE;
 
   /** The step that runs, and the stage in which it is, or has failed. */
   Step step;

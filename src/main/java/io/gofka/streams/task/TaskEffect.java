@@ -12,6 +12,7 @@ public sealed interface TaskEffect {
   enum Subject {
     LATE,
     LATE_BY_CLOCK,
+    AHEAD,
     WRONG_PARTITION,
     TRIED_AGAIN,
     GIVEN_UP

@@ -6,6 +6,7 @@ import io.gofka.streams.state.Store;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Topology;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -22,4 +23,14 @@ public record TaskSetup(
     Function<String, Optional<TopicShape>> topics,
     HandlerPolicy policy,
     boolean hasPauses,
-    Tracer tracer) {}
+    Tracer tracer) {
+  private static final long DRIVER_IDLE_AFTER_MS = 10_000;
+
+  /**
+   * Empty where quiet partitions follow {@link TopicClocks}, which the test driver doesn't have.
+   */
+  OptionalLong idleAfterMs() {
+    OptionalLong chosen = layout.topology().time().idleAfterMs();
+    return hasPauses ? chosen : OptionalLong.of(chosen.orElse(DRIVER_IDLE_AFTER_MS));
+  }
+}

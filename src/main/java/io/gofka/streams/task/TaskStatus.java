@@ -22,6 +22,7 @@ public record TaskStatus(
     long late,
     long skipped,
     Optional<String> problem,
+    Optional<TimeWait> timeWait,
     List<Counts> operators)
     implements StreamsStatus.Task {
   /**
@@ -33,5 +34,10 @@ public record TaskStatus(
   @Override
   public int partition() {
     return id.partition();
+  }
+
+  @Override
+  public Optional<String> waiting() {
+    return timeWait.map(TimeWait::text);
   }
 }

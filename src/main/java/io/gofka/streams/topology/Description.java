@@ -36,7 +36,6 @@ import java.util.regex.Pattern;
 /** {@link Streams}: collects the nodes, and the names that they use. */
 public final class Description implements Streams {
   private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]+");
-  private static final long DEFAULT_IDLE_AFTER_MS = 10_000;
 
   private final String name;
   private final BiFunction<Description, Gofka, InstanceBuilder> instances;
@@ -47,7 +46,7 @@ public final class Description implements Streams {
   private final Set<String> topicsRead = new HashSet<>();
   private final Set<String> inputNames = new HashSet<>();
   private HandlerPolicy policy = HandlerPolicy.FOREVER;
-  private long idleAfterMs = DEFAULT_IDLE_AFTER_MS;
+  private TimeSettings time = TimeSettings.DEFAULT;
   private Topology finished;
 
   /**
@@ -131,7 +130,14 @@ public final class Description implements Streams {
   @Override
   public Streams idleAfter(Duration duration) {
     requireOpen();
-    idleAfterMs = Times.of(duration, 1, "idleAfter");
+    time = time.withIdleAfter(Times.of(duration, 1, "idleAfter"));
+    return this;
+  }
+
+  @Override
+  public Streams maxTimeAhead(Duration duration) {
+    requireOpen();
+    time = time.withMaxAhead(Times.of(duration, 0, "maxTimeAhead"));
     return this;
   }
 
@@ -188,7 +194,7 @@ public final class Description implements Streams {
         List.copyOf(globalTables.values()),
         Map.copyOf(partitions),
         policy,
-        idleAfterMs);
+        time);
   }
 
   Node add(

@@ -21,7 +21,7 @@ public final class Topology {
   private final List<TypedTopic<?, ?>> globalTables;
   private final Map<String, Integer> wantedPartitions;
   private final HandlerPolicy policy;
-  private final long idleAfterMs;
+  private final TimeSettings time;
   private final List<Subtopology> subtopologies;
   private final Map<String, Node> readers = new HashMap<>();
   private final Map<Node, List<Source<?, ?>>> sourcesBefore = new HashMap<>();
@@ -36,14 +36,14 @@ public final class Topology {
       List<TypedTopic<?, ?>> globalTables,
       Map<String, Integer> wantedPartitions,
       HandlerPolicy policy,
-      long idleAfterMs) {
+      TimeSettings time) {
     this.name = name;
     this.nodes = nodes;
     this.names = names;
     this.globalTables = globalTables;
     this.wantedPartitions = wantedPartitions;
     this.policy = policy;
-    this.idleAfterMs = idleAfterMs;
+    this.time = time;
     DisjointSets<Node> connected = new DisjointSets<>(nodes);
     for (Node node : nodes) {
       Set<Source<?, ?>> before = new LinkedHashSet<>();
@@ -114,8 +114,8 @@ public final class Topology {
     return policy;
   }
 
-  public long idleAfterMs() {
-    return idleAfterMs;
+  public TimeSettings time() {
+    return time;
   }
 
   /** The user's topics that must exist: inputs, global tables, outputs, dead letters. */

@@ -387,6 +387,38 @@ class InstanceRulesTest {
     assertTrue(running.closed().subscribeAsCompletionStage().isDone());
   }
 
+  @Test
+  void statusNamesAMissingOutputUntilItExists() {
+    app.stream(IN).to(Topic.ofStrings("missing"));
+    RunningStreams running = start(app);
+    assertTrue(running.status().problem().orElseThrow().endsWith("gofka topics create missing"));
+
+    cluster.create("missing", 1, Map.of());
+    pass(5);
+    assertEquals(Optional.empty(), running.status().problem());
+  }
+
+  @Test
+  void pausedInstanceAnswersQueriesAndProcessesNothingUntilItResumes() {
+    var counts = app.stream(IN).aggregate("n", count());
+    counts.changes().map(n -> n.after().toString()).to(OUT);
+    RunningStreams running = start(app);
+    send(0, "a");
+
+    running.pause();
+    send(0, "a");
+    var answer = running.get(counts, "a").subscribeAsCompletionStage();
+    pass(60);
+    assertEquals(ConsumerStatus.State.PAUSED, running.status().state());
+    assertEquals(Optional.of(1L), answer.getNow(Optional.empty()));
+    assertEquals(List.of("1"), output);
+
+    running.resume();
+    pass(2);
+    assertEquals(ConsumerStatus.State.RUNNING, running.status().state());
+    assertEquals(List.of("1", "2"), output);
+  }
+
   private static void countByKey(Streams streams) {
     streams.stream(IN).aggregate("n", count()).changes().map(n -> n.after().toString()).to(OUT);
   }

@@ -28,6 +28,7 @@ class ReporterTest {
         0,
         0,
         Optional.empty(),
+        Optional.empty(),
         List.of(new TaskStatus.Counts(4, records, 1)));
   }
 

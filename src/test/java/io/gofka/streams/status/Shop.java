@@ -54,6 +54,7 @@ public final class Shop {
         phase == Phase.STUCK
             ? Optional.of("hourly fails at offset 4711:\nlong overflow")
             : Optional.empty(),
+        Optional.empty(),
         phase == Phase.RESTORING
             ? Optional.of(new InstanceReport.Restore(62, Optional.of(9_000L)))
             : Optional.empty());

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.streams.StreamsStatus.Phase;
+import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,5 +107,33 @@ class SummaryTest {
     Summary app = summary(1, report("a", 0, task("orders-0", Phase.STUCK, 0, -1)));
     assertTrue(SummaryJson.of(app, app.tasks(), true).encode().contains("long overflow"));
     assertFalse(SummaryJson.of(app, app.tasks(), false).encode().contains("long overflow"));
+  }
+
+  @Test
+  void holderWithAQuietInputSaysUntilWhenItWaits() {
+    var quiet =
+        new InstanceReport.Task(
+            new TaskId("orders", 1),
+            Phase.RUNNING,
+            0,
+            Optional.empty(),
+            0,
+            0,
+            0,
+            Optional.empty(),
+            Optional.of("its time stands until noon"),
+            Optional.empty());
+    var report =
+        report(
+            "a",
+            0,
+            task("orders-0", Phase.RUNNING, 0, 0),
+            quiet,
+            task("by-customer-0", Phase.RUNNING, 0, -1),
+            task("by-customer-1", Phase.RUNNING, 0, -1));
+
+    assertEquals(
+        "orders-1 holds time back, also for by-customer: its time stands until noon",
+        summary(1, report).holder().orElseThrow().sentence());
   }
 }

@@ -414,7 +414,7 @@ class FailuresTest {
             "a key or value can't be decoded: .*4 bytes can't be read from 1 bytes",
             "a key or value can't be decoded: .*",
             "the record has no timestamp, or one before 1970",
-            "the timestamp 1970-01-01T01:16:40.001Z is more than an hour ahead of the wall clock, 1970-01-01T00:16:40Z: one of the two is wrong"),
+            "the timestamp 1970-01-01T01:16:40.001Z is more than 1h ahead of the wall clock, 1970-01-01T00:16:40Z: one of the two is wrong. If neither is, raise app.maxTimeAhead(…)"),
         reasons(task));
     assertEquals(7, task.timeMs());
   }

@@ -13,6 +13,7 @@ import io.gofka.client.Topic;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.Streams;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class InputTest {
   private static final Topic<String, String> OTHER = Topic.ofStrings("other");
   private static final Topic<String, String> OUT = Topic.ofStrings("out");
 
-  private final Streams app = Streams.named("app");
+  private final Streams app = Streams.named("app").idleAfter(Duration.ofSeconds(10));
 
   private OwnedTask merging() {
     app.stream(IN).merge(app.stream(OTHER)).to(OUT);
@@ -259,7 +260,7 @@ class InputTest {
     task.runAndCommit();
     assertEquals(
         List.of(
-            "A record of 1970-01-01T00:00:00.009Z is late for sorted sorted in task in-0, whose time is 1970-01-01T00:00:00.010Z. If records are so far out of order, raise the grace before it"),
+            "A record of 1970-01-01T00:00:00.009Z is late for sorted sorted in task in-0, whose time is 1970-01-01T00:00:00.010Z. That time comes from the record of in-0 at offset 0. If records are so far out of order, raise the grace before it"),
         warnings(task));
 
     task.openAgain();
@@ -271,6 +272,37 @@ class InputTest {
             "A record of 1970-01-01T00:00:00.020Z is late for sorted sorted in task in-0, whose time is 1970-01-01T00:16:40Z. Time has followed the wall clock, because no records came for 10s. To load history, or for producers that pause, raise app.idleAfter(…); time goes back only after: gofka streams reset app"),
         warnings(task));
     assertEquals(2, task.status().late());
+  }
+
+  @Test
+  void timestampAheadIsNamedWhenItIsReadAndWhenItMakesARecordLate() {
+    var task = sorting();
+    task.fetch("in", "a=1@10", "a=2@" + (WALL_CLOCK_MS + 3_000_000), "a=3@11");
+    task.run();
+
+    List<String> warnings = warnings(task);
+    assertEquals(2, warnings.size());
+    warnings.forEach(text -> assertTrue(text.contains("the record of in-0 at offset 1"), text));
+  }
+
+  @Test
+  void limitForTimestampsAheadIsASetting() {
+    app.maxTimeAhead(Duration.ofSeconds(1));
+    var task = sorting();
+    task.fetch("in", "a=1@" + (WALL_CLOCK_MS + 1_000), "a=2@" + (WALL_CLOCK_MS + 1_001));
+
+    assertEquals(WALL_CLOCK_MS + 1_000, task.timeMs());
+    assertTrue(task.status().problem().orElseThrow().contains("more than 1s ahead"));
+  }
+
+  @Test
+  void timestampFarAheadPassesWhereNoTimeCountsAndLeavesTheCommittedTimeAlone() {
+    app.stream(IN).to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("in", "a=1@10", "a=2@99000000");
+
+    assertEquals(list("a=1@10 a=2@99000000"), task.output());
+    assertEquals(10, task.timeMs());
   }
 
   private static List<String> warnings(OwnedTask task) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class MarksTest {
   private static final String MOVED = "app.moved.repartition";
 
-  private final Streams app = Streams.named("app");
+  private final Streams app = Streams.named("app").idleAfter(ofMillis(10_000));
   private final KeyedStream<String, String> moved =
       app.stream(Topic.ofStrings("in"))
           .grace(ofMillis(5))

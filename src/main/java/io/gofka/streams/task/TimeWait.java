@@ -1,0 +1,54 @@
+package io.gofka.streams.task;
+
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.topology.Node;
+import java.time.Instant;
+
+/** Why the windows and timers behind a task wait although it has read its input, and until when. */
+public record TimeWait(Reason reason, String text) {
+  public enum Reason {
+    FIRST_RECORD,
+    PRODUCER,
+    CLOCK,
+    SENDER
+  }
+
+  static TimeWait forFirstRecord(TopicPartition input) {
+    return new TimeWait(
+        Reason.FIRST_RECORD, input + " has no time until the application gets its first record");
+  }
+
+  static TimeWait forProducer(TopicPartition input, long untilMs) {
+    return new TimeWait(
+        Reason.PRODUCER,
+        "%s gets no records. Its time stands until a record comes or until %s, in case a producer is delayed; app.idleAfter(…) sets this wait"
+            .formatted(input, toSecond(untilMs)));
+  }
+
+  static TimeWait forClock(TopicPartition input, String clock, long behindMs) {
+    return new TimeWait(
+        Reason.CLOCK,
+        "%s is quiet, and its time follows %s".formatted(input, clock)
+            + (behindMs > 0
+                ? ". Windows close about %s seconds after their end and grace"
+                    .formatted(behindMs / 1_000)
+                : ""));
+  }
+
+  static TimeWait forSender(TopicPartition input, int sender) {
+    return new TimeWait(
+        Reason.SENDER,
+        "%s has the time of its slowest sender, the task of partition %s".formatted(input, sender));
+  }
+
+  TimeWait withDeadline(Node node, long timestampMs) {
+    return new TimeWait(
+        reason,
+        "%s. Without new records, %s is next due at about %s"
+            .formatted(text, node, toSecond(timestampMs)));
+  }
+
+  private static Instant toSecond(long timestampMs) {
+    return Instant.ofEpochSecond(timestampMs / 1_000);
+  }
+}

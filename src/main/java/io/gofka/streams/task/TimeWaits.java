@@ -1,0 +1,41 @@
+package io.gofka.streams.task;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the {@link TimeWait} of a task. That reads state, so the result is kept for a second. */
+final class TimeWaits {
+  private static final long KEEP_MS = 1_000;
+
+  private final List<Input<?, ?>> inputs;
+  private final List<Stage> timed;
+  private final long keepMs;
+  private Optional<TimeWait> found = Optional.empty();
+  private long keptUntilMs = Long.MIN_VALUE;
+
+  TimeWaits(List<Input<?, ?>> inputs, List<Stage> timed, boolean hasPauses) {
+    this.keepMs = hasPauses ? KEEP_MS : 0;
+    this.inputs = inputs.stream().filter(Input::needsTime).toList();
+    this.timed = timed;
+  }
+
+  Optional<TimeWait> current(long nowMs) {
+    if (nowMs >= keptUntilMs) {
+      keptUntilMs = nowMs + keepMs;
+      found =
+          inputs.stream()
+              .min(Comparator.comparingLong(Input::shownTimeMs))
+              .flatMap(Input::timeWait)
+              .map(this::withDeadline);
+    }
+    return found;
+  }
+
+  private TimeWait withDeadline(TimeWait wait) {
+    return timed.stream()
+        .flatMap(stage -> stage.withDeadline(wait).stream())
+        .findFirst()
+        .orElse(wait);
+  }
+}

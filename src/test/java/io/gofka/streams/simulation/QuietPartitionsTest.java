@@ -1,0 +1,402 @@
+package io.gofka.streams.simulation;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.TopicPartition;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.simulation.World;
+import io.gofka.streams.RunningStreams;
+import io.gofka.streams.StreamsStatus;
+import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When windows close with default settings, and which records are late. */
+@InCi
+@ExtendWith(QuietLogs.class)
+class QuietPartitionsTest {
+  private static final Instant MIDNIGHT = Instant.parse("2026-01-02T00:00:00Z");
+  private static final Duration GRACE = ofSeconds(5);
+  private static final Duration MONTH = ofDays(30);
+
+  /** For each application on the way: looks at the offsets, fetches, marks and commits. */
+  private static final long SLACK_SECONDS = 6;
+
+  private final World world = new World(0, false, 50_000_000);
+  private long sent;
+
+  @Test
+  void onlyProducerOfAPartitionLosesNothingWhenItIsAwayFor119Seconds() {
+    var app = startAt("23:00", ofSeconds(1));
+    app.startInstance();
+    sendUntil("23:03", app, 0, 1);
+    sendUntil("23:04:59", app, 0);
+    IntStream.range(0, 119).forEach(second -> send(app, 1, at("23:03").plusSeconds(second)));
+
+    assertCompleteAt("23:08", app);
+  }
+
+  @Test
+  void recordThatIsDelayedFor119SecondsCountsInAQuietPartition() {
+    var app = startAt("23:00", ofSeconds(1));
+    sendUntil("23:04:59", app, 0);
+    send(app, 1, at("23:03"));
+
+    assertCompleteAt("23:08", app);
+  }
+
+  @Test
+  void onlyGraceHelpsWhenAnotherProducerKeepsWritingToThePartition() {
+    var app = startAt("23:00", ofSeconds(1));
+    sendUntil("23:01", app, 0, 1);
+    app.send("in", 1, at("23:00:30"), 30);
+    app.send("in", 1, at("23:00:56"), 56);
+    runUntil("23:01:05");
+
+    assertEquals(List.of(30L), app.late);
+  }
+
+  @Test
+  void partitionUnusedForAMonthDelaysResultsBy155SecondsAlsoOnAnotherInstance() {
+    var app = startAt("23:00", ofMinutes(1));
+    app.startInstance();
+    send(app, 1, now().minus(MONTH));
+    sendUntil("23:04", app, 0);
+
+    assertWritten(app, at("23:01"), "23:03:35", 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void topicThatIsEmptyOrUnusedForAMonthDelaysResultsBy13Minutes(boolean isEmpty) {
+    runUntil("23:00");
+    var app = new TimedApplication(world, ofMinutes(1), GRACE, "in", "unused");
+    app.startInstance();
+    if (!isEmpty) {
+      app.send("unused", 0, now().minus(MONTH), 1);
+    }
+    sendUntil("23:14", app, 0);
+
+    assertWritten(app, at("23:01"), "23:13:35", 1);
+  }
+
+  @Test
+  void historyLosesNothingByALateStartByPausesOrInARarelyUsedPartition() {
+    var app = startAt("23:00", ofSeconds(1));
+    runUntil("23:04");
+    Instant first = now().minus(MONTH);
+    for (int day = 0; day < 4; day++) {
+      send(app, 0, first.plus(ofDays(day)));
+      TimedApplication.runUntil(world, now().plusSeconds(119));
+      send(app, 0, first.plus(ofDays(day)));
+    }
+    send(app, 1, first.plus(ofDays(3)));
+
+    assertCompleteAt("23:15", app);
+  }
+
+  @Test
+  @InLongRuns
+  void lastHourOfHistoryThatEndsAtTenPastCloses53MinutesLater() {
+    var app = startAt("22:00", ofHours(1));
+    runUntil("22:01");
+    send(app, 0, at("23:10").minus(MONTH));
+
+    assertCompleteAt("22:54", app);
+    assertWritten(app, MIDNIGHT.minus(MONTH), "22:53:35", 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5})
+  void shortWindowsOfOneApplicationAreNotLateForAnother(int graceSeconds) {
+    var first = startAt("23:00", ofSeconds(20));
+    var second = readerOf(first, ofSeconds(40), ofSeconds(graceSeconds));
+    sendUntil("23:04", first, 0);
+
+    assertCompleteAt("23:10", second);
+  }
+
+  @Test
+  @InLongRuns
+  void dayHasItsLastHourWhenAPartitionIsAlwaysQuiet() {
+    var hourly = startAt("22:59", ofHours(1));
+    var daily = readerOf(hourly, ofDays(1), GRACE);
+    sendSparselyUntil("00:00", hourly, 0);
+
+    assertCompleteAt("00:06", daily);
+    assertWritten(hourly, MIDNIGHT, "00:02:35", 1);
+    assertWritten(daily, MIDNIGHT, "00:05:10", 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 300})
+  @InLongRuns
+  void dayHasItsLastHourWhenAPartitionFirstFallsQuietInThatHour(int graceSeconds) {
+    var hourly = startAt("22:59", ofHours(1));
+    var daily = readerOf(hourly, ofDays(1), ofSeconds(graceSeconds));
+    sendUntil("23:01", hourly, 0, 1);
+    sendSparselyUntil("23:30", hourly, 0, 1);
+    sendSparselyUntil("00:00", hourly, 0);
+
+    assertCompleteAt("00:11", daily);
+  }
+
+  @Test
+  @InLongRuns
+  void chainOfThreeReportsTheLastHourAsLateWhenItsInputStops() {
+    var daily = chainWhoseInputStops(GRACE, GRACE);
+
+    assertEquals(120, daily.total());
+    assertEquals(List.of(sent - 120), daily.late);
+  }
+
+  @Test
+  @InLongRuns
+  void chainOfThreeIsCompleteWithFiveMinutesOfGraceForEachUpstreamApplication() {
+    assertCompleteAt("00:25", chainWhoseInputStops(ofMinutes(5), ofMinutes(10)));
+  }
+
+  /** Both inputs before the daily sums are busy at 23:00, so that hour has the least delay. */
+  private TimedApplication chainWhoseInputStops(Duration hourlyGrace, Duration dailyGrace) {
+    var minutes = startAt("22:59", ofMinutes(1));
+    var hourly = readerOf(minutes, ofHours(1), hourlyGrace);
+    var daily = readerOf(hourly, ofDays(1), dailyGrace);
+    sendUntil("23:01:10", minutes, 0, 1);
+    hourly.send("in", 1, at("23:01"), 0);
+    sendSparselyUntil("23:59:30", minutes, 0, 1);
+    runUntil("00:06");
+    return daily;
+  }
+
+  @Test
+  @InLongRuns
+  void resultOfAWriterThatIsDownOverMidnightIsReportedAsLate() {
+    var hourly = startAt("22:59", ofHours(1));
+    var daily = readerOf(hourly, ofDays(1), GRACE);
+    hourly.send("in", 0, now(), 22);
+    runUntil("23:29");
+    hourly.send("in", 0, now(), 23);
+    runUntil("23:30");
+    hourly.stop();
+    runUntil("00:30");
+    hourly.startInstance();
+    sendUntil("00:31", hourly, 0, 1);
+
+    assertEquals(22, daily.total());
+    assertEquals(List.of(23L), daily.late);
+  }
+
+  @Test
+  void quietPartitionsContinueFromTheirCommittedTimeAfterARestart() {
+    var app = startAt("23:00", ofMinutes(5));
+    send(app, 0, now());
+    runUntil("23:06:45");
+    app.stop();
+    runUntil("23:30");
+    app.startInstance();
+
+    runUntil("23:30:45");
+    assertEquals(List.of(), app.results, "the outage doesn't count");
+    assertCompleteAt("23:31:30", app);
+  }
+
+  @Test
+  void quietPartitionStaysQuietWhenItMoves() {
+    var app = startAt("23:00", ofMinutes(2));
+    send(app, 0, now());
+    runUntil("23:03:30");
+    app.startInstance();
+
+    assertCompleteAt("23:05:15", app);
+  }
+
+  @Test
+  void timeOfTenSecondsAgoStandsFor140SecondsAfterAnUpgrade() {
+    runUntil("23:00");
+    var app = new TimedApplication(world, ofMinutes(1), GRACE, "in");
+    app.startInstance(
+        new TimedApplication(world, ofMinutes(1), GRACE, "in").app.idleAfter(ofSeconds(10)));
+    send(app, 0, now());
+    assertCompleteAt("23:01:20", app);
+    app.stop();
+    app.startInstance();
+    runUntil("23:01:30");
+    Instant committed = task(app, 1).time().orElseThrow();
+
+    assertTrue(committed.isAfter(at("23:01:04")), committed.toString());
+    runUntil("23:03:30");
+    assertEquals(committed, task(app, 1).time().orElseThrow());
+    runUntil("23:03:45");
+    assertTrue(task(app, 1).time().orElseThrow().isAfter(committed));
+  }
+
+  @Test
+  void timestamp50MinutesAheadRaisesOnlyItsPartition() {
+    var app = startAt("23:00", ofMinutes(1));
+    app.send(0, at("23:50"));
+    runUntil("23:05");
+    send(app, 1, at("23:03:01"));
+
+    assertCompleteAt("23:08", app);
+  }
+
+  @Test
+  void threeRecordsHaveTheirResultAfter165Seconds() {
+    var app = startAt("23:00", ofSeconds(10));
+    runUntil("23:01");
+    sendUntil("23:01:03", app, 0);
+
+    assertCompleteAt("23:04", app);
+    assertWritten(app, at("23:01:10"), "23:03:45", 1);
+  }
+
+  @Test
+  void statusSaysWhyAWindowWaitsAndUntilWhen() {
+    var app = startAt("23:00", ofHours(1));
+    runUntil("23:05");
+    assertContains("until the application gets its first record", task(app, 1).waiting());
+    send(app, 0, now());
+
+    runUntil("23:05:10");
+    assertContains("until a record comes or until 2026-01-01T23:07:3", task(app, 1).waiting());
+    runUntil("23:08");
+    assertContains("in-1 is quiet", task(app, 1).waiting());
+    assertContains("next due at about 2026-01-02T00:02:3", ownerOf(app, 0).status());
+  }
+
+  @Test
+  void resultsWaitWhileAnInstanceProcessesNothing() {
+    var app = startAt("23:00", ofSeconds(1));
+    app.startInstance();
+    Instant past = now().minus(MONTH);
+    send(app, 0, past);
+    runUntil("23:01");
+    ownerOf(app, 0).pause();
+    send(app, 0, past);
+    runUntil("23:10");
+    assertEquals(List.of(), app.results);
+    assertEquals(past, task(app, 1).time().orElseThrow());
+
+    ownerOf(app, 0).resume();
+    send(app, 1, past);
+    assertCompleteAt("23:13", app);
+  }
+
+  @Test
+  void outageOfALeaderDoesNotCountAsSilence() {
+    var app = startAt("23:00", ofSeconds(1));
+    send(app, 0, now());
+    runUntil("23:04");
+    app.cluster.log(new TopicPartition("in", 1)).loseLeader(600 * World.SECONDS);
+    runUntil("23:15");
+    send(app, 1, at("23:04"));
+
+    assertCompleteAt("23:18", app);
+  }
+
+  @Test
+  void changeOfLeaderDoesNotBeginTheWaitAgain() {
+    var app = startAt("23:00", ofMinutes(1));
+    sendUntil("23:03", app, 0);
+    app.cluster.log(new TopicPartition("in", 1)).loseLeader(2 * World.SECONDS);
+    sendUntil("23:04", app, 0);
+
+    assertWritten(app, at("23:01"), "23:03:35", 1);
+  }
+
+  private static void assertContains(String expected, Object actual) {
+    assertTrue(actual.toString().contains(expected), actual.toString());
+  }
+
+  private TimedApplication startAt(String time, Duration size) {
+    runUntil(time);
+    var app = new TimedApplication(world, size, GRACE, "in");
+    app.startInstance();
+    return app;
+  }
+
+  private TimedApplication readerOf(TimedApplication writer, Duration size, Duration grace) {
+    var reader = new TimedApplication(world, size, grace, "in");
+    writer.writeTo(reader);
+    reader.startInstance();
+    return reader;
+  }
+
+  private static RunningStreams ownerOf(TimedApplication app, int partition) {
+    return app.running().stream()
+        .filter(each -> each.status().tasks().stream().anyMatch(task -> reads(task, partition)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static StreamsStatus.Task task(TimedApplication app, int partition) {
+    return ownerOf(app, partition).status().tasks().stream()
+        .filter(task -> reads(task, partition))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static boolean reads(StreamsStatus.Task task, int partition) {
+    return task.topics().contains("in") && task.partition() == partition;
+  }
+
+  private void send(TimedApplication app, int partition, Instant timestamp) {
+    app.send(partition, timestamp);
+    sent++;
+  }
+
+  private void sendUntil(String end, TimedApplication app, int... partitions) {
+    sendEvery(ofSeconds(1), end, app, partitions);
+  }
+
+  private void sendSparselyUntil(String end, TimedApplication app, int... partitions) {
+    sendEvery(ofSeconds(20), end, app, partitions);
+  }
+
+  private void sendEvery(Duration interval, String end, TimedApplication app, int... partitions) {
+    while (now().isBefore(at(end))) {
+      IntStream.of(partitions).forEach(partition -> send(app, partition, now()));
+      TimedApplication.runUntil(world, now().plus(interval));
+    }
+  }
+
+  private void assertCompleteAt(String time, TimedApplication app) {
+    runUntil(time);
+    assertEquals(0, app.late.size(), "late records");
+    assertEquals(sent, app.total());
+  }
+
+  private static void assertWritten(
+      TimedApplication app, Instant end, String time, int applications) {
+    var result = app.results.stream().filter(each -> each.end().equals(end)).findFirst();
+    long afterSeconds = Duration.between(at(time), result.orElseThrow().writtenAt()).toSeconds();
+    assertTrue(afterSeconds >= 0 && afterSeconds < applications * SLACK_SECONDS, result.toString());
+  }
+
+  /** Within twelve hours of {@link #MIDNIGHT}. */
+  private static Instant at(String time) {
+    LocalTime local = LocalTime.parse(time);
+    return MIDNIGHT.plusSeconds(local.toSecondOfDay()).minus(ofDays(local.getHour() / 12));
+  }
+
+  private Instant now() {
+    return TimedApplication.now(world);
+  }
+
+  private void runUntil(String time) {
+    TimedApplication.runUntil(world, at(time));
+  }
+}

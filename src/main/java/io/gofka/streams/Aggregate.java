@@ -41,7 +41,10 @@ public interface Aggregate<V, A> {
     return Aggregator.of(codec, empty, add);
   }
 
-  /** For sessions and sliding windows: {@code merge} gets an earlier and a later aggregate. */
+  /**
+   * For sessions and sliding windows: {@code merge} gets an earlier and a later aggregate. It must
+   * be associative.
+   */
   static <V, A> Aggregate<V, A> mergeable(
       Codec<A> codec,
       Supplier<? extends A> empty,

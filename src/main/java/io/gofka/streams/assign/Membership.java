@@ -82,6 +82,9 @@ public final class Membership {
   private static Shape shape(Layout layout, Subtopology subtopology) {
     SortedSet<String> changelogs =
         subtopology.states().stream().map(StateSpec::changelog).collect(toCollection(TreeSet::new));
+    layout
+        .fills(new TaskId(subtopology.name(), 0))
+        .forEach(fill -> changelogs.add(fill.changelog()));
     return new Shape(
         subtopology.sources().stream().map(Source::topicName).collect(toCollection(TreeSet::new)),
         changelogs,

@@ -29,6 +29,7 @@ import io.gofka.streams.state.HeapStore;
 import io.gofka.streams.state.StateWrite;
 import io.gofka.streams.state.StoredState;
 import io.gofka.streams.task.Fetched;
+import io.gofka.streams.task.FillOffsets;
 import io.gofka.streams.task.GlobalRows;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.InstanceStatus;
@@ -43,7 +44,6 @@ import io.gofka.streams.topology.Partitioning;
 import io.gofka.streams.topology.StateSpec;
 import io.gofka.streams.topology.TaskId;
 import io.gofka.streams.topology.Topology;
-import io.gofka.streams.topology.Upgrades;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +91,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
           "this driver runs %s, and %s is another application: start a driver for it"
               .formatted(setup.layout().topology().name(), topology.name()));
     }
-    Upgrades.check(Upgrades.namesAfter(versions), topology.graph());
+    topics.upgrade(versions, topology);
     HandlerPolicy policy =
         topology.policy().end() == HandlerPolicy.End.NONE
             ? HandlerPolicy.of(FailurePolicy.stop().retries(0))
@@ -125,6 +125,8 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
       for (TopicPartition input : setup.layout().inputs(id).keySet()) {
         offsets.put(input, topics.committed(input));
       }
+      FillOffsets.toReadAgain(id, setup, offsets)
+          .forEach(input -> offsets.put(input, InputOffset.at(0)));
       offsets.forEach((input, offset) -> fetched.put(input, offset.offset()));
       inputs.put(id, offsets.keySet());
       tasks.add(new Task(id, setup, offsets, now));

@@ -3,16 +3,20 @@ package io.gofka.streams.driver;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.streams.operator.Envelope;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.SealedBatch;
 import io.gofka.streams.task.TopicShape;
+import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Topology;
+import io.gofka.streams.topology.Upgrades;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** Topics in memory, and the offsets of one group. A topic exists as soon as it is named. */
 final class MemoryTopics {
@@ -27,6 +31,22 @@ final class MemoryTopics {
 
   MemoryTopics(int defaultPartitions) {
     this.defaultPartitions = defaultPartitions;
+  }
+
+  /** Refuses a version that would lose data, and creates the topics of its fills. */
+  void upgrade(List<Graph> versions, Topology next) {
+    var upgrade = new Upgrades(versions, partitions::containsKey, next);
+    Map<String, Long> waiting = new TreeMap<>();
+    logs.keySet().stream()
+        .filter(log -> upgrade.unreadTopics().contains(log.topic()))
+        .flatMap(log -> from(log, committed(log).offset()).stream())
+        .filter(record -> Envelope.of(record) instanceof Envelope.Data)
+        .forEach(record -> waiting.merge(record.topic(), 1L, Long::sum));
+    upgrade.checkWaiting(waiting);
+    Layout layout = layOut(next);
+    upgrade
+        .fills()
+        .forEach(fill -> partitions.put(fill.changelog(), layout.tasksWith(fill.node())));
   }
 
   /** Creates what an application lacks. */

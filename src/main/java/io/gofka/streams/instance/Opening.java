@@ -6,6 +6,7 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.KeyRange;
+import io.gofka.streams.task.FillOffsets;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.Task;
 import io.gofka.streams.task.TaskSetup;
@@ -159,6 +160,9 @@ final class Opening {
             .run(
                 () -> {
                   requireOffsetsOfState();
+                  for (TopicPartition input : FillOffsets.toReadAgain(id, setup, committed)) {
+                    offsets.put(input, InputOffset.at(logs.get(input).logStartOffset()));
+                  }
                   return new Task(id, setup, offsets, parts.threads().now());
                 }),
         task -> {

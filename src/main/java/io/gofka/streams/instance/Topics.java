@@ -4,8 +4,10 @@ import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
+import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.task.TopicShape;
+import io.gofka.streams.topology.Fill;
 import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.InternalTopics;
 import io.gofka.streams.topology.Layout;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +32,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
@@ -97,27 +101,78 @@ final class Topics {
   }
 
   private void prepare(Application application, Runnable next) {
-    List<String> own = topology.graph().internalTopics();
-    Set<String> ofAllVersions = new TreeSet<>(own);
-    application.names().forEach(name -> ofAllVersions.addAll(topicsOf(name)));
+    Set<String> ofAllVersions = new TreeSet<>(topology.graph().internalTopics());
+    Stream.concat(application.names().stream(), topology.graph().names().stream())
+        .forEach(name -> ofAllVersions.addAll(topicsOf(name)));
+    List<Graph> versions = application.versions().stream().map(AppVersion::graph).toList();
+    describeUntilStable(
+        ofAllVersions,
+        () -> {
+          var upgrade = new Upgrades(versions, shapes::containsKey, topology);
+          checkUnused(
+              upgrade,
+              () -> checkFills(upgrade, () -> addVersion(application, upgrade.fills(), next)));
+        });
+  }
+
+  private void addVersion(Application application, List<Fill> fills, Runnable next) {
+    Layout planned = layOut();
+    Map<String, Integer> own = new LinkedHashMap<>();
+    topology.graph().internalTopics().forEach(topic -> own.put(topic, planned.partitions(topic)));
+    for (Fill fill : fills) {
+      LOG.info(
+          "{}: {} is new, and first gets the rows that are there", topology.name(), fill.name());
+      own.put(fill.changelog(), planned.tasksWith(fill.node()));
+    }
+    List<String> ofFills = Fill.possibleIn(topology).stream().map(Fill::changelog).toList();
     Runnable onAllThere =
         () -> {
           layout = layOut(); // Another instance may have been first, with other numbers.
-          own.stream().filter(layout::hasState).forEach(this::requireKept);
+          Stream.concat(own.keySet().stream(), existingFills().map(Fill::changelog))
+              .filter(InternalTopics::isChangelog)
+              .forEach(this::requireKept);
           first = layout;
           scope.every(LOOK_FOR_GROWTH_MS, this::refresh);
           next.run();
         };
-    describe(
-        ofAllVersions,
-        () -> {
-          checkUpgrade(application);
-          Layout planned = layOut();
-          // The version comes first, since a reset deletes only the topics that a version names.
-          status.addVersion(
-              planned,
-              application,
-              () -> create(missingOf(own), planned, () -> await(own, onAllThere)));
+    // The version comes first, since a reset deletes only the topics that a version names.
+    status.addVersion(
+        planned,
+        application,
+        () ->
+            create(
+                missingOf(own.keySet()),
+                own,
+                () -> await(own.keySet(), () -> describeUntilStable(ofFills, onAllThere))));
+  }
+
+  private Stream<Fill> existingFills() {
+    return Fill.possibleIn(topology).stream().filter(fill -> shapes.containsKey(fill.changelog()));
+  }
+
+  /**
+   * The progress of a table whose topics were deleted would keep a new table of that name empty.
+   */
+  private void checkFills(Upgrades upgrade, Runnable next) {
+    List<String> ofNewNames =
+        existingFills().filter(fill -> upgrade.isNew(fill.name())).map(Fill::changelog).toList();
+    if (ofNewNames.isEmpty()) {
+      next.run();
+      return;
+    }
+    scope.ask(
+        () -> access.ends(partitionsOf(ofNewNames)),
+        ends -> {
+          ends.forEach(
+              (partition, log) -> {
+                if (log.highWatermark() > 0) {
+                  throw new GofkaException.Refused(
+                      "%1$s is left from a table whose other topics are gone. Delete %1$s too, and start again"
+                          .formatted(partition.topic()),
+                      null);
+                }
+              });
+          next.run();
         });
   }
 
@@ -132,45 +187,48 @@ final class Topics {
   }
 
   private List<String> topicsOf(Graph.Name name) {
-    return InternalTopics.of(topology.name(), name);
+    return InternalTopics.withFill(topology.name(), name);
   }
 
   /**
-   * One after the other, from the last. A table that is there before the join that follows it would
-   * look like an old one, to another instance and after a crash, and the join would be refused.
+   * One after the other, from the last: fills, then joins, then their tables. Another instance, or
+   * a start after a crash, concludes from the topics that exist whether a join needs a fill.
    */
-  private void create(List<String> topics, Layout planned, Runnable next) {
+  private void create(List<String> topics, Map<String, Integer> partitions, Runnable next) {
     if (topics.isEmpty()) {
       next.run();
       return;
     }
     String last = topics.get(topics.size() - 1);
-    Map<String, String> settings = planned.hasState(last) ? CHANGELOG : REPARTITION;
+    Map<String, String> settings = InternalTopics.isChangelog(last) ? CHANGELOG : REPARTITION;
     scope.ask(
-        () -> access.create(last, planned.partitions(last), settings),
-        created -> create(topics.subList(0, topics.size() - 1), planned, next));
+        () -> access.create(last, partitions.get(last), settings),
+        created -> create(topics.subList(0, topics.size() - 1), partitions, next));
   }
 
-  /** Of each name, the last version counts: its topics may have been deleted and made again. */
-  private void checkUpgrade(Application application) {
-    Map<String, Graph.Name> earlier = new TreeMap<>();
-    Upgrades.namesAfter(application.versions().stream().map(version -> version.graph()).toList())
-        .stream()
-        .filter(name -> topicsOf(name).stream().anyMatch(shapes::containsKey))
-        .forEach(name -> earlier.put(name.name(), name));
-    Graph graph = topology.graph();
-    Upgrades.check(earlier.values(), graph);
-    graph.names().forEach(name -> earlier.remove(name.name()));
-    if (!earlier.isEmpty()) {
-      LOG.info(
-          "{}: this version doesn't use {}. Once no older version runs, these topics can be deleted: {}",
-          topology.name(),
-          String.join(", ", earlier.keySet()),
-          earlier.values().stream()
-              .flatMap(name -> topicsOf(name).stream())
-              .filter(shapes::containsKey)
-              .collect(Collectors.joining(", ")));
-    }
+  private void checkUnused(Upgrades upgrade, Runnable next) {
+    Consumer<Map<String, Long>> onCounted =
+        waiting -> {
+          upgrade.checkWaiting(waiting);
+          if (!waiting.isEmpty()) {
+            LOG.warn("{}: {}", topology.name(), Upgrades.describeWaiting(waiting));
+          } else if (!upgrade.unused().isEmpty()) {
+            logUnused(upgrade.unused());
+          }
+          next.run();
+        };
+    new WaitingRecords(scope, access, onCounted).count(partitionsOf(upgrade.unreadTopics()));
+  }
+
+  private void logUnused(List<Graph.Name> unused) {
+    LOG.info(
+        "{}: this version doesn't use {}. Once no older version runs, these topics can be deleted: {}",
+        topology.name(),
+        unused.stream().map(Graph.Name::name).collect(Collectors.joining(", ")),
+        unused.stream()
+            .flatMap(name -> topicsOf(name).stream())
+            .filter(shapes::containsKey)
+            .collect(Collectors.joining(", ")));
   }
 
   private Layout layOut() {
@@ -185,6 +243,24 @@ final class Topics {
         found -> {
           found.forEach(this::note);
           next.run();
+        });
+  }
+
+  /** Each topic is described at another moment, while another instance may be creating them. */
+  private void describeUntilStable(Collection<String> topics, Runnable next) {
+    List<String> missing = missingOf(topics);
+    if (missing.isEmpty()) {
+      next.run();
+      return;
+    }
+    describe(
+        missing,
+        () -> {
+          if (missingOf(missing).equals(missing)) {
+            next.run();
+          } else {
+            describeUntilStable(missing, next);
+          }
         });
   }
 

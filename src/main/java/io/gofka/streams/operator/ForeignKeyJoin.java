@@ -2,12 +2,6 @@ package io.gofka.streams.operator;
 
 import io.gofka.client.Codec;
 import io.gofka.client.value.TypedTopic;
-import io.gofka.streams.state.Bytes;
-import io.gofka.streams.state.EntryKind;
-import io.gofka.streams.state.KeyRange;
-import io.gofka.streams.state.TimedEntry;
-import io.gofka.streams.state.TimedKey;
-import io.gofka.streams.state.TimedState;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -28,7 +22,7 @@ public record ForeignKeyJoin<K, V, F, T, R>(
     Codec<T> rightCodec,
     Function<? super V, ? extends F> foreignKey,
     Joiner<V, T, R> joiner) {
-  private static final byte UNSUBSCRIBE = 0;
+  static final byte UNSUBSCRIBE = 0;
   private static final byte SUBSCRIBE = 1;
 
   private Datum<F> foreignKeyOf(V row) {
@@ -56,38 +50,7 @@ public record ForeignKeyJoin<K, V, F, T, R>(
 
   /** Beside the right table, which is its second input. */
   public Operator<F, byte[]> answers(OperatorContext context) {
-    TimedState subscriptions = context.timedState();
-    return new Operator.WithSecond<F, byte[], Update<T>>() {
-      @Override
-      public void onRecord(Element<F, byte[]> request) {
-        byte[] leftKey = Arrays.copyOfRange(request.value(), 1, request.value().length);
-        TimedKey subscription =
-            TimedKey.of(EntryKind.SUBSCRIPTION, request.key().bytes(right.keyCodec()), leftKey);
-        if (request.value()[0] == UNSUBSCRIBE) {
-          subscriptions.delete(subscription);
-          return;
-        }
-        if (subscriptions.get(subscription) == null) {
-          subscriptions.put(subscription, new byte[0], true);
-        }
-        answer(request, subscription, Datum.of(right.row(context, request.key()), rightCodec));
-      }
-
-      @Override
-      public void onSecond(Element<F, Update<T>> change) {
-        Bytes ofKey =
-            TimedKey.of(EntryKind.SUBSCRIPTION, change.key().bytes(right.keyCodec())).bytes();
-        for (TimedEntry subscription : subscriptions.scan(KeyRange.beginningWith(ofKey))) {
-          answer(change, subscription.key(), change.value().after());
-        }
-      }
-
-      private void answer(Element<F, ?> cause, TimedKey subscription, Datum<T> row) {
-        byte[] answer =
-            new Fields.Writer().bytes(subscription.key()).bytes(Datum.bytesOf(row)).done();
-        context.emit(cause.with(Datum.stored(subscription.rest(), left.keyCodec()), answer));
-      }
-    };
+    return new Subscriptions<>(context, left.keyCodec(), right, rightCodec);
   }
 
   /** Beside the left table, which is its second input. */

@@ -3,6 +3,7 @@ package io.gofka.streams.operator;
 import io.gofka.streams.state.EntryKind;
 import io.gofka.streams.state.TimedEntry;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One operator in one task. */
@@ -20,6 +21,14 @@ public interface Operator<K, V> {
    */
   default List<Expiry> expiries() {
     return List.of();
+  }
+
+  /** An operator that leaves work for later steps. The task does those before its next record. */
+  interface Paged {
+    /** The entry of its state that tells where the work goes on. Only between steps. */
+    Optional<TimedEntry> nextPage();
+
+    void onPage(TimedEntry page);
   }
 
   /** One with a second input. */

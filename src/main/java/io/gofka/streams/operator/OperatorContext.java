@@ -54,6 +54,18 @@ public interface OperatorContext {
 
   void countSkipped();
 
+  /** For what an operator keeps outside its state: runs if the current step is undone. */
+  void onUndo(Runnable action);
+
+  /** Whether the policy for failures skips records, or sends them to the dead letters. */
+  boolean givesUp();
+
+  /**
+   * Names the part of the current step that no policy may give up. If the step is undone and given
+   * up, this part runs, and its changes reach only tables. If it fails too, the task stops.
+   */
+  void ifGivenUp(Runnable essentialPart);
+
   /** Whether a record has a key; one that hasn't is counted as skipped. */
   default boolean hasKey(Element<?, ?> record) {
     if (record.key() == null) {

@@ -76,24 +76,6 @@ public final class Tables {
     };
   }
 
-  /** The second half. */
-  public static <G, V, A> Operator<G, Update<V>> aggregateChanges(
-      OperatorContext context, TableView<G, A, A> table, Aggregator<V, A> aggregator) {
-    var rows = new StoredTable<>(context, table, 0);
-    var remove = aggregator.remove().orElseThrow();
-    return record -> {
-      var row = rows.row(record.key());
-      A aggregate = row.value();
-      if (aggregate != null && record.value().before() != null) {
-        aggregate = remove.apply(aggregate, record.value().before().value());
-      }
-      if (record.value().after() != null) {
-        aggregate = aggregator.plus(aggregate, record.value().after().value());
-      }
-      row.set(aggregate, record);
-    };
-  }
-
   /**
    * Joins two tables by their key. The result is stored, so that its value before is always right.
    */

@@ -2,6 +2,7 @@ package io.gofka.streams.query;
 
 import io.gofka.streams.Window;
 import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.SliceTree;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.operator.WindowShape;
 import io.gofka.streams.operator.WindowState;
@@ -56,6 +57,9 @@ record WindowQuery<K, A>(
       List<TimedEntry> open, List<TimedEntry> slices, List<TimedEntry> closed) {
     NavigableMap<Long, TimedEntry> byTime = new TreeMap<>();
     slices.forEach(slice -> byTime.put(slice.key().timeMs(), slice));
+    var tree =
+        new SliceTree<>(
+            state, (any, firstMs, lastMs) -> byTime.subMap(firstMs, true, lastMs, true).values());
     SortedMap<Long, Window<K, A>> byEnd = new TreeMap<>();
     for (TimedEntry entry :
         Stream.concat(open.stream(), closed.stream())
@@ -68,10 +72,7 @@ record WindowQuery<K, A>(
       if (isSliced && !byTime.containsKey(window.timeMs())) {
         continue; // It has been opened since the slices were read.
       }
-      A value =
-          isSliced
-              ? state.merged(byTime.subMap(window.number(), true, window.timeMs(), true).values())
-              : state.aggregator().decode(entry.value());
+      A value = isSliced ? tree.valueOf(window) : state.aggregator().decode(entry.value());
       if (value != null) {
         byEnd.put(window.timeMs(), state.window(key.value(), window, value));
       }

@@ -6,7 +6,10 @@ public enum EntryKind {
    * One for each partition: the time that its operator has reached, and the next sequence number.
    */
   PROGRESS(0, false),
-  /** The state of a key in {@code process}. */
+  /**
+   * The state of a key in {@code process}, or how far the subscribers of a foreign key are
+   * answered.
+   */
   STATE(1, false),
   /** The rest is the name of a map and a key in it. */
   MAP_ENTRY(2, false),

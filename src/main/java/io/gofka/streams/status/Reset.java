@@ -12,7 +12,9 @@ import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.TopicNames;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.InternalTopics;
+import io.gofka.streams.topology.NameKind;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.Comparator;
@@ -86,8 +88,8 @@ public final class Reset implements Plan {
   static List<String> topicsOf(Application app) {
     Stream<String> named =
         app.names().stream()
-            .filter(name -> Applications.NAME.matcher(name.name()).matches())
-            .flatMap(name -> InternalTopics.of(app.name(), name).stream());
+            .filter(Reset::isValid)
+            .flatMap(name -> InternalTopics.withFill(app.name(), name).stream());
     return Stream.concat(
             Stream.concat(named, Stream.of(InternalTopics.queries(app.name())))
                 .filter(topic -> topic.length() <= TopicNames.MAX_LENGTH)
@@ -97,6 +99,12 @@ public final class Reset implements Plan {
                         .thenComparing(topic -> topic)),
             Stream.of(InternalTopics.streams(app.name())))
         .toList();
+  }
+
+  /** Only the table of a topic has a name with dots. */
+  private static boolean isValid(Graph.Name name) {
+    String plain = name.kind() == NameKind.TABLE ? name.name().replace('.', '-') : name.name();
+    return Applications.NAME.matcher(plain).matches();
   }
 
   private static Uni<Deletion> deletion(Admin admin, String topic) {

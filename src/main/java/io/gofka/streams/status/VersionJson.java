@@ -26,7 +26,13 @@ final class VersionJson {
   private VersionJson() {}
 
   static JsonObject of(AppVersion version) {
+    // The codecs are no part of the hash, so a program has the same hash in all releases.
     return of(version.graph())
+        .put(
+            "names",
+            array(
+                version.graph().names(),
+                name -> of(name).put("codecs", new JsonArray(name.codecs()))))
         .put(
             "topics",
             array(
@@ -101,7 +107,8 @@ final class VersionJson {
         name.text("name"),
         NameKind.valueOf(name.text("kind")),
         name.text("windows"),
-        name.texts("follows", MAX_ENTRIES));
+        name.texts("follows", MAX_ENTRIES),
+        name.optional("codecs", field -> name.texts(field, MAX_ENTRIES)).orElse(List.of()));
   }
 
   /** Whether it is within the bounds, and each vertex comes once and after its inputs. */

@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.Header;
+import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedTopic;
@@ -202,10 +203,38 @@ final class Stage implements OperatorContext {
   @Override
   public void emit(int output, Element<?, ?> record) {
     for (Edge edge : edges) {
-      if (edge.output() == output) {
+      if (edge.output() == output && (!task.isForTablesOnly || edge.to().leadsToTable())) {
         edge.to().accept(edge.port(), record);
       }
     }
+  }
+
+  /** Whether the changes of a table that come here reach another table. */
+  private boolean leadsToTable() {
+    return !node.endsTable()
+        && (node.state().isPresent()
+            || node.writesTo().isPresent()
+            || Arrays.stream(edges).anyMatch(edge -> edge.to().leadsToTable()));
+  }
+
+  Optional<Operator.Paged> paged() {
+    return operator instanceof Operator.Paged paged ? Optional.of(paged) : Optional.empty();
+  }
+
+  @Override
+  public void onUndo(Runnable action) {
+    task.journal.onUndo(action);
+  }
+
+  @Override
+  public boolean givesUp() {
+    HandlerPolicy.End end = task.setup.policy().end();
+    return end == HandlerPolicy.End.SKIP || end == HandlerPolicy.End.DEAD_LETTER;
+  }
+
+  @Override
+  public void ifGivenUp(Runnable essentialPart) {
+    task.essentialPart = essentialPart;
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.state.UnknownFormatException;
+import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.TaskId;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -49,6 +50,7 @@ final class StepRunner {
     }
     retries.remove(step.stage());
     task.step = step;
+    task.essentialPart = null;
     task.stage = step.stage();
     task.span = step.beginSpan();
     Span.Scope scope = task.span.enter();
@@ -120,6 +122,12 @@ final class StepRunner {
     if (failure.next() == NextStep.STOP) {
       return stop(problem, cause);
     }
+    if (!runEssentialPart()) {
+      return stop(
+          problem
+              + ". The policy can't give this up, because a table would stay wrong. Fix the cause, and start again",
+          cause);
+    }
     var letter = new DeadLetter(step.origin(), cause);
     Optional<String> topic =
         task.setup.policy().deadLetterTopic().filter(name -> !letter.hasBeenIn(name));
@@ -138,7 +146,31 @@ final class StepRunner {
     return finish(step);
   }
 
+  /** Returns whether the rest of the step may be given up. */
+  private boolean runEssentialPart() {
+    if (task.essentialPart == null) {
+      // A table's change that can't be read from a repartition topic has reached no operator.
+      return task.stage
+          .node
+          .source()
+          .filter(source -> source.isInternal() && source.kind() == Source.Kind.TABLE)
+          .isEmpty();
+    }
+    task.isForTablesOnly = true;
+    try {
+      task.essentialPart.run();
+      return true;
+    } catch (StoreException | UnknownFormatException | OutOfMemoryError fatal) {
+      throw fatal;
+    } catch (Throwable again) {
+      return false;
+    } finally {
+      task.isForTablesOnly = false;
+    }
+  }
+
   private boolean stop(String problem, Throwable cause) {
+    task.journal.undoStep();
     isStopped = true;
     task.effects.add(
         new TaskEffect.Stopped("Task %s stops: %s".formatted(task.id, problem), cause));

@@ -47,6 +47,7 @@ public final class Task {
 
   private final TaskContext task;
   private final StepRunner steps;
+  private final Unfinished unfinished;
   private final List<Stage> stages;
 
   /** Those whose time counts. */
@@ -97,6 +98,7 @@ public final class Task {
               inputs.put(partition, new Input<>(partition, source, stage, start, task));
             });
     this.stages = List.copyOf(byNode.values());
+    this.unfinished = new Unfinished(task, byNode, inputs);
     for (int i = stages.size() - 1; i >= 0; i--) {
       stages.get(i).findReach();
     }
@@ -163,8 +165,12 @@ public final class Task {
 
   /** What is due comes first, then answers, then input; and of each, what is furthest down. */
   private Step nextStep(Mode mode) {
+    Step rest = unfinished.next();
+    if (rest != null && mode == Mode.ALL && !isBlocked(rest.stage())) {
+      return rest;
+    }
     while (true) {
-      boolean drains = mode == Mode.DRAIN || mustDrain();
+      boolean drains = mode == Mode.DRAIN || rest != null || mustDrain();
       Step due = null;
       boolean isAnyDue = false;
       for (int i = 0; i < timed.size(); i++) {
@@ -307,6 +313,7 @@ public final class Task {
     timed.forEach(Stage::advance);
     List<SealedBatch.Mark> marks =
         stages.stream().flatMap(stage -> stage.beforeSeal().stream()).toList();
+    unfinished.beforeSeal();
     List<EncodedRecord> records = task.output.seal();
     sealedEntries = new LinkedHashMap<>();
     task.layout()

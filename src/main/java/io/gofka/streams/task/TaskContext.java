@@ -38,6 +38,12 @@ final class TaskContext {
 
   Stage stage;
 
+  /** Of the step that runs, or {@code null}: see {@link Stage#ifGivenUp}. */
+  Runnable essentialPart;
+
+  /** While the essential part runs. */
+  boolean isForTablesOnly;
+
   /** Of the step that runs. What the step writes carries it. */
   Span span = Span.NONE;
 

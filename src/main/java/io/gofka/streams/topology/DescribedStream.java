@@ -268,6 +268,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       BiFunction<OperatorContext, Element<K, V>, Element<N, V>> rekey) {
     Codec<V> values = codecFor(method + " " + name);
     app.claim(name, NameKind.REPARTITIONING);
+    app.noteCodecs(name, newKeyCodec, values);
     Source<N, V> topic = app.repartitioning(name, Source.Kind.STREAM, newKeyCodec, values);
     Node node =
         app.through(
@@ -290,6 +291,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     Codec<V> values = app.inState(name, codecFor("sorted " + name));
     requireGrace("sorted " + name);
     app.claim(name, NameKind.SORTED);
+    app.noteCodecs(name, keyCodec, values);
     return sameValues(
         timed(name, add("sorted " + name, context -> new Sorter<>(context, keyCodec, values))));
   }
@@ -334,6 +336,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
               .formatted(call, shape));
     }
     app.claim(name, NameKind.WINDOWS, shape.toString(), List.of());
+    app.noteCodecs(name, keyCodec, aggregator.codec().orElseThrow());
     var state =
         new WindowState<>(
             app.state(name, StateFormat.TIMED).changelog(), shape, keyCodec, aggregator);
@@ -438,6 +441,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     other.requireGrace(call);
     String distance = Times.text(beforeMs) + " before to " + Times.text(afterMs) + " after";
     app.claim(name, NameKind.STREAM_JOIN, joiner.type().method() + ", " + distance, List.of());
+    app.noteCodecs(name, keyCodec, left, right);
     return newValues(
         timed(
             name,
@@ -454,6 +458,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     Objects.requireNonNull(state, "state");
     Objects.requireNonNull(processor, "processor");
     app.claim(name, NameKind.PROCESS);
+    app.noteCodecs(name, keyCodec, state);
     var view =
         TableView.of(
             app.state(name, StateFormat.TIMED).changelog(),

@@ -11,6 +11,7 @@ import io.gofka.streams.Table;
 import io.gofka.streams.operator.Aggregator;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.ForeignKeyJoin;
+import io.gofka.streams.operator.GroupAggregates;
 import io.gofka.streams.operator.Joiner;
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
@@ -67,6 +68,7 @@ public record DescribedTable<K, V>(
     TableView<K, V, V> view = TableView.of(state.changelog(), state.format(), keyCodec, codec);
     Node node = app.add(label, inputs, context -> operator.apply(context, view));
     node.state = state;
+    app.noteCodecs(name, keyCodec, codec);
     return new DescribedTable<>(app, name, node.output(0), view, codec, hasGrace);
   }
 
@@ -87,6 +89,11 @@ public record DescribedTable<K, V>(
         codec,
         hasGrace,
         Tables::store);
+  }
+
+  /** Notes that an input of a node needs all rows of this table. */
+  private void feed(String follower, Node node, int port) {
+    node.feeds.add(new Feed<>(follower, this, node, port));
   }
 
   private Codec<K> keyCodec() {
@@ -155,15 +162,19 @@ public record DescribedTable<K, V>(
       String as, DescribedTable<K, T> other, Joiner<V, T, R> joiner, Codec<R> rows) {
     Objects.requireNonNull(rows, "codec");
     app.claim(as, NameKind.TABLE_JOIN, joiner.type().method(), List.of(name, other.name));
-    return stored(
-        app,
-        as,
-        joiner.type().method() + " " + as,
-        List.of(output, other.output),
-        keyCodec(),
-        app.inState(as, rows),
-        hasGrace && other.hasGrace,
-        (context, result) -> Tables.join(context, view, other.view, joiner, result));
+    Table<K, R> joined =
+        stored(
+            app,
+            as,
+            joiner.type().method() + " " + as,
+            List.of(output, other.output),
+            keyCodec(),
+            app.inState(as, rows),
+            hasGrace && other.hasGrace,
+            (context, result) -> Tables.join(context, view, other.view, joiner, result));
+    feed(as, of(joined).output.node(), 0);
+    other.feed(as, of(joined).output.node(), 1);
+    return joined;
   }
 
   @Override
@@ -237,15 +248,19 @@ public record DescribedTable<K, V>(
             context ->
                 (Operator<K, byte[]>)
                     record -> Repartitioning.value(context, answers.topic(), record));
-    return stored(
-        app,
-        as,
-        joiner.type().method() + " " + as,
-        List.of(answered.output(0), output),
-        keyCodec(),
-        app.inState(as, rows),
-        hasGrace && other.hasGrace,
-        join::results);
+    Table<K, R> joined =
+        stored(
+            app,
+            as,
+            joiner.type().method() + " " + as,
+            List.of(answered.output(0), output),
+            keyCodec(),
+            app.inState(as, rows),
+            hasGrace && other.hasGrace,
+            join::results);
+    feed(as, app.writerFor(asked), 0);
+    feed(as, of(joined).output.node(), 1);
+    return joined;
   }
 
   @Override
@@ -271,6 +286,7 @@ public record DescribedTable<K, V>(
             "group " + as,
             List.of(output),
             context -> Tables.<K, V, G>regroup(context, group, topic.topic()));
+    feed(as, app.writerFor(grouped), 0);
     return stored(
         app,
         as,
@@ -279,7 +295,7 @@ public record DescribedTable<K, V>(
         topic.topic().key(),
         aggregator.codec().orElseThrow(),
         hasGrace,
-        (context, table) -> Tables.aggregateChanges(context, table, aggregator));
+        (context, table) -> new GroupAggregates<>(context, table, aggregator));
   }
 
   @Override
@@ -294,6 +310,7 @@ public record DescribedTable<K, V>(
             context ->
                 (Operator<K, Update<V>>)
                     record -> Repartitioning.row(context, topic.topic(), record));
+    feed(as, app.writerFor(moved), 0);
     return storing(app, as, moved, keyCodec(), topic.topic().value(), hasGrace);
   }
 
@@ -310,6 +327,7 @@ public record DescribedTable<K, V>(
                                 record.keyValue(),
                                 Datum.valueOf(record.value().before()),
                                 Datum.valueOf(record.value().after())))));
+    node.endsTable = true;
     return new DescribedStream<>(
         app,
         node.output(0),
@@ -330,5 +348,6 @@ public record DescribedTable<K, V>(
                   context.writeLast(record.encodeFor(typed, record.keyValue(), row));
                 });
     node.writesTo = typed.name();
+    node.endsTable = true;
   }
 }

@@ -263,6 +263,19 @@ public final class Description implements Streams {
     claimUnchecked(new Graph.Name(checked(wanted), kind, windows, follows));
   }
 
+  /** Notes the codecs with which a claimed name stores, for {@link Upgrades}. */
+  void noteCodecs(String ofName, Codec<?> key, Codec<?>... values) {
+    names.put(ofName, names.get(ofName).withCodecs(KnownCodecs.namesOf(key, values)));
+  }
+
+  /** The node that writes the repartition topic which {@code reader} reads. */
+  Node writerFor(Node reader) {
+    return nodes.stream()
+        .filter(node -> reader.source.topicName().equals(node.writesTo))
+        .findFirst()
+        .orElseThrow();
+  }
+
   void claim(String wanted, NameKind kind) {
     claim(wanted, kind, "", List.of());
   }

@@ -35,8 +35,19 @@ public record Graph(
    * @param windows and all else that must stay as long as its state does: the kind and distance of
    *     a join, and whose partitioner places its keys. May be empty.
    * @param follows the names of the tables of which it must have seen every change
+   * @param codecs of the key, then of the values, as {@link KnownCodecs} names them; release 0.2.0
+   *     has stored none
    */
-  public record Name(String name, NameKind kind, String windows, List<String> follows) {
+  public record Name(
+      String name, NameKind kind, String windows, List<String> follows, List<String> codecs) {
+    public Name(String name, NameKind kind, String windows, List<String> follows) {
+      this(name, kind, windows, follows, List.of());
+    }
+
+    Name withCodecs(List<String> names) {
+      return new Name(name, kind, windows, follows, names);
+    }
+
     String describe() {
       return kind.text() + (windows.isEmpty() ? "" : " (" + windows + ")");
     }

@@ -36,9 +36,25 @@ public final class InternalTopics {
     return application + "." + name + ".subscriptions";
   }
 
+  /** See {@link Fill}. */
+  public static String fill(String application, String name) {
+    return application + "." + name + ".fill";
+  }
+
+  /** The topics of a name, with the topic that only an upgrade creates. */
+  public static List<String> withFill(String application, Graph.Name name) {
+    List<String> topics = new ArrayList<>(of(application, name));
+    if (name.kind().canBeFilled()) {
+      topics.add(fill(application, name.name()));
+    }
+    return topics;
+  }
+
   /** Whether an internal topic has state. */
   public static boolean isChangelog(String topic) {
-    return topic.endsWith(".changelog") || topic.endsWith(".subscriptions");
+    return topic.endsWith(".changelog")
+        || topic.endsWith(".subscriptions")
+        || topic.endsWith(".fill");
   }
 
   /** All that belong to a name. */

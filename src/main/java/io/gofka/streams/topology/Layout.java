@@ -25,6 +25,7 @@ public final class Layout {
   private final Map<String, Partitioning<?>> partitionings = new HashMap<>();
 
   private final Set<String> reachingState = new HashSet<>();
+  private final List<Fill> fills;
 
   /**
    * @param existing the numbers of partitions of all inputs of the user, and of the internal topics
@@ -46,6 +47,11 @@ public final class Layout {
         sources.forEach(source -> reachingState.add(source.topicName()));
       }
     }
+    this.fills =
+        Fill.possibleIn(topology).stream()
+            .filter(fill -> existing.containsKey(fill.changelog()))
+            .toList();
+    fills.forEach(fill -> place(fill.state(), fill.inputs().get(0)));
   }
 
   /**
@@ -198,6 +204,15 @@ public final class Layout {
         .states()
         .forEach(
             state -> states.put(new TopicPartition(state.changelog(), task.partition()), state));
+    fills(task)
+        .forEach(
+            fill ->
+                states.put(new TopicPartition(fill.changelog(), task.partition()), fill.state()));
     return states;
+  }
+
+  /** The fills whose progress a task has, also those that are complete. */
+  public List<Fill> fills(TaskId task) {
+    return fills.stream().filter(fill -> nodes(task).contains(fill.node())).toList();
   }
 }

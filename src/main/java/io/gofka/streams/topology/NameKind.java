@@ -35,4 +35,11 @@ public enum NameKind {
   boolean hasChangelog() {
     return hasChangelog;
   }
+
+  boolean canBeFilled() {
+    return switch (this) {
+      case TABLE, REPARTITIONED_TABLE, AGGREGATE_BY, TABLE_JOIN, FOREIGN_KEY_JOIN -> true;
+      default -> false;
+    };
+  }
 }

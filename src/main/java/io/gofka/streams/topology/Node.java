@@ -2,6 +2,7 @@ package io.gofka.streams.topology;
 
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,6 +25,8 @@ public final class Node {
   StateSpec state;
   String writesTo;
   int concurrency;
+  boolean endsTable;
+  final List<Feed<?, ?>> feeds = new ArrayList<>();
   boolean isTimed;
 
   Node(
@@ -66,6 +69,11 @@ public final class Node {
   /** A repartition topic, or one of the user. Empty for {@code send}, which writes to any. */
   public Optional<String> writesTo() {
     return Optional.ofNullable(writesTo);
+  }
+
+  /** Whether it makes a stream or an output of the changes of a table. */
+  public boolean endsTable() {
+    return endsTable;
   }
 
   /** Of {@code mapAsync}; 0 for all others. */

@@ -223,7 +223,9 @@ public final class Topology {
         .filter(model -> model.topic().partitioner().isPresent())
         .map(model -> "partitioned like " + model.name())
         .map(how -> plain.windows().isEmpty() ? how : plain.windows() + ", " + how)
-        .map(text -> new Graph.Name(plain.name(), plain.kind(), text, plain.follows()))
+        .map(
+            text ->
+                new Graph.Name(plain.name(), plain.kind(), text, plain.follows(), plain.codecs()))
         .findFirst()
         .orElse(plain);
   }

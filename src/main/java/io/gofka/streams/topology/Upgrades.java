@@ -1,82 +1,199 @@
 package io.gofka.streams.topology;
 
 import io.gofka.client.GofkaException;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Which changes of an application its stored state allows. */
+/** Which changes of an application its stored state allows, and what they need. */
 public final class Upgrades {
-  private Upgrades() {}
+  private final List<Graph> versions;
+  private final Topology topology;
+  private final Graph next;
+
+  /** Each name that has a topic, as the last version with that name has described it. */
+  private final Map<String, Graph.Name> old = new TreeMap<>();
+
+  /** The names that have missed changes, because a later version ran without them. */
+  private final Set<String> outdated = new HashSet<>();
 
   /**
-   * Each name as the last version with it has described it. One that a later version lacks follows
-   * its tables no more, if that version has any of them: it has missed their changes.
-   *
-   * @param versions that have run, the one that was started last at the end
+   * @param versions that have run, the version that was started last at the end
+   * @param exists whether an internal topic exists
+   * @throws GofkaException.Refused when {@code topology} would misread their state, or miss rows
    */
-  public static Collection<Graph.Name> namesAfter(List<Graph> versions) {
-    Map<String, Graph.Name> names = new TreeMap<>();
+  public Upgrades(List<Graph> versions, Predicate<String> exists, Topology topology) {
+    this.versions = List.copyOf(versions);
+    this.topology = topology;
+    this.next = topology.graph();
     for (Graph version : versions) {
-      Set<String> own = version.names().stream().map(Graph.Name::name).collect(Collectors.toSet());
-      names.replaceAll(
-          (name, before) ->
-              Collections.disjoint(own, before.follows())
-                  ? before
-                  : new Graph.Name(name, before.kind(), before.windows(), List.of()));
-      version.names().forEach(name -> names.put(name.name(), name));
+      old.values().stream()
+          .filter(name -> changesRowsOf(version, name))
+          .forEach(name -> outdated.add(name.name()));
+      for (Graph.Name name : version.names()) {
+        old.put(name.name(), name);
+        outdated.remove(name.name());
+      }
     }
-    return names.values();
+    old.values()
+        .removeIf(name -> InternalTopics.of(topology.name(), name).stream().noneMatch(exists));
+    next.names().stream()
+        .filter(name -> !isNew(name.name()))
+        .forEach(name -> check(old.get(name.name()), name));
+    fills().stream().filter(Fill::readsTopicAgain).forEach(this::requireNoStream);
+    fills().forEach(this::requireVersionWithout);
+  }
+
+  private static boolean changesRowsOf(Graph version, Graph.Name name) {
+    return name.kind() == NameKind.TABLE
+        ? reads(version, name.name())
+        : name.follows().stream().anyMatch(table -> has(version, table) || reads(version, table));
+  }
+
+  private static boolean has(Graph version, String name) {
+    return version.names().stream().anyMatch(each -> each.name().equals(name));
+  }
+
+  private static boolean reads(Graph version, String topic) {
+    return version.vertices().stream().anyMatch(vertex -> vertex.reads().equals(topic));
+  }
+
+  private void check(Graph.Name before, Graph.Name name) {
+    boolean isOfTopic = name.kind() == NameKind.TABLE;
+    String remedy = isOfTopic ? "Undo that change" : "Give it another name";
+    if (before.kind() != name.kind() || !before.windows().equals(name.windows())) {
+      throw refused(
+          "%s was %s, and is %s now. %s"
+              .formatted(name.name(), before.describe(), name.describe(), remedy));
+    }
+    if (outdated.contains(name.name())) {
+      throw missedChanges(topology.name(), name.name(), isOfTopic);
+    }
+    if (!before.follows().equals(name.follows())) {
+      throw refused(
+          "%s was made from %s, and is made from %s now. %s"
+              .formatted(
+                  name.name(),
+                  String.join(" and ", before.follows()),
+                  String.join(" and ", name.follows()),
+                  remedy));
+    }
+    Optional<String> codec = KnownCodecs.change(before, name);
+    if (codec.isPresent()) {
+      throw refused(codec.get() + ". " + remedy);
+    }
   }
 
   /**
-   * @param earlier the {@link #namesAfter} all versions that have run, as far as their topics exist
-   * @throws GofkaException.Refused when {@code next} would misread their state, or miss rows
+   * A stream and a table of one topic share their offsets, so the stream would get its records
+   * again.
    */
-  public static void check(Collection<Graph.Name> earlier, Graph next) {
-    Map<String, Graph.Name> old = new HashMap<>();
-    earlier.forEach(name -> old.put(name.name(), name));
-    for (Graph.Name name : next.names()) {
-      Graph.Name before = old.get(name.name());
-      if (before != null
-          && (before.kind() != name.kind() || !before.windows().equals(name.windows()))) {
-        throw refused(
-            next,
-            "%s was %s, and is %s now. Give it another name"
-                .formatted(name.name(), before.describe(), name.describe()));
-      }
-      if (before != null && !before.follows().equals(name.follows())) {
-        throw refused(
-            next,
-            before.follows().isEmpty()
-                ? name.name()
-                    + " was gone for a version, and has missed changes of its tables. Make it from new tables, with another name"
-                : "%s was made from %s, and is made from %s now. Give it another name"
-                    .formatted(
-                        name.name(),
-                        String.join(" and ", before.follows()),
-                        String.join(" and ", name.follows())));
-      }
-      for (String table : name.follows()) {
-        if (before == null && old.containsKey(table)) {
-          throw refused(
-              next,
-              "%s is new on the table %s, and would miss the rows that are there. Make it from a new table"
-                  .formatted(name.name(), table));
-        }
-      }
+  private void requireNoStream(Fill table) {
+    Source.Kind kind = table.inputs().get(0).kind();
+    if (kind != Source.Kind.TABLE && kind != Source.Kind.LOOKUP_TABLE) {
+      throw refused(
+          "the table %s is new, and would miss the rows that the stream of its topic has read. Use app.globalTable for all rows, or aggregate(name, last()) on the stream for the rows from now on"
+              .formatted(table.name()));
     }
   }
 
-  private static GofkaException refused(Graph next, String why) {
+  /** A broker that is behind may hide new topics. A fill would then count rows twice. */
+  private void requireVersionWithout(Fill fill) {
+    boolean isAdded =
+        fill.readsTopicAgain()
+            || versions.stream()
+                .filter(version -> !has(version, fill.name()))
+                .anyMatch(
+                    version ->
+                        fill.feeds().stream().anyMatch(feed -> has(version, feed.table().name())));
+    if (!isAdded) {
+      throw refused(
+          "the topics of %s are missing. If another instance is creating them, start again. If they were deleted, give it another name"
+              .formatted(fill.name()));
+    }
+  }
+
+  /** Whether a name has no topic yet, apart from the topic of a fill. */
+  public boolean isNew(String name) {
+    return !old.containsKey(name);
+  }
+
+  /** The fills that new names need. Their topics are to be created before all others. */
+  public List<Fill> fills() {
+    return Fill.possibleIn(topology).stream()
+        .filter(fill -> isNew(fill.name()) && hasEarlierRows(fill))
+        .toList();
+  }
+
+  private boolean hasEarlierRows(Fill fill) {
+    // A very large version is read without its vertices, and may have had any input.
+    return fill.readsTopicAgain()
+        ? versions.stream()
+            .filter(version -> !has(version, fill.name()))
+            .anyMatch(version -> reads(version, fill.name()) || version.vertices().isEmpty())
+        : fill.feeds().stream().anyMatch(feed -> !isNew(feed.table().name()));
+  }
+
+  /** The names that have topics, and that the new version lacks. */
+  public List<Graph.Name> unused() {
+    return old.values().stream().filter(name -> !has(next, name.name())).toList();
+  }
+
+  /** The repartition topics of streams that the new version doesn't read. */
+  public List<String> unreadTopics() {
+    return unused().stream()
+        .filter(name -> name.kind() == NameKind.REPARTITIONING)
+        .map(name -> InternalTopics.repartition(topology.name(), name.name()))
+        .toList();
+  }
+
+  /**
+   * @param waiting how many records wait, for those of the {@link #unreadTopics} that have any
+   * @throws GofkaException.Refused when the version before this has read such a topic
+   */
+  public void checkWaiting(Map<String, Long> waiting) {
+    if (waiting.keySet().stream()
+        .anyMatch(topic -> versions.get(versions.size() - 1).internalTopics().contains(topic))) {
+      throw refused(describeWaiting(waiting));
+    }
+  }
+
+  public static String describeWaiting(Map<String, Long> waiting) {
+    return "records wait in %s, which this version doesn't read. Keep that keyBy or repartition for one more version, with filter(value -> false) before it. To drop the records, delete the topic"
+        .formatted(
+            waiting.entrySet().stream()
+                .map(each -> "%s (at least %s)".formatted(each.getKey(), each.getValue()))
+                .collect(Collectors.joining(", ")));
+  }
+
+  /**
+   * @param isOfTopic it is the table of a topic, which can't get another name
+   */
+  public static GofkaException missedChanges(String application, String name, boolean isOfTopic) {
+    String remedy =
+        isOfTopic
+            ? "To read its topic again, delete %s and, if it exists, %s"
+                .formatted(
+                    InternalTopics.changelog(application, name),
+                    InternalTopics.fill(application, name))
+            : "Give it another name";
+    return refused(
+        application, name + " was gone for a version, and has missed changes. " + remedy);
+  }
+
+  private GofkaException refused(String why) {
+    return refused(topology.name(), why);
+  }
+
+  private static GofkaException refused(String application, String why) {
     return new GofkaException.Refused(
         "This version of %1$s can't use the state of the one before: %2$s, or compute everything again after: gofka streams reset %1$s"
-            .formatted(next.application(), why),
+            .formatted(application, why),
         null);
   }
 }

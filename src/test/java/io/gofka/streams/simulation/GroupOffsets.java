@@ -38,6 +38,11 @@ final class GroupOffsets {
         });
   }
 
+  /** The next offset of this partition may be lower, once. */
+  void expectRewind(TopicPartition partition) {
+    decided.remove(partition);
+  }
+
   void mark(Transaction transaction, Map<TopicPartition, InputOffset> offsets) {
     if (pending.remove(transaction) == null) {
       return;

@@ -147,4 +147,13 @@ class StatusReaderTest {
         Reset.topicsOf(
             with(List.of(new Graph.Vertex(0, 0, "v", List.of(), "a", "shop.out", "b")), names)));
   }
+
+  @Test
+  void resetDeletesTheTableOfATopicWithDots() {
+    var table = new Graph.Name("db.addresses", NameKind.TABLE, "", List.of());
+    List<String> topics = Reset.topicsOf(with(List.of(), List.of(table)));
+    assertTrue(
+        topics.containsAll(List.of("shop.db.addresses.changelog", "shop.db.addresses.fill")),
+        topics::toString);
+  }
 }

@@ -6,10 +6,12 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.streams.Aggregate;
@@ -23,9 +25,12 @@ import io.gofka.streams.Windows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The guide's table of changes. */
@@ -129,23 +134,178 @@ class UpgradesTest {
         () -> driver.restart(windows(ZERO, Windows.tumbling(ofHours(2)))));
   }
 
-  @Test
-  void whatMustHaveSeenAllRowsIsRefusedOnAnOldTable() {
-    List<BiConsumer<Table<String, String>, Table<String, String>>> followers =
-        List.of(
-            (old, other) -> other.join("x", old, String::concat, TEXT),
-            (old, other) -> other.join("x", old, row -> row, String::concat, TEXT),
-            (old, other) ->
-                old.filter(row -> true).aggregateBy("x", row -> row, TEXT, Aggregate.count()),
-            (old, other) -> old.repartition("x"));
-    for (var follower : followers) {
-      assertRefused(
-          version(app -> app.table(A)),
-          version(app -> follower.accept(app.table(A), app.table(B))),
-          "x is new on the table a, and would miss the rows that are there");
-      TestDriver.start(version(app -> app.table(C)), NOW)
-          .restart(version(app -> follower.accept(app.table(A), app.table(B))));
+  private static final List<
+          BiFunction<Table<String, String>, Table<String, String>, Table<String, String>>>
+      FOLLOWERS =
+          List.of(
+              (a, b) -> a.outerJoin("x", b, (left, right) -> left + right, TEXT),
+              (a, b) ->
+                  a.leftJoin(
+                      "x",
+                      b,
+                      row -> row.equals("0") ? null : row,
+                      (left, right) -> left + right,
+                      TEXT),
+              (a, b) -> b.join("x", a, row -> row, String::concat, TEXT),
+              (a, b) -> counted(a.filter(row -> !row.equals("1")).map(row -> row + "!", TEXT), "x"),
+              (a, b) -> counted(a.join("x", b, String::concat, TEXT), "y"),
+              (a, b) -> a.repartition("x"));
+
+  private static Table<String, String> counted(Table<String, String> table, String name) {
+    return table
+        .aggregateBy(name, row -> row, TEXT, Aggregate.count())
+        .filter(count -> count > 0)
+        .map(String::valueOf, TEXT);
+  }
+
+  private static Map<String, String> rows(TestDriver driver) {
+    Map<String, String> rows = new TreeMap<>();
+    driver.take(OUT).forEach(record -> rows.compute(record.key(), (key, old) -> record.value()));
+    return rows;
+  }
+
+  private static Map<String, String> rowsAfter(Streams first, Streams second) {
+    var driver = TestDriver.start(first, NOW);
+    for (int i = 0; i < 12; i++) {
+      driver.send(A.record("" + i, "" + i % 5));
+      driver.send(B.record("" + (i + 3), "" + i % 4));
     }
+    driver.restart(second);
+    driver.send(A.record("2", "3"));
+    driver.restart(second);
+    driver.send(B.record("4", "9"));
+    return rows(driver);
+  }
+
+  @Test
+  void newFollowerOfOldTablesHasTheRowsAsIfItHadAlwaysBeenThere() {
+    Streams tables =
+        version(
+            app -> {
+              app.table(A);
+              app.table(B);
+            });
+    Streams tableAndStream =
+        version(
+            app -> {
+              app.table(A);
+              app.stream(B);
+            });
+    for (var follower : FOLLOWERS) {
+      Streams with = version(app -> follower.apply(app.table(A), app.table(B)).to(OUT));
+      Map<String, String> expected = rowsAfter(with, with);
+      assertFalse(expected.isEmpty());
+      assertEquals(expected, rowsAfter(tables, with));
+      assertEquals(expected, rowsAfter(tableAndStream, with));
+    }
+  }
+
+  @Test
+  void followerOfAHalfFilledTableCountsEachRowOnce() {
+    var driver = TestDriver.start(version(app -> app.table(A)), NOW);
+    IntStream.range(0, 10).forEach(i -> driver.send(A.record("" + i, "" + i)));
+    Streams failing =
+        version(
+            app ->
+                app.onFailure(FailurePolicy.skip().retries(0))
+                    .table(A)
+                    .leftJoin(
+                        "x",
+                        app.table(B),
+                        (row, none) -> "all".repeat(row.equals("7") ? -1 : 1),
+                        TEXT));
+    assertThrows(IllegalArgumentException.class, () -> driver.restart(failing));
+
+    driver.restart(
+        version(
+            app ->
+                counted(app.table(A).leftJoin("x", app.table(B), (row, none) -> "all", TEXT), "y")
+                    .to(OUT)));
+
+    assertEquals(Map.of("all", "10"), rows(driver));
+  }
+
+  @Test
+  void tableOfATopicThatWasAStreamIsReadOnceFromTheBeginning() {
+    var driver = TestDriver.start(version(app -> app.stream(A)), NOW);
+    driver.send(A.record("k", "1"));
+    driver.send(A.record("k", "2"));
+    driver.restart(version(app -> app.table(A).to(OUT)));
+    driver.restart(version(app -> app.table(A).to(OUT)));
+    assertEquals(List.of("1", "2"), values(driver));
+  }
+
+  @Test
+  void tableCannotComeBackAfterAVersionThatHasReadItsTopicAsAStream() {
+    var driver = TestDriver.start(version(app -> app.table(A)), NOW);
+    driver.restart(version(app -> app.stream(A)));
+    var refused =
+        assertThrows(
+            GofkaException.Refused.class, () -> driver.restart(version(app -> app.table(A))));
+    assertTrue(refused.getMessage().contains("delete app.a.changelog"), refused.getMessage());
+  }
+
+  @Test
+  void anotherKnownCodecUnderAnOldNameIsRefused() {
+    Streams narrow =
+        version(
+            app ->
+                app.stream(A)
+                    .keyBy("by", Integer::valueOf, Codec.int32())
+                    .aggregate("x", Aggregate.count()));
+    assertRefused(
+        narrow,
+        version(
+            app ->
+                app.stream(A)
+                    .keyBy("by", Long::valueOf, Codec.int64())
+                    .aggregate("y", Aggregate.count())),
+        "the keys of by were int32, and are int64 now");
+    assertRefused(
+        narrow,
+        version(
+            app ->
+                app.stream(A)
+                    .keyBy("wide", Long::valueOf, Codec.int64())
+                    .aggregate("x", Aggregate.count())),
+        "the keys of x were int32, and are int64 now");
+    Windows hours = Windows.tumbling(ofHours(1));
+    assertRefused(
+        version(app -> app.stream(A).grace(ZERO).aggregate("x", hours, Aggregate.count())),
+        windows(ZERO, hours),
+        "the values of x were int64, and are string now");
+  }
+
+  @Test
+  void keyByIsNotDroppedWhileRecordsWaitInItsTopic() {
+    var driver =
+        TestDriver.start(
+            version(
+                app ->
+                    app.stream(A)
+                        .repartition("old")
+                        .map(value -> "" + Long.parseLong(value))
+                        .to(OUT)),
+            NOW);
+    assertThrows(NumberFormatException.class, () -> driver.send(A.record("k", "bad")));
+    Streams renamed = version(app -> app.stream(A).repartition("new").to(OUT));
+
+    var refused = assertThrows(GofkaException.Refused.class, () -> driver.restart(renamed));
+
+    assertTrue(
+        refused.getMessage().contains("app.old.repartition (at least 1)"), refused.getMessage());
+    driver.restart(version(app -> app.stream(A).repartition("old").to(OUT)));
+    driver.restart(renamed);
+    assertEquals(List.of("bad"), values(driver));
+  }
+
+  /** A fill would count again what the other instance has counted. */
+  @Test
+  void topicsThatAnotherInstanceIsCreatingCauseNoFill() {
+    Topology topology = Description.of(version(app -> counted(app.table(A), "x"))).finish();
+    assertThrows(
+        GofkaException.Refused.class,
+        () -> new Upgrades(List.of(topology.graph()), "app.a.changelog"::equals, topology));
   }
 
   /** It would keep what the rows of the old table have added. */

@@ -1,0 +1,94 @@
+package io.gofka.streams.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
+import io.gofka.client.Topic;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.StreamRecord;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
+import io.gofka.streams.TestDriver;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A policy that gives records up leaves each table in step with the tables that it follows. */
+@ExtendWith(QuietLogs.class)
+class GivenUpChangesTest {
+  private static final Codec<String> TEXT = Codec.string();
+  private static final Topic<String, String> ROWS = Topic.ofStrings("rows");
+  private static final Topic<String, String> OTHER = Topic.ofStrings("other");
+  private static final Topic<String, String> OUT = Topic.ofStrings("out");
+
+  private final Streams app = Streams.named("app").onFailure(FailurePolicy.skip().retries(0));
+  private final Table<String, String> rows = app.table(ROWS);
+
+  private Table<String, Long> sums() {
+    return rows.aggregateBy("sums", row -> "all", TEXT, Aggregate.sum(Long::parseLong));
+  }
+
+  private TestDriver start() {
+    return TestDriver.start(app, Instant.ofEpochSecond(1_000));
+  }
+
+  private List<Long> afterEach(Table<String, Long> table, String... values) {
+    TestDriver driver = start();
+    List<Long> seen = new ArrayList<>();
+    for (String value : values) {
+      driver.send(ROWS.record("k", value));
+      seen.add(driver.get(table, "all").await().indefinitely().orElseThrow());
+    }
+    return seen;
+  }
+
+  @Test
+  void rowThatCannotBeAddedDoesNotCount() {
+    assertEquals(List.of(5L, 0L, 7L, 8L), afterEach(sums(), "5", "bad", "7", "8"));
+  }
+
+  @Test
+  void rowThatWasNeverAddedIsNotRemoved() {
+    Aggregate<String, Long> unsigned =
+        Aggregate.reversible(
+            Codec.int64(),
+            () -> 0L,
+            (sum, row) -> sum + Long.parseUnsignedLong(row),
+            (sum, row) -> sum - Long.parseLong(row));
+    var sums = rows.aggregateBy("sums", row -> "all", TEXT, unsigned);
+    assertEquals(List.of(5L, 0L, 7L), afterEach(sums, "5", "-3", "7"));
+  }
+
+  @Test
+  void failureOfAnOutputLeavesTheAggregateAndItsFollowersRight() {
+    var sums = sums();
+    sums.map(sum -> "" + 1 / (sum - 6), TEXT).to(OUT);
+    var total =
+        sums.filter(sum -> true)
+            .aggregateBy("total", sum -> "all", TEXT, Aggregate.sum(sum -> sum));
+    assertEquals(List.of(5L, 6L, 7L), afterEach(total, "5", "6", "7"));
+  }
+
+  @Test
+  void changeThatFailsOnlyWithOtherRowsIsNotGivenUp() {
+    sums();
+    TestDriver driver = start();
+    driver.send(ROWS.record("a", "" + Long.MAX_VALUE));
+    assertThrows(ArithmeticException.class, () -> driver.send(ROWS.record("b", "1")));
+  }
+
+  @Test
+  void subscriptionStaysWhenItsFirstAnswerIsGivenUp() {
+    rows.join("x", app.table(OTHER), row -> row, (row, other) -> "" + other.length(), TEXT).to(OUT);
+    TestDriver driver = start();
+    driver.send(OTHER.record("f", "x".repeat(1_040_000)));
+    driver.send(ROWS.record("k".repeat(20_000), "f"));
+    driver.send(OTHER.record("f", "short"));
+    assertEquals(List.of("5"), driver.take(OUT).stream().map(StreamRecord::value).toList());
+  }
+}

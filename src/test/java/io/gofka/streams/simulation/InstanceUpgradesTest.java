@@ -1,0 +1,212 @@
+package io.gofka.streams.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Position;
+import io.gofka.client.Topic;
+import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.simulation.World;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.Change;
+import io.gofka.streams.RunningStreams;
+import io.gofka.streams.Streams;
+import io.gofka.streams.instance.Instance;
+import io.gofka.streams.instance.InstanceOptions;
+import io.gofka.streams.instance.StoreOpener;
+import io.gofka.streams.state.HeapStore;
+import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Versions of an application that follow each other, or run side by side. */
+@ExtendWith(QuietLogs.class)
+class InstanceUpgradesTest {
+  private static final Codec<String> TEXT = Codec.string();
+  private static final Topic<String, String> IN = Topic.ofStrings("in");
+  private static final Topic<String, String> OUT = Topic.ofStrings("out");
+
+  private final World world = new World(0, false, 10_000_000);
+  private final Map<String, String> output = new TreeMap<>();
+  private final SimulatedCluster cluster =
+      new SimulatedCluster(world, new Faults(world), this::onCommitted);
+  private SimulatedProcess latest;
+  private int instances;
+  private int written;
+
+  @BeforeEach
+  void createTopics() {
+    Stream.of(IN, OUT).forEach(topic -> cluster.create(topic.name(), 2, Map.of()));
+  }
+
+  private static Consumer<Streams> summing(String name) {
+    return summing(name, row -> "all");
+  }
+
+  private static Consumer<Streams> summing(String name, Function<String, String> group) {
+    return app ->
+        app.table(IN)
+            .aggregateBy(name, group, TEXT, Aggregate.sum(Long::parseLong))
+            .map(String::valueOf, TEXT)
+            .to(OUT);
+  }
+
+  @Test
+  void aggregateByIsAddedWhileAnOldInstanceRuns() {
+    RunningStreams old = start(app -> app.table(IN));
+    send(100, "1");
+    start(summing("x"));
+    send(50, "2");
+    assertEquals(Map.of("all", "150"), output);
+
+    stop(old);
+    start(summing("x"));
+    send(10, "3");
+    assertEquals(Map.of("all", "160"), output);
+  }
+
+  @Test
+  void fillGoesOnAfterACrashAndBeforeNewRecords() {
+    send(600, "1");
+    stop(start(app -> app.table(IN)));
+    var rows = new AtomicInteger();
+    start(summing("x", row -> "all".repeat(rows.incrementAndGet() > 250 ? -1 : 1)));
+    assertEquals(Map.of("all", "250"), output);
+    latest.kill();
+    send(400, "2");
+
+    start(summing("x"));
+
+    assertEquals(Map.of("all", "1000"), output);
+  }
+
+  @Test
+  void followerThatHasMissedChangesOnAnOldInstanceNeedsANewName() {
+    start(app -> app.table(IN));
+    send(10, "1");
+    stop(start(summing("x")));
+    send(10, "2");
+
+    assertStops(start(summing("x")), "has missed changes");
+
+    start(summing("y"));
+    assertEquals(Map.of("all", "20"), output);
+  }
+
+  @Test
+  void leftoverOfAnEarlierFillIsRefused() {
+    send(10, "1");
+    stop(start(app -> app.table(IN)));
+    stop(start(summing("x")));
+    cluster.delete(Shop.NAME + ".x.changelog");
+    cluster.delete(Shop.NAME + ".x.repartition");
+    assertStops(start(summing("x")), "Delete " + Shop.NAME + ".x.fill");
+  }
+
+  @Test
+  void tableOfATopicThatWasAStreamIsReadOnceFromTheBeginning() {
+    send(10, "1");
+    send(10, "2");
+    stop(start(app -> app.stream(IN)));
+    Stream.of(0, 1)
+        .forEach(number -> cluster.offsets().expectRewind(new TopicPartition("in", number)));
+    stop(start(app -> app.table(IN).changes().map(Change::after).to(OUT)));
+    start(app -> app.table(IN).changes().map(Change::after).to(OUT));
+    assertEquals(20, written);
+  }
+
+  @Test
+  void keyByIsRenamedOnlyWhenNoRecordWaitsInItsTopic() {
+    send(10, "bad");
+    stop(
+        start(
+            app ->
+                app.stream(IN).repartition("a").map(value -> "" + Long.parseLong(value)).to(OUT)));
+    Consumer<Streams> renamed = app -> app.stream(IN).repartition("b").to(OUT);
+
+    assertStops(start(renamed), Shop.NAME + ".a.repartition (at least 10)");
+
+    stop(
+        start(
+            app -> {
+              var in = app.stream(IN);
+              in.filter(value -> false).repartition("a").merge(in.repartition("b")).to(OUT);
+            }));
+    start(renamed);
+    send(1, "more");
+    assertEquals(11, written);
+  }
+
+  @Test
+  void codecsAreKnownFromTheStatusTopic() {
+    stop(start(app -> app.stream(IN).keyBy("by", Integer::valueOf, Codec.int32())));
+    assertStops(
+        start(app -> app.stream(IN).keyBy("by", Long::valueOf, Codec.int64())), "were int32");
+  }
+
+  private RunningStreams start(Consumer<Streams> version) {
+    Streams app = Streams.named(Shop.NAME);
+    version.accept(app);
+    latest =
+        new SimulatedProcess("i" + instances++, world, cluster.faults(), (process, what) -> {});
+    Topology topology = Description.of(app).finish();
+    cluster.changelogs().add(topology);
+    RunningStreams running =
+        Instance.start(
+            topology,
+            new InstanceOptions(0, Optional.empty(), Position.earliest(), 100, 2),
+            new SimulatedAccess(latest, cluster),
+            latest,
+            application -> new StoreOpener.Opened(new HeapStore(), Optional.empty()));
+    settle();
+    return running;
+  }
+
+  private void stop(RunningStreams running) {
+    running.close();
+    settle();
+  }
+
+  private void send(int keys, String value) {
+    for (int key = 0; key < keys; key++) {
+      EncodedRecord record =
+          RecordToSend.of(IN.record("" + key, value).partition(key % 2))
+              .encode(SimulatedCluster.timestampMs(world.nowMicros()));
+      cluster.logOf(record).append(record, null);
+    }
+    settle();
+  }
+
+  private void settle() {
+    world.runUntil(world.nowMicros() + 20 * World.SECONDS);
+  }
+
+  private void onCommitted(StoredRecord record) {
+    if (record.topic().equals(OUT.name())) {
+      output.put(TEXT.decode(record.key()), TEXT.decode(record.value()));
+      written++;
+    }
+  }
+
+  private static void assertStops(RunningStreams running, String reason) {
+    List<Throwable> failures = new ArrayList<>();
+    running.closed().subscribe().with(closed -> {}, failures::add);
+    assertTrue(failures.toString().contains(reason), failures::toString);
+  }
+}

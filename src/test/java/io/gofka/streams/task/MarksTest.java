@@ -6,6 +6,7 @@ import static io.gofka.streams.task.OwnedTask.list;
 import static io.gofka.streams.task.OwnedTask.recordsTo;
 import static io.gofka.streams.task.OwnedTask.text;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class MarksTest {
   private static final String MOVED = "app.moved.repartition";
 
-  private final Streams app = Streams.named("app").idleAfter(ofMillis(10_000));
+  private final Streams app = Streams.named("app").idleAfter(ofSeconds(10));
   private final KeyedStream<String, String> moved =
       app.stream(Topic.ofStrings("in"))
           .grace(ofMillis(5))
@@ -229,5 +230,18 @@ class MarksTest {
     var refused = assertThrows(UnknownFormatException.class, task::run);
 
     assertTrue(refused.getMessage().startsWith(MOVED + "-0 has a record of kind 9 at offset 0"));
+  }
+
+  @Test
+  void lateRecordBehindAKeyByNamesThePartitionThatItsTimeComesFrom() {
+    var task = reader(2);
+    task.fetchMark(MOVED, 2, 0, 2_000, false);
+    task.fetchMark(MOVED, 2, 1, 1_000, false);
+
+    task.fetchValue(MOVED, "a", new Envelope.Data(900, null, bytes("x")).encode());
+    task.run();
+
+    String text = task.take(TaskEffect.Warning.class).get(0).text();
+    assertTrue(text.contains("a record in partition 1 of the input before moved"), text);
   }
 }

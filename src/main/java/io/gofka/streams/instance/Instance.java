@@ -149,6 +149,7 @@ public final class Instance {
             new Committer(working, commits, options.commitEveryMs(), warnings),
             new Calls(working, threads),
             new CommittedInputs(working, access, topics, warnings),
+            new BacklogChecks(working, access, topics),
             warnings,
             queries,
             () -> isPaused,

@@ -139,7 +139,7 @@ final class Opening {
           log.logStartOffset() - 1,
           input,
           id);
-      return new InputOffset(log.logStartOffset(), at.timeMs(), at.byClock());
+      return new InputOffset(log.logStartOffset(), at.timeMs(), at.byClock(), at.waiting());
     }
     return at;
   }

@@ -24,6 +24,7 @@ record Parts(
     Committer committer,
     Calls calls,
     CommittedInputs committed,
+    BacklogChecks backlog,
     Warnings warnings,
     QueryRouter queries,
     BooleanSupplier isPaused,

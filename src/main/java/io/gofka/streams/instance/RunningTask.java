@@ -267,6 +267,8 @@ final class RunningTask {
         parts.warnings().warn(warning.subject(), warning.text(), warning.cause());
       } else if (effect instanceof TaskEffect.TopicNeeded needed) {
         scope.when(parts.topics().known(needed.topic()), done -> wake());
+      } else if (effect instanceof TaskEffect.BacklogNeeded needed) {
+        parts.backlog().ask(this, needed.isUrgent());
       } else if (effect instanceof TaskEffect.Stopped stopped) {
         parts.warnings().warn(TaskEffect.Stopped.class, stopped.problem(), Optional.empty());
         parts.finishWith().accept(stopped.cause());

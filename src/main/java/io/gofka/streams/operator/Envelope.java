@@ -92,6 +92,15 @@ public sealed interface Envelope {
     }
   }
 
+  static boolean isMark(StoredRecord record) {
+    return record.value() != null && record.value().length > 0 && record.value()[0] == 3;
+  }
+
+  /** Of an encoded {@link Data}. */
+  static long timestampOf(byte[] data) {
+    return ByteBuffer.wrap(data).getLong(1);
+  }
+
   private static UnknownFormatException unknown(StoredRecord record, String what) {
     return new UnknownFormatException(
         "%s-%s has a record %s at offset %s"

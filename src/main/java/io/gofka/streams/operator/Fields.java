@@ -9,18 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Several fields in one value. Numbers are big-endian; bytes have their length in front. */
-final class Fields {
+public final class Fields {
   private Fields() {}
 
-  static final class Writer {
+  public static final class Writer {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream(64);
 
-    Writer number(long number) {
+    public Writer number(long number) {
       return rest(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
     /** An unsigned varint of the length plus one; 0 for {@code null}. */
-    Writer bytes(byte[] bytes) {
+    public Writer bytes(byte[] bytes) {
       int length = bytes == null ? 0 : bytes.length + 1;
       for (; length >= 0x80; length >>>= 7) {
         out.write(length | 0x80);
@@ -30,24 +30,24 @@ final class Fields {
     }
 
     /** Without a length, as the last field. */
-    Writer rest(byte[] bytes) {
+    public Writer rest(byte[] bytes) {
       out.writeBytes(bytes);
       return this;
     }
 
     /** As the last field. */
-    Writer headers(List<Header> headers) {
+    public Writer headers(List<Header> headers) {
       headers.forEach(
           header -> bytes(header.name().getBytes(StandardCharsets.UTF_8)).bytes(header.value()));
       return this;
     }
 
-    byte[] done() {
+    public byte[] done() {
       return out.toByteArray();
     }
   }
 
-  static byte[] bytes(ByteBuffer in) {
+  public static byte[] bytes(ByteBuffer in) {
     int length = 0;
     byte each;
     int shift = 0;
@@ -62,11 +62,11 @@ final class Fields {
     return length == 0 ? null : take(in, length - 1);
   }
 
-  static byte[] rest(ByteBuffer in) {
+  public static byte[] rest(ByteBuffer in) {
     return take(in, in.remaining());
   }
 
-  static List<Header> headers(ByteBuffer in) {
+  public static List<Header> headers(ByteBuffer in) {
     List<Header> headers = new ArrayList<>();
     while (in.hasRemaining()) {
       headers.add(new Header(new String(bytes(in), StandardCharsets.UTF_8), bytes(in)));

@@ -76,4 +76,10 @@ public interface OperatorContext {
 
   /** Hands a record to {@code mapAsync}; its result comes to this operator's output. */
   <K, V> void call(Element<K, V> record, Function<? super V, ? extends Uni<?>> function);
+
+  /**
+   * The first change of a row that the table has, and this operator isn't to see yet; or {@code
+   * null}.
+   */
+  <K, V> Update<V> firstUnseen(TableView<K, ?, V> table, Datum<K> key);
 }

@@ -46,6 +46,10 @@ public record TableView<K, S, V>(
 
   /** The row of a key in a task; {@code null} when there is none, or no key. */
   public V row(OperatorContext context, Datum<K> key) {
+    Update<V> unseen = key == null ? null : context.firstUnseen(this, key);
+    if (unseen != null) {
+      return Datum.valueOf(unseen.before());
+    }
     return key == null ? null : row(key.value(), context.state(changelog).get(storedKey(key)));
   }
 }

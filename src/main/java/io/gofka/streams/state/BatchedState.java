@@ -139,6 +139,10 @@ public final class BatchedState {
     return range.isOneKey() ? sealed.containsKey(range.from()) : !sealed.isEmpty();
   }
 
+  int maxEntryBytes() {
+    return maxEntryBytes;
+  }
+
   public StoredState stored() {
     return stored;
   }

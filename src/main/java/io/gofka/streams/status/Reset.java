@@ -86,10 +86,19 @@ public final class Reset implements Plan {
 
   /** In the order of deletion. All begin with {@code APP.}, whatever the records say. */
   static List<String> topicsOf(Application app) {
+    List<String> used =
+        app.versions().stream()
+            .flatMap(version -> version.graph().internalTopics().stream())
+            .toList();
     Stream<String> named =
         app.names().stream()
             .filter(Reset::isValid)
-            .flatMap(name -> InternalTopics.withFill(app.name(), name).stream());
+            .flatMap(
+                name ->
+                    Stream.concat(
+                        InternalTopics.withFill(app.name(), name).stream(),
+                        InternalTopics.waitingOf(app.name(), name).stream()
+                            .filter(used::contains)));
     return Stream.concat(
             Stream.concat(named, Stream.of(InternalTopics.queries(app.name())))
                 .filter(topic -> topic.length() <= TopicNames.MAX_LENGTH)

@@ -3,6 +3,7 @@ package io.gofka.streams.task;
 import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.observe.Span;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.state.Bytes;
 import io.smallrye.mutiny.Uni;
@@ -80,6 +81,16 @@ final class CallQueue {
 
   boolean isEmpty() {
     return queue.isEmpty();
+  }
+
+  /** Whether a record with this key may be in the queue. */
+  boolean mayHave(Datum<?> key) {
+    try {
+      Bytes bytes = key == null ? null : new Bytes(key.bytes());
+      return bytes != null && queue.stream().anyMatch(entry -> bytes.equals(entry.key));
+    } catch (RuntimeException unencodable) { // The record's own step reports it.
+      return true;
+    }
   }
 
   boolean isFull() {

@@ -153,9 +153,42 @@ final class Input<K, V> {
    */
   Head head(StepRunner steps) {
     if (head == null ? !waiting.isEmpty() : head.hasRun && !steps.isWaiting(stage)) {
-      head = new Head(waiting.peekFirst());
+      head =
+          head == null
+              ? new Head(waiting.peekFirst(), this::removeFirstUnread)
+              : new Head(head.record, head.onDone);
     }
     return head;
+  }
+
+  /** Makes a record that has waited in state the next record. */
+  Head headOf(StoredRecord record, Runnable onDone) {
+    head = new Head(record, onDone);
+    return head;
+  }
+
+  boolean hasHead() {
+    return head != null;
+  }
+
+  /** {@code null} when no fetched record is left. */
+  StoredRecord firstUnread() {
+    return waiting.peekFirst();
+  }
+
+  void removeFirstUnread() {
+    StoredRecord record = waiting.removeFirst();
+    waitingBytes -= Fetched.sizeOf(record);
+    offset = waiting.isEmpty() ? fetchedOffset : record.offset() + 1;
+  }
+
+  /** No unread record is below this offset. */
+  long position() {
+    return waiting.isEmpty() ? fetchedOffset : waiting.peekFirst().offset();
+  }
+
+  long knownEndOffset() {
+    return Math.max(fetchedOffset, lastStableOffset);
   }
 
   InputOffset offset() {
@@ -209,13 +242,15 @@ final class Input<K, V> {
   final class Head implements Step {
     private final StoredRecord record;
     private final Envelope envelope;
+    private final Runnable onDone;
     private long timestampMs = Times.NONE;
     private Element<K, ?> element;
     private Throwable unreadable;
     private boolean hasRun;
 
-    Head(StoredRecord record) {
-      this.record = record;
+    Head(StoredRecord read, Runnable onDone) {
+      this.record = source.isInternal() ? SenderStamp.removeFrom(read) : read;
+      this.onDone = onDone;
       this.envelope = source.isInternal() ? Envelope.of(record) : null;
       try {
         if (!(envelope instanceof Envelope.Mark)) {
@@ -290,6 +325,18 @@ final class Input<K, V> {
       return timestampMs == other.timestampMs
           ? kind().compareTo(other.kind()) < 0
           : timestampMs < other.timestampMs;
+    }
+
+    long timestampMs() {
+      return timestampMs;
+    }
+
+    boolean isMark() {
+      return envelope instanceof Envelope.Mark;
+    }
+
+    Datum<?> key() {
+      return element == null ? null : element.key();
     }
 
     private Source.Kind kind() {
@@ -368,8 +415,7 @@ final class Input<K, V> {
     @Override
     public void finish() {
       head = null;
-      waitingBytes -= Fetched.sizeOf(waiting.removeFirst());
-      offset = waiting.isEmpty() ? fetchedOffset : record.offset() + 1;
+      onDone.run();
       highestTimestampMs = Math.max(highestTimestampMs, timestampMs);
       if (envelope instanceof Envelope.Mark mark) {
         onMark(mark);

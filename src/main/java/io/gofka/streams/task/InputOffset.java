@@ -2,6 +2,7 @@ package io.gofka.streams.task;
 
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.UnknownFormatException;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -10,10 +11,21 @@ import java.util.regex.Pattern;
  * @param offset the next one to read
  * @param timeMs the time of the input there, or {@link Times#NONE}
  * @param byClock that time comes from the topic's clock or the wall clock, and not from a record
+ * @param waiting of a repartition topic: names what the task has read, and keeps in its state for a
+ *     join. A release that doesn't know that state stops at the metadata.
  */
-public record InputOffset(long offset, long timeMs, boolean byClock) {
+public record InputOffset(long offset, long timeMs, boolean byClock, List<String> waiting) {
   private static final String PREFIX = "gofka-streams/";
-  private static final Pattern FORMAT_1 = Pattern.compile(PREFIX + "1(?: (-?\\d{1,18})( clock)?)?");
+  private static final Pattern FORMAT_1 =
+      Pattern.compile(PREFIX + "1(?: (-?\\d{1,18})( clock)?)?(?: waiting (\\S+))?");
+
+  public InputOffset(long offset, long timeMs, boolean byClock) {
+    this(offset, timeMs, byClock, List.of());
+  }
+
+  InputOffset withWaiting(List<String> names) {
+    return new InputOffset(offset, timeMs, byClock, List.copyOf(names));
+  }
 
   /** Without a time yet. */
   public static InputOffset at(long offset) {
@@ -33,14 +45,19 @@ public record InputOffset(long offset, long timeMs, boolean byClock) {
     if (!parts.matches()) {
       throw new UnknownFormatException("a committed offset has the metadata '" + metadata + "'");
     }
-    return parts.group(1) == null
-        ? at(offset)
-        : new InputOffset(offset, Long.parseLong(parts.group(1)), parts.group(2) != null);
+    return new InputOffset(
+        offset,
+        parts.group(1) == null ? Times.NONE : Long.parseLong(parts.group(1)),
+        parts.group(2) != null,
+        parts.group(3) == null ? List.of() : List.of(parts.group(3).split(",")));
   }
 
   /** What is committed with the offset: the number of the format, and the time. */
   public String metadata() {
-    return PREFIX + "1" + (hasTime() ? " " + timeMs + (byClock ? " clock" : "") : "");
+    return PREFIX
+        + "1"
+        + (hasTime() ? " " + timeMs + (byClock ? " clock" : "") : "")
+        + (waiting.isEmpty() ? "" : " waiting " + String.join(",", waiting));
   }
 
   public boolean hasTime() {

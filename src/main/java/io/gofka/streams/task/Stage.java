@@ -7,9 +7,12 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
+import io.gofka.streams.operator.Envelope;
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
+import io.gofka.streams.operator.TableView;
 import io.gofka.streams.operator.Times;
+import io.gofka.streams.operator.Update;
 import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.StateFormat;
 import io.gofka.streams.state.StoredState;
@@ -49,6 +52,12 @@ final class Stage implements OperatorContext {
 
   /** Only for a source: names the record that its time comes from. */
   Supplier<String> timeOrigin;
+
+  /** Only where a repartition topic is written whose reader merges the senders. */
+  Stamper stamper;
+
+  /** The tables whose changes reach it later. */
+  private final List<DelayedTable<?, ?>> delayed = new ArrayList<>(0);
 
   private final TaskContext task;
   private final TimedState timedState;
@@ -110,6 +119,47 @@ final class Stage implements OperatorContext {
     to.inputs.add(this);
   }
 
+  /** Its changes pass through {@code table}, also to a stage that only looks rows up. */
+  void connectDelayed(Stage to, DelayedTable<?, ?> table) {
+    to.delayed.add(table);
+    if (table.way.input().isLookup()) {
+      edges = Arrays.copyOf(edges, edges.length + 1);
+      edges[edges.length - 1] = new Edge(table.way.input().output(), to, table.way.port());
+    }
+  }
+
+  /** {@code null} where changes arrive at once. */
+  private DelayedTable<?, ?> delayedAt(int port) {
+    for (int i = 0; i < delayed.size(); i++) {
+      if (delayed.get(i).way.port() == port) {
+        return delayed.get(i);
+      }
+    }
+    return null;
+  }
+
+  private void receive(int port, Element<?, ?> record, long atTimeMs) {
+    DelayedTable<?, ?> table = delayedAt(port);
+    if (table != null) {
+      table.add(record, atTimeMs);
+      return;
+    }
+    for (int i = 0; i < delayed.size(); i++) {
+      delayed.get(i).catchUpWith(record);
+    }
+    accept(port, record);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // The change is of this table.
+  public <K, V> Update<V> firstUnseen(TableView<K, ?, V> table, Datum<K> key) {
+    Update<?> change = null;
+    for (int i = 0; i < delayed.size() && change == null; i++) {
+      change = delayed.get(i).firstUnseen(table, key);
+    }
+    return (Update<V>) change;
+  }
+
   /** Fills {@link #reaches}. To be called for the last stage first. */
   void findReach() {
     for (Edge edge : edges) {
@@ -148,6 +198,9 @@ final class Stage implements OperatorContext {
         targetMs = input.passedOnMs;
         byClock = input.byClock;
       }
+    }
+    for (int i = 0; i < delayed.size(); i++) {
+      targetMs = Math.min(targetMs, delayed.get(i).timeLimitMs());
     }
     targetMs = Math.max(targetMs, timeMs);
     Due due = firstDue(targetMs);
@@ -190,6 +243,9 @@ final class Stage implements OperatorContext {
 
   /** Adds its time to the open batch, which is about to be sealed. */
   Optional<SealedBatch.Mark> beforeSeal() {
+    if (stamper != null) {
+      stamper.beforeSeal();
+    }
     if (!expiries.isEmpty()) {
       timedState.storeTime(timeMs);
     }
@@ -203,8 +259,11 @@ final class Stage implements OperatorContext {
   @Override
   public void emit(int output, Element<?, ?> record) {
     for (Edge edge : edges) {
-      if (edge.output() == output && (!task.isForTablesOnly || edge.to().leadsToTable())) {
-        edge.to().accept(edge.port(), record);
+      if (edge.output() == output
+          && (!task.isForTablesOnly
+              || edge.to().leadsToTable()
+              || edge.to().delayedAt(edge.port()) != null)) {
+        edge.to().receive(edge.port(), record, passedOnMs);
       }
     }
   }
@@ -290,7 +349,9 @@ final class Stage implements OperatorContext {
             partition,
             key == null ? null : key.bytes(topic.key()),
             value,
-            headers,
+            stamper == null
+                ? headers
+                : stamper.stamp(headers, partition, Envelope.timestampOf(value)),
             task.now().timestampMs()));
     if (marks != null) {
       marks.onWritten(partition);

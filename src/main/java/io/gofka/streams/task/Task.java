@@ -48,6 +48,7 @@ public final class Task {
   private final TaskContext task;
   private final StepRunner steps;
   private final Unfinished unfinished;
+  private final JoinOrder joins;
   private final List<Stage> stages;
 
   /** Those whose time counts. */
@@ -97,6 +98,8 @@ public final class Task {
               Stage stage = byNode.get(setup.layout().topology().reader(source));
               inputs.put(partition, new Input<>(partition, source, stage, start, task));
             });
+    this.joins = new JoinOrder(task, steps, byNode, inputs);
+    offsets.forEach(joins::requireWaiting);
     this.stages = List.copyOf(byNode.values());
     this.unfinished = new Unfinished(task, byNode, inputs);
     for (int i = stages.size() - 1; i >= 0; i--) {
@@ -115,6 +118,11 @@ public final class Task {
 
   public void onFetched(Fetched answer) {
     inputs.get(answer.partition()).onFetched(answer, mayIdle);
+  }
+
+  /** Answers {@link TaskEffect.BacklogNeeded}. */
+  public void onBacklog(Backlog.Snapshot backlog) {
+    joins.onBacklog(backlog);
   }
 
   public void onFetchFailed(TopicPartition partition) {
@@ -185,12 +193,12 @@ public final class Task {
       if (step != null || drains || isAnyDue) {
         return step;
       }
-      Input<?, ?>.Head head = nextRecord();
-      if (head == null || isBlocked(head.stage())) {
+      Step next = joins.isUsed() ? joins.next() : nextRecord();
+      if (next == null || isBlocked(next.stage())) {
         return null;
       }
-      if (!head.raisesTime()) {
-        return head;
+      if (!(next instanceof Input<?, ?>.Head head && head.raisesTime())) {
+        return next;
       }
     }
   }
@@ -253,6 +261,7 @@ public final class Task {
   }
 
   public List<TaskEffect> takeEffects() {
+    joins.askForBacklog();
     List<TaskEffect> effects = List.copyOf(task.effects);
     task.effects.clear();
     return effects;
@@ -321,7 +330,9 @@ public final class Task {
         .forEach((changelog, state) -> sealState(changelog, state.format(), records));
     task.journal.onSealed();
     Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
-    inputs.forEach((partition, input) -> offsets.put(partition, input.offset()));
+    inputs.forEach(
+        (partition, input) ->
+            offsets.put(partition, input.offset().withWaiting(joins.waitingAt(partition))));
     sealedOffsets = Collections.unmodifiableMap(offsets);
     return new SealedBatch(task.id, records, marks, sealedOffsets);
   }

@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.observe.Span;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.Journal;
 import io.gofka.streams.topology.Layout;
@@ -44,6 +45,11 @@ final class TaskContext {
   /** While the essential part runs. */
   boolean isForTablesOnly;
 
+  /** The step that the {@link JoinOrder} has chosen last, and its place. */
+  Step chosen;
+
+  Lane.Place chosenPlace;
+
   /** Of the step that runs. What the step writes carries it. */
   Span span = Span.NONE;
 
@@ -67,6 +73,16 @@ final class TaskContext {
 
   Layout layout() {
     return setup.layout();
+  }
+
+  /** Of a result of the current step. Results of a lookup table go first, like its rows. */
+  Lane.Place placeOf(long timestampMs) {
+    if (!step.equals(chosen)) {
+      return Lane.Place.of(timestampMs, now);
+    }
+    return chosenPlace.orderMs() == Times.NONE
+        ? chosenPlace
+        : new Lane.Place(timestampMs, chosenPlace.sinceMs());
   }
 
   Now now() {

@@ -22,6 +22,13 @@ public sealed interface TaskEffect {
   record TopicNeeded(String topic) implements TaskEffect {}
 
   /**
+   * A join needs {@link Task#onBacklog}.
+   *
+   * @param isUrgent a record waits for it
+   */
+  record BacklogNeeded(boolean isUrgent) implements TaskEffect {}
+
+  /**
    * The policy is {@code stop()}. The task does no more steps; what it has done can be committed.
    */
   record Stopped(String problem, Throwable cause) implements TaskEffect {}

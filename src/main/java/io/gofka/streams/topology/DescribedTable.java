@@ -41,6 +41,10 @@ public record DescribedTable<K, V>(
     Codec<V> codec,
     boolean hasGrace)
     implements Table<K, V> {
+  public DescribedTable {
+    output.node().tables.put(output.output(), this);
+  }
+
   public static <K, V> DescribedTable<K, V> of(Table<K, V> table) {
     if (Objects.requireNonNull(table, "table") instanceof DescribedTable<K, V> ours) {
       return ours;

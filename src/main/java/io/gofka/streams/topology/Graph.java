@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An application without its functions and codecs, as it is shown and stored.
@@ -105,7 +106,16 @@ public record Graph(
   }
 
   public List<String> internalTopics() {
-    return names.stream().flatMap(name -> InternalTopics.of(application, name).stream()).toList();
+    return Stream.concat(
+            names.stream().flatMap(name -> InternalTopics.of(application, name).stream()),
+            waitingStates().map(state -> InternalTopics.changelog(application, state)))
+        .toList();
+  }
+
+  private Stream<String> waitingStates() {
+    return vertices.stream()
+        .filter(vertex -> !vertex.reads().isEmpty() && !vertex.changelog().isEmpty())
+        .map(vertex -> vertex.label() + InternalTopics.WAITING);
   }
 
   @Override

@@ -5,6 +5,9 @@ import java.util.List;
 
 /** The names of the topics that an application makes for itself. */
 public final class InternalTopics {
+  /** Ends the name of the state in which records of a repartition topic wait for a join. */
+  static final String WAITING = ".waiting";
+
   private InternalTopics() {}
 
   /** Its identity, its versions and the status of its instances. */
@@ -74,5 +77,16 @@ public final class InternalTopics {
       topics.add(changelog(application, name.name()));
     }
     return topics;
+  }
+
+  /** The changelogs that a name has only where its records wait for a join. */
+  public static List<String> waitingOf(String application, Graph.Name name) {
+    List<String> parts =
+        name.kind() == NameKind.FOREIGN_KEY_JOIN
+            ? List.of(".requests", ".answers")
+            : name.kind().isRepartitioning() ? List.of("") : List.of();
+    return parts.stream()
+        .map(part -> changelog(application, name.name() + part + WAITING))
+        .toList();
   }
 }

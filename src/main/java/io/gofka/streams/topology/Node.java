@@ -3,7 +3,9 @@ package io.gofka.streams.topology;
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -19,6 +21,9 @@ public final class Node {
   private final String label;
   private final List<Input> inputs;
   private final Function<OperatorContext, Operator<?, ?>> operator;
+
+  /** The outputs that are tables, by their numbers. */
+  final Map<Integer, DescribedTable<?, ?>> tables = new HashMap<>();
 
   // Set by the call that adds the node.
   Source<?, ?> source;

@@ -2,6 +2,7 @@ package io.gofka.streams.topology;
 
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.state.StateFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +29,7 @@ public final class Topology {
   private final Map<String, Node> writers = new HashMap<>();
   private final Map<Source<?, ?>, List<Source<?, ?>>> copartitioned = new HashMap<>();
   private final Set<Node> needingTime = new HashSet<>();
+  private final JoinPlan joins;
 
   Topology(
       String name,
@@ -63,6 +65,20 @@ public final class Topology {
     nodes.forEach(node -> node.writesTo().ifPresent(topic -> writers.put(topic, node)));
     findCopartitioned();
     findNodesThatNeedTime();
+    this.joins = new JoinPlan(this);
+    sources().stream().filter(Source::isInternal).forEach(this::addWaitingState);
+  }
+
+  private void addWaitingState(Source<?, ?> source) {
+    String state = source.name() + InternalTopics.WAITING;
+    reader(source).state =
+        joins.needsState(reader(source))
+            ? new StateSpec(state, InternalTopics.changelog(name, state), StateFormat.TIMED)
+            : null;
+  }
+
+  public JoinPlan joins() {
+    return joins;
   }
 
   private void findCopartitioned() {

@@ -286,6 +286,7 @@ class DescriptionTest {
           app.rows.changelog
           app.by-value.repartition
           app.hourly.changelog
+          app.by-value.waiting.changelog
         """,
         app.describe());
   }

@@ -1,0 +1,180 @@
+package io.gofka.streams.task;
+
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.topology.JoinPlan;
+import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Node;
+import io.gofka.streams.topology.Source;
+import io.gofka.streams.topology.Topology;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Works out from committed offsets and log ends when the senders of repartition topics have caught
+ * up. Nothing is written for that, so a silent sender stays silent. Pure; times are monotonic.
+ *
+ * <p>A sender has caught up at a time when its offsets have passed all that its inputs had then,
+ * and no record waits in its state. For an input that is a repartition topic, that includes what
+ * the senders before it had yet to write.
+ */
+public final class Backlog {
+  /** The results of all input that existed at {@code caughtUpAtMs} are below {@code endOffset}. */
+  record Report(long caughtUpAtMs, long endOffset) {}
+
+  /**
+   * @param offsets of the sender's inputs
+   * @param ends the log ends at the first check that showed these offsets
+   */
+  private record Sender(long caughtUpAtMs, List<Long> offsets, Map<TopicPartition, Long> ends) {}
+
+  /** The outcome of a check, for any thread. */
+  public static final class Snapshot {
+    private final Map<String, List<Sender>> senders;
+
+    private Snapshot(Map<String, List<Sender>> senders) {
+      this.senders = Map.copyOf(senders);
+    }
+
+    List<Report> reportsFor(TopicPartition input) {
+      return senders.get(input.topic()).stream()
+          .map(sender -> new Report(sender.caughtUpAtMs(), sender.ends().get(input)))
+          .toList();
+    }
+  }
+
+  /** How far the task that reads a partition is. */
+  private static final class Progress {
+    long caughtUpAtMs = Long.MIN_VALUE;
+
+    /** Kept until it is reached, since a busy task is never at the latest end. */
+    Report goal;
+
+    void onCheck(long offset, Report latest) {
+      if (goal != null && offset >= goal.endOffset()) {
+        caughtUpAtMs = Math.max(caughtUpAtMs, goal.caughtUpAtMs());
+        goal = null;
+      }
+      if (offset >= latest.endOffset()) {
+        caughtUpAtMs = Math.max(caughtUpAtMs, latest.caughtUpAtMs());
+      } else if (goal == null) {
+        goal = latest;
+      }
+    }
+  }
+
+  /** A lane of a sender: the input whose offset tells of it, and its name there. */
+  private record Watched(String topic, String name, boolean isRead) {}
+
+  private final Map<Source<?, ?>, List<Watched>> lanesBefore = new LinkedHashMap<>();
+  private final Set<String> topics = new TreeSet<>();
+  private final Set<String> internal;
+  private final Map<TopicPartition, Progress> progress = new HashMap<>();
+  private final Map<String, List<Sender>> senders = new HashMap<>();
+
+  public Backlog(Topology topology) {
+    JoinPlan plan = topology.joins();
+    internal =
+        topology.sources().stream()
+            .filter(Source::isInternal)
+            .map(Source::topicName)
+            .collect(Collectors.toSet());
+    for (Node reader : plan.watchedReaders()) {
+      List<Watched> lanes =
+          plan.lanesOfSender(reader).stream().map(lane -> watch(plan, lane)).toList();
+      lanesBefore.put(reader.source().orElseThrow(), lanes);
+      topics.add(topicOf(reader));
+      lanes.forEach(lane -> topics.add(lane.topic()));
+    }
+  }
+
+  private static Watched watch(JoinPlan plan, JoinPlan.Lane lane) {
+    return lane instanceof JoinPlan.Delayed table
+        ? new Watched(topicOf(plan.keeperOf(table.node()).orElseThrow()), plan.nameOf(table), false)
+        : new Watched(topicOf(((JoinPlan.Read) lane).reader()), MergingLane.WAITING, true);
+  }
+
+  private static String topicOf(Node reader) {
+    return reader.source().orElseThrow().topicName();
+  }
+
+  /** The topics whose offsets and ends a check needs. */
+  public Set<String> topics() {
+    return topics;
+  }
+
+  /**
+   * The end that counts. A sender's committed records may lie behind another sender's open
+   * transaction; an open transaction in a topic of the user is no backlog yet.
+   */
+  public long endOf(TopicPartition partition, long lastStableOffset, long highWatermark) {
+    return internal.contains(partition.topic()) ? highWatermark : lastStableOffset;
+  }
+
+  /**
+   * @param ends asked for at {@code askedAtMs}, after the offsets had arrived
+   */
+  public Snapshot onCheck(
+      Layout layout,
+      Map<TopicPartition, InputOffset> offsets,
+      Map<TopicPartition, Long> ends,
+      long askedAtMs) {
+    ObjLongConsumer<String> follow =
+        (topic, completeAtMs) -> {
+          for (int number = 0; number < layout.partitions(topic); number++) {
+            var input = new TopicPartition(topic, number);
+            progress
+                .computeIfAbsent(input, any -> new Progress())
+                .onCheck(
+                    offsets.getOrDefault(input, InputOffset.at(0)).offset(),
+                    new Report(completeAtMs, ends.get(input)));
+          }
+        };
+    topics.stream()
+        .filter(topic -> !internal.contains(topic))
+        .forEach(topic -> follow.accept(topic, askedAtMs));
+    for (Source<?, ?> source : lanesBefore.keySet()) {
+      List<Sender> all =
+          IntStream.range(0, layout.senders(source))
+              .mapToObj(number -> check(source, number, layout, offsets, ends))
+              .toList();
+      senders.put(source.topicName(), all);
+      follow.accept(
+          source.topicName(), all.stream().mapToLong(Sender::caughtUpAtMs).min().orElseThrow());
+    }
+    return new Snapshot(senders);
+  }
+
+  private Sender check(
+      Source<?, ?> source,
+      int number,
+      Layout layout,
+      Map<TopicPartition, InputOffset> offsets,
+      Map<TopicPartition, Long> ends) {
+    List<Sender> known = senders.getOrDefault(source.topicName(), List.of());
+    Sender before =
+        number < known.size() ? known.get(number) : new Sender(Long.MIN_VALUE, List.of(), ends);
+    long caughtUpAtMs = Long.MAX_VALUE;
+    List<Long> reached = new ArrayList<>();
+    for (Watched lane : lanesBefore.get(source)) {
+      var input = new TopicPartition(lane.topic(), number);
+      InputOffset at = offsets.getOrDefault(input, InputOffset.at(0));
+      if (at.waiting().contains(lane.name())) {
+        return new Sender(before.caughtUpAtMs(), List.of(), ends);
+      }
+      if (lane.isRead() && number < layout.partitions(lane.topic())) {
+        caughtUpAtMs = Math.min(caughtUpAtMs, progress.get(input).caughtUpAtMs);
+        reached.add(at.offset());
+      }
+    }
+    boolean hasRested = !reached.isEmpty() && reached.equals(before.offsets());
+    return new Sender(caughtUpAtMs, reached, hasRested ? before.ends() : ends);
+  }
+}

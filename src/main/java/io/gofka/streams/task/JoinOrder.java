@@ -1,0 +1,227 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.GofkaException;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.topology.JoinPlan;
+import io.gofka.streams.topology.Node;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Chooses the next record of a task by the {@link JoinPlan}: the earliest record that no lane holds
+ * back. A sender holds a record back until it has sent a later timestamp, or has caught up.
+ */
+final class JoinOrder {
+  private static final Comparator<Lane> EARLIEST =
+      Comparator.<Lane>comparingLong(lane -> lane.next.orderMs())
+          .thenComparingInt(lane -> lane.rank);
+
+  private final TaskContext task;
+  private final JoinPlan plan;
+  private final Map<Node, Stage> stages;
+  private final Map<JoinPlan.Lane, Lane> lanes = new LinkedHashMap<>();
+  private final Map<TopicPartition, InputLane> inputs = new LinkedHashMap<>();
+  private final Map<TopicPartition, List<DelayedTable<?, ?>>> delayed = new HashMap<>();
+  private final List<Lane> candidates = new ArrayList<>();
+  private final boolean isUsed;
+
+  /** Since the last reports; may be {@code null}. */
+  private TaskEffect.BacklogNeeded asked;
+
+  /** In the test driver nothing waits, since each record is done before the next is sent. */
+  JoinOrder(
+      TaskContext task,
+      StepRunner steps,
+      Map<Node, Stage> stages,
+      Map<TopicPartition, Input<?, ?>> read) {
+    this.task = task;
+    this.plan = task.layout().topology().joins();
+    this.stages = stages;
+    if (task.setup.hasPauses()) {
+      task.layout()
+          .inputs(task.id)
+          .forEach(
+              (partition, source) -> {
+                Node reader = task.layout().topology().reader(source);
+                InputLane lane =
+                    plan.mergesSenders(reader)
+                        ? new MergingLane(read.get(partition), stages.get(reader), task, steps)
+                        : new InputLane(read.get(partition), reader, task, steps);
+                inputs.put(partition, lane);
+                lanes.put(new JoinPlan.Read(reader), lane);
+              });
+      plan.delayed().stream().filter(way -> stages.containsKey(way.node())).forEach(this::delay);
+      lanes.forEach(this::connect);
+      stages.values().forEach(this::addStamper);
+    }
+    this.isUsed =
+        !delayed.isEmpty()
+            || inputs.values().stream()
+                .anyMatch(lane -> lane.senders != null || !lane.calls.isEmpty())
+            || stages.values().stream().anyMatch(stage -> stage.stamper != null);
+  }
+
+  private void delay(JoinPlan.Delayed way) {
+    Node keeper = plan.keeperOf(way.node()).orElseThrow();
+    DelayedTable<?, ?> table =
+        new DelayedTable<>(way, way.table(), stages.get(way.node()), stages.get(keeper), task);
+    stages.get(way.input().node()).connectDelayed(stages.get(way.node()), table);
+    lanes.put(way, table);
+    var partition =
+        new TopicPartition(keeper.source().orElseThrow().topicName(), task.id.partition());
+    delayed.computeIfAbsent(partition, any -> new ArrayList<>()).add(table);
+  }
+
+  private void connect(JoinPlan.Lane planned, Lane lane) {
+    lane.rank = plan.rank(planned);
+    lane.awaited.addAll(inTask(plan.awaitedBy(planned)));
+    plan.callsBefore(planned).stream()
+        .filter(calls -> stages.containsKey(calls.node()))
+        .forEach(lane.calls::add);
+    if (lane instanceof DelayedTable<?, ?> table) {
+      table.origins.addAll(inTask(plan.origins(planned)));
+    }
+  }
+
+  private void addStamper(Stage stage) {
+    if (task.layout()
+        .topology()
+        .repartitionReader(stage.node)
+        .filter(plan::mergesSenders)
+        .isPresent()) {
+      stage.stamper = new Stamper(task, stage.node, inTask(plan.lanesBefore(stage.node)));
+    }
+  }
+
+  private List<Lane> inTask(Set<JoinPlan.Lane> planned) {
+    return planned.stream().map(lanes::get).filter(Objects::nonNull).toList();
+  }
+
+  /** False where the earliest fetched record is always the right choice. */
+  boolean isUsed() {
+    return isUsed;
+  }
+
+  /** {@code null} when all records have to wait. */
+  Step next() {
+    for (InputLane lane : inputs.values()) {
+      if (lane.input.isAwaited()) {
+        return null;
+      }
+    }
+    candidates.clear();
+    for (Lane lane : lanes.values()) {
+      Step atOnce = lane.look();
+      if (atOnce != null) {
+        return atOnce;
+      }
+      if (lane.next != null) {
+        candidates.add(lane);
+      }
+    }
+    candidates.sort(EARLIEST);
+    for (Lane lane : candidates) {
+      if (lane.next.orderMs() == Times.NONE || lane.isChosen()) {
+        return choose(lane);
+      }
+      if (isBehindAnother(lane)) {
+        continue;
+      }
+      Lane unknown = firstUnknown(lane);
+      if (unknown == null) {
+        return choose(lane);
+      }
+      Step reading = unknown.readOn(lane);
+      if (reading != null) {
+        return reading;
+      }
+    }
+    return null;
+  }
+
+  private static boolean isBehindAnother(Lane lane) {
+    for (Lane other : lane.awaited) {
+      if (other.next != null && other.isBefore(other.next.orderMs(), lane)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Lane firstUnknown(Lane lane) {
+    for (Lane other : lane.awaited) {
+      if (other.mayGetEarlier(lane)) {
+        return other;
+      }
+    }
+    return null;
+  }
+
+  private Step choose(Lane lane) {
+    Step step = lane.choose();
+    for (JoinPlan.Calls before : lane.calls) {
+      CallQueue calls = stages.get(before.node()).calls;
+      if (!calls.isEmpty() && (before.ofAnyKey() || calls.mayHave(lane.key()))) {
+        return null;
+      }
+    }
+    if (lane.next.orderMs() != Times.NONE) {
+      lane.reachedMs = lane.next.orderMs();
+    }
+    task.chosen = step;
+    task.chosenPlace = lane.next;
+    return step;
+  }
+
+  void onBacklog(Backlog.Snapshot backlog) {
+    asked = null;
+    inputs.forEach(
+        (partition, lane) -> {
+          if (lane.senders != null) {
+            lane.senders.onReports(backlog.reportsFor(partition));
+          }
+        });
+  }
+
+  /** Asks for new reports only while records need them, so an idle task costs no requests. */
+  void askForBacklog() {
+    for (InputLane lane : inputs.values()) {
+      Senders senders = lane.senders;
+      if (senders != null
+          && senders.isConsulted
+          && (asked == null || (senders.isMissed && !asked.isUrgent()))) {
+        asked = new TaskEffect.BacklogNeeded(senders.isMissed);
+        task.effects.add(asked);
+      }
+    }
+  }
+
+  /** See {@link InputOffset#waiting}. */
+  List<String> waitingAt(TopicPartition input) {
+    List<String> names = new ArrayList<>();
+    if (inputs.get(input) instanceof MergingLane lane && lane.isHolding()) {
+      names.add(MergingLane.WAITING);
+    }
+    delayed.getOrDefault(input, List.of()).stream()
+        .filter(Lane::hasBacklog)
+        .forEach(table -> names.add(table.name));
+    return names;
+  }
+
+  /** A version without the join would never process the records that wait for it. */
+  void requireWaiting(TopicPartition input, InputOffset committed) {
+    if (!waitingAt(input).containsAll(committed.waiting())) {
+      throw new GofkaException.Refused(
+          "Records at %s wait for a join that this version of %s doesn't have, and would be lost. Run the previous version until it has caught up, or compute everything again after: gofka streams reset %2$s"
+              .formatted(input, task.layout().topology().name()),
+          null);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.Header;
+import io.gofka.streams.operator.Envelope;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.topology.Node;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Stamps what a task writes to a repartition topic before a join. While the task catches up, it
+ * also tells the partitions that get no records how far it is, so that their readers store little.
+ */
+final class Stamper {
+  private static final long TELL_EVERY_MS = 1_000;
+
+  private final TaskContext task;
+  private final Node writer;
+  private final String topic;
+  private final List<Lane> lanes;
+  private final BitSet written = new BitSet();
+  private long toldMs = Times.NONE;
+  private long tellAtMs = Long.MIN_VALUE;
+
+  Stamper(TaskContext task, Node writer, List<Lane> lanes) {
+    this.task = task;
+    this.writer = writer;
+    this.topic = writer.writesTo().orElseThrow();
+    this.lanes = lanes;
+  }
+
+  List<Header> stamp(List<Header> headers, int partition, long timestampMs) {
+    written.set(partition);
+    return new SenderStamp(task.id.partition(), task.placeOf(timestampMs).orderMs())
+        .addTo(headers, topic);
+  }
+
+  void beforeSeal() {
+    long reachedMs = lanes.stream().mapToLong(lane -> lane.reachedMs).max().orElse(Times.NONE);
+    if (reachedMs != toldMs
+        && task.now().nowMs() >= tellAtMs
+        && lanes.stream().anyMatch(Lane::hasBacklog)) {
+      toldMs = reachedMs;
+      tellAtMs = task.now().nowMs() + TELL_EVERY_MS;
+      byte[] mark = new Envelope.Mark(task.layout().tasksWith(writer), List.of()).encode();
+      List<Header> stamp = new SenderStamp(task.id.partition(), reachedMs).addTo(List.of(), topic);
+      for (int partition = 0; partition < task.layout().partitions(topic); partition++) {
+        if (!written.get(partition)) {
+          task.output.write(
+              Output.record(topic, partition, null, mark, stamp, task.now().timestampMs()));
+        }
+      }
+    }
+    written.clear();
+  }
+}

@@ -1,0 +1,342 @@
+package io.gofka.streams.topology;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Which inputs wait for each other, so that a stream sees the rows of its own time.
+ *
+ * <p>The two sides of a join wait for each other. The inputs of a computed table are taken in the
+ * order of their timestamps, and so are the inputs of the senders of a repartition topic that is
+ * waited for.
+ *
+ * <p>No input waits for its own results, which would cost a commit for each record, or deadlock. A
+ * table that would have to wait for them runs ahead, and its reader gets the changes {@link
+ * Delayed}. A stream that would have to wait for them goes on without them.
+ */
+public final class JoinPlan {
+  /** A sequence of records in a task that can wait while other sequences go on. */
+  public sealed interface Lane {}
+
+  /** The records of an input. */
+  public record Read(Node reader) implements Lane {}
+
+  /** The changes of a table, on their way to one input of a node. */
+  public record Delayed(Node node, int port) implements Lane {
+    public Node.Input input() {
+      return node.inputs().get(port);
+    }
+
+    public DescribedTable<?, ?> table() {
+      return input().node().tables.get(input().output());
+    }
+  }
+
+  /**
+   * A record must not overtake the open calls of a {@code mapAsync}.
+   *
+   * @param ofAnyKey false where only calls with the record's key count
+   */
+  public record Calls(Node node, boolean ofAnyKey) {}
+
+  /** Of two waits that can't both be had, the wait with the earlier reason is kept. */
+  private enum Reason {
+    STREAM_FOR_INPUT,
+    STREAM_FOR_RESULTS,
+    ORDER
+  }
+
+  private record Wait(Lane lane, Lane awaited, Node at, Reason reason) {}
+
+  private final Topology topology;
+  private final Set<Delayed> delayed = new LinkedHashSet<>();
+  private final Map<Lane, Set<Lane>> waits = new LinkedHashMap<>();
+  private final Map<Lane, Set<Calls>> calls = new HashMap<>();
+  private final Set<Lane> awaited = new LinkedHashSet<>();
+  private final Set<Lane> streams = new HashSet<>();
+  private final Set<Lane> tables = new HashSet<>();
+  private final Set<Wait> wanted = new LinkedHashSet<>();
+
+  JoinPlan(Topology topology) {
+    this.topology = topology;
+    for (Optional<Delayed> next = plan(); next.isPresent(); next = plan()) {
+      delayed.add(next.get());
+    }
+  }
+
+  /** Returns a table that has to be delayed, after which the planning begins again. */
+  private Optional<Delayed> plan() {
+    List.of(waits, calls).forEach(Map::clear);
+    List.of(awaited, streams, tables, wanted).forEach(Set::clear);
+    topology.nodes().forEach(this::wantJoins);
+    Set<Wait> decided = new HashSet<>();
+    while (decided.size() < wanted.size()) {
+      Wait wait =
+          wanted.stream()
+              .filter(each -> !decided.contains(each))
+              .min(Comparator.comparing(Wait::reason))
+              .orElseThrow();
+      decided.add(wait);
+      if (!dependsOnResults(wait.awaited(), wait.lane())) {
+        waits.computeIfAbsent(wait.lane(), any -> new LinkedHashSet<>()).add(wait.awaited());
+        await(wait.awaited());
+      } else if (wait.reason() == Reason.ORDER) {
+        Optional<Delayed> table = tableToDelay(wait.at(), wait);
+        if (table.isPresent()) {
+          return table;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void wantJoins(Node node) {
+    for (int port = 0; port < node.inputs().size(); port++) {
+      if (node.inputs().get(port).isLookup()) {
+        Set<Lane> rows = lanesInto(node, port, null);
+        tables.addAll(rows);
+        wantOrder(rows, node);
+        for (Lane stream : lanesBefore(node)) {
+          streams.add(stream);
+          for (Lane table : rows) {
+            want(
+                stream,
+                table,
+                node,
+                isInternal(table) ? Reason.STREAM_FOR_RESULTS : Reason.STREAM_FOR_INPUT);
+            want(table, stream, node, Reason.ORDER);
+          }
+        }
+        wantCalls(node, false);
+      }
+    }
+  }
+
+  private void wantOrder(Set<Lane> lanes, Node at) {
+    lanes.forEach(lane -> lanes.forEach(other -> want(lane, other, at, Reason.ORDER)));
+  }
+
+  private void want(Lane lane, Lane other, Node at, Reason reason) {
+    if (!isLookup(lane)) {
+      wanted.add(new Wait(lane, other, at, reason));
+    }
+  }
+
+  private void await(Lane lane) {
+    if (!awaited.add(lane)) {
+      return;
+    }
+    if (lane instanceof Delayed table) {
+      wantOrder(origins(lane), table.input().node());
+      origins(lane).forEach(this::await);
+    } else if (isInternal(lane)) {
+      wantOrder(origins(lane), writerOf(lane));
+      wantCalls(writerOf(lane), true);
+    }
+  }
+
+  private void wantCalls(Node at, boolean ofAnyKey) {
+    Set<Node> before = new LinkedHashSet<>();
+    at.inputs().forEach(input -> addWithAncestors(input.node(), before));
+    before.removeIf(node -> node.concurrency() == 0);
+    for (Node caller : before) {
+      for (int port = 0; port < at.inputs().size(); port++) {
+        for (Lane lane : lanesInto(at, port, caller)) {
+          if (!isLookup(lane)) {
+            calls
+                .computeIfAbsent(lane, any -> new LinkedHashSet<>())
+                .add(new Calls(caller, ofAnyKey));
+          }
+        }
+      }
+    }
+  }
+
+  private static void addWithAncestors(Node node, Set<Node> found) {
+    if (found.add(node)) {
+      node.inputs().stream()
+          .filter(input -> !input.isLookup())
+          .forEach(input -> addWithAncestors(input.node(), found));
+    }
+  }
+
+  /** Whether a lane can go on only with results of another lane, or of a lane that waits for it. */
+  private boolean dependsOnResults(Lane lane, Lane other) {
+    Function<Lane, Stream<Lane>> needs =
+        each -> Stream.concat(awaitedBy(each).stream(), origins(each).stream());
+    return reached(
+            reached(Stream.of(lane), needs).stream().flatMap(each -> origins(each).stream()), needs)
+        .contains(other);
+  }
+
+  private static Set<Lane> reached(Stream<Lane> from, Function<Lane, Stream<Lane>> next) {
+    Set<Lane> found = new LinkedHashSet<>();
+    Deque<Lane> open = new ArrayDeque<>(from.toList());
+    for (Lane lane = open.poll(); lane != null; lane = open.poll()) {
+      if (found.add(lane)) {
+        next.apply(lane).forEach(open::add);
+      }
+    }
+    return found;
+  }
+
+  /** The last table before a node that has the waiting lane's records, and none of its results. */
+  private Optional<Delayed> tableToDelay(Node node, Wait wait) {
+    for (int port = 0; port < node.inputs().size(); port++) {
+      var way = new Delayed(node, port);
+      Set<Lane> lanes = lanesInto(node, port, null);
+      if (delayed.contains(way)
+          || !lanes.contains(wait.lane())
+          || (way.input().isLookup() && node != wait.at())) {
+        continue;
+      }
+      boolean fits =
+          node.inputs().size() > 1
+              && way.table() != null
+              && keeperOf(node).isPresent()
+              && lanes.stream().noneMatch(lane -> dependsOnResults(lane, wait.lane()));
+      Optional<Delayed> found = fits ? Optional.of(way) : tableToDelay(way.input().node(), wait);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The lanes of its task whose records reach a node. */
+  public Set<Lane> lanesBefore(Node node) {
+    return lanesBefore(node, null);
+  }
+
+  /**
+   * @param avoided ways through this node don't count; may be {@code null}
+   */
+  private Set<Lane> lanesBefore(Node node, Node avoided) {
+    Set<Lane> lanes = new LinkedHashSet<>();
+    node.source().ifPresent(source -> lanes.add(new Read(node)));
+    for (int port = 0; port < node.inputs().size() && node != avoided; port++) {
+      if (!node.inputs().get(port).isLookup()) {
+        lanes.addAll(lanesInto(node, port, avoided));
+      }
+    }
+    return lanes;
+  }
+
+  private Set<Lane> lanesInto(Node node, int port, Node avoided) {
+    var way = new Delayed(node, port);
+    return delayed.contains(way) ? Set.of(way) : lanesBefore(way.input().node(), avoided);
+  }
+
+  /** The lanes whose results a lane has. Empty for a topic of the user. */
+  public Set<Lane> origins(Lane lane) {
+    if (lane instanceof Delayed table) {
+      return lanesBefore(table.input().node());
+    }
+    return isInternal(lane) ? lanesBefore(writerOf(lane)) : Set.of();
+  }
+
+  /** The lanes that a record passes in the task that sends it to a repartition topic. */
+  public Set<Lane> lanesOfSender(Node reader) {
+    return reached(
+        origins(new Read(reader)).stream(),
+        lane -> lane instanceof Delayed ? origins(lane).stream() : Stream.empty());
+  }
+
+  private static boolean isInternal(Lane lane) {
+    return lane instanceof Read read && read.reader().source.isInternal();
+  }
+
+  private Node writerOf(Lane internal) {
+    return topology.writer(((Read) internal).reader().source);
+  }
+
+  /** Whether all its records come from lookup tables, and so go first. */
+  public boolean isLookup(Lane lane) {
+    return lane instanceof Read read && !isInternal(lane)
+        ? read.reader().source.kind() == Source.Kind.LOOKUP_TABLE
+        : origins(lane).stream().allMatch(this::isLookup);
+  }
+
+  /** Includes the lane itself where its senders wait for each other. */
+  public Set<Lane> awaitedBy(Lane lane) {
+    return waits.getOrDefault(lane, Set.of());
+  }
+
+  public Set<Calls> callsBefore(Lane lane) {
+    return calls.getOrDefault(lane, Set.of());
+  }
+
+  /** Of records with equal timestamps, the record with the lowest rank goes first. */
+  public int rank(Lane lane) {
+    boolean isTable =
+        tables.contains(lane)
+            || !(lane instanceof Read read)
+            || read.reader().source.kind() != Source.Kind.STREAM;
+    return (isTable ? 0 : 2) + (streams.contains(lane) ? 1 : 0);
+  }
+
+  public List<Delayed> delayed() {
+    return List.copyOf(delayed);
+  }
+
+  /** Stored with the delayed changes, so it depends on no node's id. */
+  public String nameOf(Delayed table) {
+    if (table.node().state != null) {
+      return table.node().state.name() + "/" + table.port();
+    }
+    String name = table.table().name();
+    return name
+        + "#"
+        + delayed.stream()
+            .filter(
+                each -> each.table().name().equals(name) && each.node().id() < table.node().id())
+            .count();
+  }
+
+  /** The reader of a repartition topic in whose state the delayed changes for a node wait. */
+  public Optional<Node> keeperOf(Node node) {
+    return topology.copartitioned(topology.sourcesBefore(node).get(0)).stream()
+        .filter(Source::isInternal)
+        .findFirst()
+        .map(topology::reader);
+  }
+
+  /** Whether a node reads a repartition topic that some lane waits for. */
+  public boolean isAwaited(Node reader) {
+    var lane = new Read(reader);
+    return awaited.contains(lane) && isInternal(lane);
+  }
+
+  /** Whether a node reads a repartition topic whose senders it merges by timestamp. */
+  public boolean mergesSenders(Node reader) {
+    return isAwaited(reader) && !isLookup(new Read(reader));
+  }
+
+  boolean needsState(Node reader) {
+    return mergesSenders(reader)
+        || delayed.stream().anyMatch(table -> keeperOf(table.node()).orElseThrow() == reader);
+  }
+
+  /**
+   * The readers of the repartition topics that are awaited, or lead to such a topic; upstream
+   * first.
+   */
+  public List<Node> watchedReaders() {
+    return reached(awaited.stream(), lane -> origins(lane).stream()).stream()
+        .filter(JoinPlan::isInternal)
+        .map(lane -> ((Read) lane).reader())
+        .sorted(Comparator.comparingInt(Node::id))
+        .toList();
+  }
+}

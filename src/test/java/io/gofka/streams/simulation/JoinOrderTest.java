@@ -1,0 +1,371 @@
+package io.gofka.streams.simulation;
+
+import static io.gofka.simulation.World.MILLIS;
+import static io.gofka.simulation.World.SECONDS;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Topic;
+import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.simulation.World;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
+import io.gofka.streams.Windows;
+import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Partitioning;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Which rows a stream sees. Keys are digits, and each value begins with a key. Maps that are
+ * changed in the order of time tell the right rows.
+ */
+@InCi
+@ExtendWith(QuietLogs.class)
+class JoinOrderTest {
+  private static final Seeds SEEDS = Seeds.of(1, 2, 100);
+  private static final Codec<String> TEXT = Codec.string();
+  private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
+  private static final Topic<String, String> PRICES = Topic.ofStrings("prices");
+  private static final Topic<String, String> MAKERS = Topic.ofStrings("makers");
+  private static final Topic<String, String> OUT = Topic.ofStrings("out");
+  private static final long YESTERDAY_MS = SimulatedCluster.timestampMs(0) - 86_400_000;
+
+  /** An order, with the tables at its time. */
+  private record Order(
+      String key, String value, Map<String, String> prices, Map<String, String> makers) {}
+
+  private static String named(String value) {
+    return value == null ? null : value.substring(0, 1);
+  }
+
+  private static String both(String value, Object row) {
+    return value + " " + row;
+  }
+
+  private static KeyedStream<String, String> moved(
+      KeyedStream<String, String> stream, String name) {
+    return stream.withCodec(TEXT).keyBy(name, JoinOrderTest::named, TEXT);
+  }
+
+  private static KeyedStream<String, String> join(
+      KeyedStream<String, String> stream, Table<String, ?> table) {
+    return stream.leftJoin(table, JoinOrderTest::both);
+  }
+
+  private static Table<String, String> withMakers(
+      Table<String, String> left, Table<String, String> right) {
+    return left.leftJoin("made", right, JoinOrderTest::named, JoinOrderTest::both, TEXT);
+  }
+
+  private static String withMaker(String price, Map<String, String> makers) {
+    return price == null ? null : both(price, makers.get(named(price)));
+  }
+
+  @Test
+  void streamBehindKeyBy() {
+    history(
+        app -> join(moved(app.stream(ORDERS), "by"), app.table(PRICES)),
+        (order, last) -> order.prices().get(named(order.value())));
+  }
+
+  @Test
+  void bothSidesBehindTwoTopics() {
+    history(
+        app ->
+            join(
+                moved(app.stream(ORDERS), "by").repartition("again"),
+                app.table(PRICES).repartition("a").repartition("b")),
+        (order, last) -> order.prices().get(named(order.value())));
+  }
+
+  @Test
+  void lookupTableBehindARepartitionIsReadToItsEndFirst() {
+    history(
+        app -> join(app.stream(ORDERS), app.lookupTable(PRICES).repartition("fitted")),
+        (order, last) -> last.get(order.key()));
+  }
+
+  @Test
+  void tableOfGroups() {
+    history(
+        app ->
+            join(
+                app.stream(ORDERS),
+                app.table(PRICES)
+                    .aggregateBy("n", JoinOrderTest::named, TEXT, Aggregate.count())
+                    .filter(count -> count > 0)),
+        (order, last) -> {
+          long count =
+              order.prices().values().stream()
+                  .filter(price -> order.key().equals(named(price)))
+                  .count();
+          return count == 0 ? null : count;
+        });
+  }
+
+  @Test
+  void tableJoinedByForeignKeyBesideItsLeftTable() {
+    history(
+        app -> {
+          var prices = app.table(PRICES);
+          return join(join(app.stream(ORDERS), prices), withMakers(prices, app.table(MAKERS)));
+        },
+        (order, last) ->
+            both(
+                order.prices().get(order.key()),
+                withMaker(order.prices().get(order.key()), order.makers())));
+  }
+
+  @Test
+  void tableJoinedWithItselfByForeignKeyAndMoved() {
+    history(
+        app -> {
+          var prices = app.table(PRICES);
+          return join(app.stream(ORDERS), withMakers(prices, prices).repartition("fitted"));
+        },
+        (order, last) -> withMaker(order.prices().get(order.key()), order.prices()));
+  }
+
+  @Test
+  void lookupTableJoinedWithATableByForeignKey() {
+    history(
+        app -> join(app.stream(ORDERS), withMakers(app.lookupTable(PRICES), app.table(MAKERS))),
+        (order, last) -> withMaker(last.get(order.key()), order.makers()));
+  }
+
+  @Test
+  void sameTableBeforeAndBehindKeyBy() {
+    history(
+        app -> {
+          var prices = app.table(PRICES);
+          return join(moved(join(app.stream(ORDERS), prices), "by"), prices);
+        },
+        (order, last) ->
+            both(order.prices().get(order.key()), order.prices().get(named(order.value()))));
+  }
+
+  @Test
+  void streamBehindCalls() {
+    history(
+        app ->
+            join(
+                app.stream(ORDERS).mapAsync(8, order -> Uni.createFrom().item(order)),
+                app.table(PRICES)),
+        (order, last) -> order.prices().get(order.key()));
+  }
+
+  @Test
+  void streamThatJoinsItsOwnAggregateGoesOn() {
+    history(
+        app -> {
+          var orders = app.stream(ORDERS);
+          return orders.leftJoin(
+              moved(orders, "by").aggregate("n", Aggregate.count()),
+              (order, count) -> both(order, "seen"));
+        },
+        (order, last) -> "seen");
+  }
+
+  @Test
+  void recordsThatWaitAreNotLateForAWindow() {
+    history(
+        app -> {
+          var joined =
+              join(moved(app.stream(ORDERS).grace(Duration.ZERO), "by"), app.table(PRICES));
+          return joined.merge(
+              joined.aggregate("w", Windows.tumbling(ofSeconds(1)), Aggregate.count()).late());
+        },
+        (order, last) -> order.prices().get(named(order.value())));
+  }
+
+  @Test
+  void rowsWithTimestampsOutOfOrderEndAsTheyWereWritten() {
+    SEEDS.forEach(
+        seed -> {
+          var trial =
+              new Trial(
+                  seed,
+                  app ->
+                      join(
+                              app.stream(ORDERS),
+                              withMakers(
+                                  app.table(PRICES).repartition("fitted"), app.table(MAKERS)))
+                          .to(OUT));
+          for (int i = 0; i < 100; i++) {
+            trial.change(i, YESTERDAY_MS + trial.world.between(0, 1_000));
+          }
+          List<String> expected = new ArrayList<>();
+          for (int key = 0; key < 8; key++) {
+            trial.send(ORDERS, "" + key, "" + key, YESTERDAY_MS + 2_000);
+            expected.add(both("" + key, withMaker(trial.prices.get("" + key), trial.makers)));
+          }
+          trial.expectAmongFaults(expected);
+        });
+  }
+
+  @Test
+  void liveRecordsAreNeitherStoredNorDelayedByAQuietTable() {
+    var trial =
+        new Trial(
+            1,
+            app ->
+                join(moved(app.stream(ORDERS), "by"), app.table(PRICES).repartition("fitted"))
+                    .to(OUT));
+    trial.send(PRICES, "1", "price", YESTERDAY_MS);
+    trial.start();
+    trial.pass(20 * SECONDS);
+    long stored = trial.offsetsOf(".waiting.");
+
+    for (int i = 1; i <= 20; i++) {
+      trial.send(ORDERS, "" + i, "1", trial.wallClockMs());
+      trial.pass(300 * MILLIS);
+      assertEquals(i, trial.output.stream().filter("1 price"::equals).count());
+    }
+    assertEquals(stored, trial.offsetsOf(".waiting."));
+  }
+
+  /**
+   * @param row what an order is joined with, given also the last prices
+   */
+  private static void history(
+      Function<Streams, KeyedStream<String, String>> program,
+      BiFunction<Order, Map<String, String>, Object> row) {
+    SEEDS.forEach(
+        seed -> {
+          var trial = new Trial(seed, app -> program.apply(app).to(OUT));
+          List<Order> orders = new ArrayList<>();
+          for (int i = 0; i < 80; i++) {
+            trial.change(i, YESTERDAY_MS + 1_000L * i);
+            var order =
+                new Order(
+                    trial.anyKey(),
+                    trial.anyKey() + "o" + i,
+                    new HashMap<>(trial.prices),
+                    new HashMap<>(trial.makers));
+            trial.send(ORDERS, order.key(), order.value(), YESTERDAY_MS + 1_000L * i + i % 2);
+            orders.add(order);
+          }
+          trial.expectAmongFaults(
+              orders.stream()
+                  .map(order -> both(order.value(), row.apply(order, trial.prices)))
+                  .toList());
+        });
+  }
+
+  private static final class Trial {
+    private static final int PARTITIONS = 3;
+
+    final World world;
+    final Map<String, String> prices = new HashMap<>();
+    final Map<String, String> makers = new HashMap<>();
+    final List<String> output = new ArrayList<>();
+    private final Streams app = Streams.named(Shop.NAME);
+    private final SimulatedCluster cluster;
+    private final Instances instances;
+
+    Trial(long seed, Consumer<Streams> program) {
+      world = new World(seed, false, 3_000_000);
+      cluster = new SimulatedCluster(world, new Faults(world), this::onCommitted);
+      instances = new Instances(cluster);
+      List.of(ORDERS, PRICES, MAKERS, OUT)
+          .forEach(topic -> cluster.create(topic.name(), PARTITIONS, Map.of()));
+      program.accept(app);
+      instances.add(0, true, 2, false);
+      instances.add(0, true, 2, true);
+    }
+
+    private void onCommitted(StoredRecord record) {
+      if (record.topic().equals(OUT.name())) {
+        assertEquals(List.of(), record.headers());
+        output.add(TEXT.decode(record.value()));
+      }
+    }
+
+    String anyKey() {
+      return "" + world.between(0, 7);
+    }
+
+    void change(int number, long timestampMs) {
+      boolean isPrice = world.chance(0.7);
+      String key = anyKey();
+      String value = world.chance(0.2) ? null : anyKey() + "r" + number;
+      (isPrice ? prices : makers).put(key, value);
+      send(isPrice ? PRICES : MAKERS, key, value, timestampMs);
+    }
+
+    void send(Topic<String, String> topic, String key, String value, long timestampMs) {
+      EncodedRecord record =
+          RecordToSend.of(value == null ? topic.tombstone(key) : topic.record(key, value))
+              .encode(timestampMs);
+      int partition = Partitioning.of(record, PARTITIONS).orElseThrow();
+      cluster.log(new TopicPartition(topic.name(), partition)).append(record, null);
+    }
+
+    void start() {
+      instances.all().stream()
+          .filter(machine -> machine.life().isEmpty())
+          .forEach(machine -> machine.start(process -> Description.of(app).finish()));
+    }
+
+    void pass(long micros) {
+      world.runUntil(world.nowMicros() + micros);
+    }
+
+    long wallClockMs() {
+      return SimulatedCluster.timestampMs(world.nowMicros());
+    }
+
+    long offsetsOf(String partOfName) {
+      return cluster.logs().stream()
+          .filter(log -> log.partition().topic().contains(partOfName))
+          .mapToLong(log -> log.ends().highWatermark())
+          .sum();
+    }
+
+    /** An instance may crash whenever waiting records have been written. */
+    void expectAmongFaults(List<String> expected) {
+      cluster.faults().begin();
+      for (int i = 0; i < 400 && output.size() < expected.size(); i++) {
+        start();
+        long stored = offsetsOf(".waiting.");
+        pass(50 * MILLIS);
+        if (offsetsOf(".waiting.") > stored && world.chance(0.3)) {
+          instances.running().stream()
+              .skip(world.between(0, 1))
+              .findFirst()
+              .ifPresent(Machine::crash);
+        }
+      }
+      cluster.faults().end();
+      Run.settle(
+          world,
+          () -> {
+            start();
+            return Optional.of(output.size() + " results")
+                .filter(any -> output.size() < expected.size());
+          });
+      assertEquals(expected.stream().sorted().toList(), output.stream().sorted().toList());
+      instances.closeAll();
+    }
+  }
+}

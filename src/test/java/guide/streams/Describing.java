@@ -5,7 +5,17 @@ import static io.gofka.streams.Windows.*;
 import static java.time.Duration.*;
 
 import io.gofka.client.*;
+import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
 import io.gofka.streams.*;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
+import io.gofka.streams.Window;
+import io.gofka.streams.WindowedTable;
+import io.gofka.streams.Within;
+import java.util.List;
 
 /** The examples that build on each other, as one application. */
 @SuppressWarnings("UnusedVariable") // They show the types of the results.
@@ -91,6 +101,26 @@ class Describing extends Shop {
             Codec.string());
 
     byCustomer.sorted("in-order").process("silence", Codec.int64(), new Silence()).to(NOTES);
+
+    app.streamWithTombstones(CUSTOMERS)
+        .toWithTombstones(NOTES, customer -> customer.map(Customer::country));
+
+    Table<String, Long> recent =
+        byCustomer.sorted("by-time").aggregate("recent", count(), ofDays(30));
+
+    byCustomer
+        .<Long, String>process(
+            "welcome",
+            Codec.int64(),
+            List.of(customers),
+            (order, key) -> {
+              Customer customer = key.row(customers);
+              if (customer != null && key.state() == null) {
+                key.emit("welcome, " + customer.name());
+                key.setState(order.cents());
+              }
+            })
+        .to(NOTES);
 
     app.onFailure(FailurePolicy.deadLetter("shop.dead").retries(2));
   }

@@ -4,8 +4,9 @@ import io.gofka.client.value.Codecs;
 import java.util.function.Function;
 
 /**
- * Turns keys or values into bytes and back. Never sees {@code null}, and never returns it. What it
- * throws reaches the caller as {@link GofkaException.BadData}, unless the failure is temporary.
+ * Turns keys or values into bytes and back. Never sees {@code null}, and never returns it, except
+ * that Streams takes an input value that is decoded to {@code null} for a tombstone. What it throws
+ * reaches the caller as {@link GofkaException.BadData}, unless the failure is temporary.
  *
  * <p>A codec that can't work now throws {@link GofkaException.Unavailable#inCodec}. Failures that
  * are caused by a connection, the lookup of a host or a timeout count as that, too. The caller gets
@@ -71,6 +72,16 @@ public interface Codec<T> {
    */
   static <T> Codec<T> json(Class<T> type, Object mapper) {
     return Codecs.json(type, mapper);
+  }
+
+  /** JSON of a generic type: {@code Codec.json(new JsonType<List<Order>>() {})}. */
+  static <T> Codec<T> json(JsonType<T> type) {
+    return Codecs.json(type.type());
+  }
+
+  /** JSON of a generic type, as your mapper reads and writes it. */
+  static <T> Codec<T> json(JsonType<T> type, Object mapper) {
+    return Codecs.json(type.type(), mapper);
   }
 
   /** A codec on top of this one. */

@@ -3,10 +3,12 @@ package io.gofka.streams;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
+import io.gofka.client.value.OwnTypes;
 import io.gofka.streams.instance.Builder;
 import io.gofka.streams.topology.Description;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -14,31 +16,49 @@ import java.util.function.Function;
  * its streams and tables, adds to it. Describe it on one thread; once it has been started, it can't
  * be changed, and can be started again.
  *
- * <p>A topic is read once, as a stream or as a table; use that object as often as you like. Names
- * have letters, digits, dashes and underscores. Those of state and of repartitionings are unique in
- * an application, and no repartitioning has that of a topic that is read.
+ * <p>A topic is read at most once as a stream and once as a table; use these objects as often as
+ * you like. A topic that is both begins at its earliest offset, and the table gets each record
+ * before the stream. Names have letters, digits, dashes and underscores. Those of state and of
+ * repartitionings are unique in an application, and no repartitioning has that of a topic that is
+ * read.
+ *
+ * <p>A tombstone is a record without a value, or with a value that its codec decodes to {@code
+ * null}.
  */
 public interface Streams {
   /**
-   * @param name of the consumer group, and the beginning of the names of internal topics
+   * @param name of the consumer group, and the beginning of the names of internal topics; it may
+   *     have dots
    */
   static Streams named(String name) {
     return new Description(name, Builder::new);
   }
 
-  /** The records of a topic. Those without a value are left out. */
+  /** The records of a topic. Tombstones are left out. */
   <K, V> KeyedStream<K, V> stream(Topic<K, V> topic);
 
   /** The same, with timestamps from the values. */
   <K, V> KeyedStream<K, V> stream(Topic<K, V> topic, Function<? super V, Instant> timestamp);
 
+  /** All records of a topic. A tombstone has an empty value. */
+  default <K, V> KeyedStream<K, Optional<V>> streamWithTombstones(Topic<K, V> topic) {
+    throw OwnTypes.refuse("Streams", "Streams.named");
+  }
+
   /**
-   * The last value of each key; a record without a value deletes the key. It is read in step with
-   * the streams that join it, by timestamps. Its state has the name of the topic.
+   * The last value of each key; a tombstone deletes the key. It is read in step with the streams
+   * that join it, by timestamps. Its state has the name of the topic.
    */
   <K, V> Table<K, V> table(Topic<K, V> topic);
 
-  /** The same, but always read to its end before the streams that join it. */
+  /**
+   * A table that deletes a row when time is {@code timeToLive} past the latest record of its key.
+   */
+  default <K, V> Table<K, V> table(Topic<K, V> topic, Duration timeToLive) {
+    throw OwnTypes.refuse("Streams", "Streams.named");
+  }
+
+  /** A table that is always read to its end before the streams that join it. */
   <K, V> Table<K, V> lookupTable(Topic<K, V> topic);
 
   /**

@@ -13,7 +13,11 @@ import java.util.List;
  * {@code mapAsync} are waited for, 10 seconds at most.
  *
  * <p>A failure policy applies without its pauses. Without a policy, or with {@code stop()}, the
- * method throws what has failed.
+ * method throws what has failed. Operator, topic and offset are in its message, or in a suppressed
+ * exception.
+ *
+ * <p>{@link #send} and {@link #take} throw {@link IllegalArgumentException} for a topic that the
+ * application neither reads nor writes.
  *
  * <p>{@link Streams#idleAfter} is 10 seconds here unless the application sets it, so that {@link
  * #advance} closes windows by the wall clock.

@@ -223,6 +223,41 @@ class StoredFormatsTest {
   }
 
   @Test
+  void originFollowsTheFieldsThatEveryReleaseReads() {
+    in.repartition("moved").mapWithOrigin((origin, value) -> value);
+    in.sorted("x");
+
+    send(IN.record("k", "v"));
+
+    String origin = "03696e 00000000 0000000000000000";
+    assertWritten("moved.repartition", "6b: 02 0000000000000110 00 0276" + origin);
+    assertWritten(
+        "x.changelog",
+        progress(0x110, 1),
+        "14 6b0000 8000000000000110 8000000000000000" + origin + ": 0276");
+  }
+
+  @Test
+  void wallClockTimerHasItsOwnKindAndAnExpiringRowHasATimerWithoutAName() {
+    in.process("x", TEXT, (value, key) -> key.setWallClockTimer("t", ofMillis(1)));
+    in.aggregate("y", Aggregate.last(), ofDays(1));
+
+    send(IN.record("k", "v"));
+
+    assertWritten(
+        "x.changelog",
+        progress(0x110, 0),
+        "03 6b0000 74: 0000000000000111 01",
+        "1f 6b0000 8000000000000111 74:");
+    assertWritten(
+        "y.changelog",
+        progress(0x110, 0),
+        "01 6b0000: 76",
+        "03 6b0000: 0000000000000110",
+        "13 6b0000 8000000000000110:");
+  }
+
+  @Test
   void metadataOfAnOffsetHasItsFormatAndTheTime() {
     Map.of(
             "gofka-streams/1", InputOffset.at(7),

@@ -66,7 +66,7 @@ public final class CodecFailures {
         .anyMatch(cause -> cause instanceof GofkaException.Unavailable away && away.isInCodec());
   }
 
-  static Stream<Throwable> causes(Throwable failure) {
+  public static Stream<Throwable> causes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 }

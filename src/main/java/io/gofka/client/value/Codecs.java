@@ -3,6 +3,7 @@ package io.gofka.client.value;
 import io.gofka.client.Codec;
 import io.gofka.client.CodecContext;
 import io.gofka.common.OptionalLibrary;
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -77,7 +78,7 @@ public final class Codecs {
    *
    * @throws IllegalStateException when Jackson isn't on the class path
    */
-  public static <T> Codec<T> json(Class<T> type) {
+  public static <T> Codec<T> json(Type type) {
     Objects.requireNonNull(type, "type");
     if (OptionalLibrary.isPresent("com.fasterxml.jackson.databind.ObjectMapper")) {
       return new JsonCodec<>(type);
@@ -92,7 +93,7 @@ public final class Codecs {
   }
 
   /** Goes by the names of classes, so that no Jackson is loaded but that of the mapper. */
-  public static <T> Codec<T> json(Class<T> type, Object mapper) {
+  public static <T> Codec<T> json(Type type, Object mapper) {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(mapper, "mapper");
     for (Class<?> kind = mapper.getClass(); kind != null; kind = kind.getSuperclass()) {

@@ -1,6 +1,7 @@
 package io.gofka.client.value;
 
 import io.gofka.client.Codec;
+import java.lang.reflect.Type;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectReader;
@@ -27,13 +28,14 @@ final class Jackson3Codec<T> implements Codec<T> {
   private final ObjectReader reader;
   private final ObjectWriter writer;
 
-  Jackson3Codec(Class<T> type) {
+  Jackson3Codec(Type type) {
     this(type, Default.MAPPER);
   }
 
-  Jackson3Codec(Class<T> type, Object mapper) {
-    this.reader = ((ObjectMapper) mapper).readerFor(type);
-    this.writer = ((ObjectMapper) mapper).writerFor(type);
+  Jackson3Codec(Type type, Object mapper) {
+    var json = (ObjectMapper) mapper;
+    this.reader = json.readerFor(json.constructType(type));
+    this.writer = json.writerFor(json.constructType(type));
   }
 
   @Override

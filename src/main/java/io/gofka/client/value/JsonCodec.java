@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.gofka.client.Codec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Type;
 import java.util.List;
 
 /** JSON by Jackson 2. A class of its own, because only its users need that library. */
@@ -34,13 +35,14 @@ final class JsonCodec<T> implements Codec<T> {
   private final ObjectReader reader;
   private final ObjectWriter writer;
 
-  JsonCodec(Class<T> type) {
+  JsonCodec(Type type) {
     this(type, MAPPER);
   }
 
-  JsonCodec(Class<T> type, Object mapper) {
-    this.reader = ((ObjectMapper) mapper).readerFor(type);
-    this.writer = ((ObjectMapper) mapper).writerFor(type);
+  JsonCodec(Type type, Object mapper) {
+    var json = (ObjectMapper) mapper;
+    this.reader = json.readerFor(json.constructType(type));
+    this.writer = json.writerFor(json.constructType(type));
   }
 
   @Override

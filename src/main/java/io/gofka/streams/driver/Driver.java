@@ -1,6 +1,7 @@
 package io.gofka.streams.driver;
 
 import io.gofka.client.FailurePolicy;
+import io.gofka.client.GofkaException;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.observe.Tracer;
@@ -48,6 +49,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +64,8 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
   private static final Logger LOG = Loggers.of(Driver.class);
 
   private final MemoryTopics topics;
+  private final KnownTopics known = new KnownTopics();
+  private final Set<TaskEffect.Subject> logged = EnumSet.noneOf(TaskEffect.Subject.class);
   private final List<Graph> versions = new ArrayList<>();
   private final Map<TopicPartition, Long> fetched = new HashMap<>();
   private final List<Task> tasks = new ArrayList<>();
@@ -106,6 +110,8 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
             Tracer.NONE);
     versions.remove(topology.graph());
     versions.add(topology.graph());
+    known.add(topology);
+    logged.clear();
     setup.layout().tasks().forEach(id -> setup.layout().changelogs(id).forEach(this::restore));
     openTasks();
     settle();
@@ -137,6 +143,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
   @Override
   public void send(NewRecord record) {
     EncodedRecord encoded = RecordToSend.of(record).encode(now.timestampMs());
+    known.require(encoded.topic());
     int partitions = topics.shape(encoded.topic()).partitions();
     int partition =
         Partitioning.of(encoded, partitions).orElseGet(() -> keylessTurn++ % partitions);
@@ -217,27 +224,42 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
     if (effect instanceof TaskEffect.Call call) {
       calls.add(task, call);
     } else if (effect instanceof TaskEffect.Warning warning) {
-      LOG.warn("{}", warning.text());
-    } else if (effect instanceof TaskEffect.Stopped stopped) {
-      if (stopped.cause() instanceof Error error) {
-        throw error;
+      if (logged.add(warning.subject())) {
+        LOG.warn("{}", warning.text());
       }
-      throw stopped.cause() instanceof RuntimeException unchecked
-          ? unchecked
-          : new IllegalStateException(stopped.problem(), stopped.cause());
+    } else if (effect instanceof TaskEffect.Stopped stopped) {
+      rethrow(stopped.cause(), stopped.problem());
     }
+  }
+
+  /** Keeps the class of the failure, which tests expect, and adds operator, topic and offset. */
+  private static void rethrow(Throwable cause, String problem) {
+    if (cause instanceof GofkaException.BadData) {
+      throw new GofkaException.BadData(problem, cause.getCause());
+    }
+    var place = new IllegalStateException(problem);
+    place.setStackTrace(new StackTraceElement[0]);
+    cause.addSuppressed(place);
+    if (cause instanceof Error error) {
+      throw error;
+    }
+    throw cause instanceof RuntimeException unchecked
+        ? unchecked
+        : new IllegalStateException(problem, cause);
   }
 
   @Override
   public <K, V> List<StreamRecord<K, V>> take(Topic<K, V> topic) {
     TypedTopic<K, V> typed =
         PlacedCodec.input(setup.layout().topology().name(), TypedTopic.of(topic));
+    known.requireForTake(typed.name());
     return topics.take(typed.name()).stream()
         .map(
             record ->
                 new StreamRecord<>(
-                    Datum.valueOf(Datum.received(record.key(), typed.key(), record.headers())),
-                    Datum.valueOf(Datum.received(record.value(), typed.value(), record.headers())),
+                    Datum.valueOf(Datum.inputKey(record.key(), typed.key(), record.headers())),
+                    Datum.valueOf(
+                        Datum.inputValue(record.value(), typed.value(), record.headers())),
                     Instant.ofEpochMilli(record.timestampMs()),
                     record.headers()))
         .toList();

@@ -1,6 +1,7 @@
 package io.gofka.streams.operator;
 
 import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.Origin;
 import io.gofka.streams.state.UnknownFormatException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -13,21 +14,28 @@ import java.util.List;
  * <ul>
  *   <li>0: a timestamp (8 bytes) and a value;
  *   <li>1: a timestamp, of a tombstone;
- *   <li>2: a timestamp, and the values before and after, each with its length;
+ *   <li>2: a timestamp, and the values before and after, each with its length. The {@link Origin}
+ *       may follow, which release 0.2.0 ignores: the topic with its length, the partition (4) and
+ *       the offset (8);
  *   <li>3: a mark: the number of senders (4 bytes), and for some of them their number (4), their
  *       time (8), and whether it has followed the wall clock (1).
  * </ul>
  */
 public sealed interface Envelope {
-  /** Either value may be {@code null}; that of a stream is {@code after}. */
+  /** Either value and the origin may be {@code null}; the value of a stream is {@code after}. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  record Data(long timestampMs, byte[] before, byte[] after) implements Envelope {
+  record Data(long timestampMs, byte[] before, byte[] after, Origin origin) implements Envelope {
+    public Data(long timestampMs, byte[] before, byte[] after) {
+      this(timestampMs, before, after, null);
+    }
+
     public byte[] encode() {
+      boolean hasLengths = before != null || origin != null;
       byte[] rest =
-          before != null
-              ? new Fields.Writer().bytes(before).bytes(after).done()
+          hasLengths
+              ? new Fields.Writer().bytes(before).bytes(after).origin(origin).done()
               : after != null ? after : new byte[0];
-      byte kind = (byte) (before != null ? 2 : after != null ? 0 : 1);
+      byte kind = (byte) (hasLengths ? 2 : after != null ? 0 : 1);
       return ByteBuffer.allocate(1 + Long.BYTES + rest.length)
           .put(kind)
           .putLong(timestampMs)
@@ -83,7 +91,7 @@ public sealed interface Envelope {
       return switch (kind) {
         case 0 -> new Data(in.getLong(), null, Fields.rest(in));
         case 1 -> new Data(in.getLong(), null, null);
-        case 2 -> new Data(in.getLong(), Fields.bytes(in), Fields.bytes(in));
+        case 2 -> new Data(in.getLong(), Fields.bytes(in), Fields.bytes(in), Fields.origin(in));
         case 3 -> Mark.read(in);
         default -> throw unknown(record, "of kind " + kind);
       };

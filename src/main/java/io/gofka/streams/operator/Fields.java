@@ -1,6 +1,8 @@
 package io.gofka.streams.operator;
 
+import io.gofka.client.Codec;
 import io.gofka.client.Header;
+import io.gofka.streams.Origin;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -10,6 +12,8 @@ import java.util.List;
 
 /** Several fields in one value. Numbers are big-endian; bytes have their length in front. */
 public final class Fields {
+  private static final int MAX_LENGTH_BYTES = 5;
+
   private Fields() {}
 
   public static final class Writer {
@@ -33,6 +37,15 @@ public final class Fields {
     public Writer rest(byte[] bytes) {
       out.writeBytes(bytes);
       return this;
+    }
+
+    /** As the last field: topic, partition (4 bytes) and offset (8). Nothing for {@code null}. */
+    Writer origin(Origin origin) {
+      return origin == null
+          ? this
+          : bytes(origin.topic().getBytes(StandardCharsets.UTF_8))
+              .rest(Codec.int32().encode(origin.partition()))
+              .number(origin.offset());
     }
 
     /** As the last field. */
@@ -66,12 +79,30 @@ public final class Fields {
     return take(in, in.remaining());
   }
 
+  static Origin origin(ByteBuffer in) {
+    byte[] topic = in.hasRemaining() ? bytes(in) : null;
+    return topic == null
+        ? null
+        : new Origin(new String(topic, StandardCharsets.UTF_8), in.getInt(), in.getLong());
+  }
+
   public static List<Header> headers(ByteBuffer in) {
     List<Header> headers = new ArrayList<>();
     while (in.hasRemaining()) {
       headers.add(new Header(new String(bytes(in), StandardCharsets.UTF_8), bytes(in)));
     }
     return List.copyOf(headers);
+  }
+
+  /** An upper bound for the bytes of headers and fields, with their lengths. */
+  static int sizeOf(List<Header> headers, byte[]... fields) {
+    int size =
+        new Writer().headers(headers).done().length
+            + (2 * headers.size() + fields.length) * MAX_LENGTH_BYTES;
+    for (byte[] field : fields) {
+      size += field == null ? 0 : field.length;
+    }
+    return size;
   }
 
   private static byte[] take(ByteBuffer in, int length) {

@@ -26,7 +26,7 @@ public record ForeignKeyJoin<K, V, F, T, R>(
   private static final byte SUBSCRIBE = 1;
 
   private Datum<F> foreignKeyOf(V row) {
-    return row == null ? null : Datum.of(foreignKey.apply(row), right.keyCodec());
+    return row == null ? null : Datum.key(foreignKey.apply(row), right.keyCodec());
   }
 
   /** Beside the left table. */

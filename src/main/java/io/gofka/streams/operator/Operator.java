@@ -1,5 +1,6 @@
 package io.gofka.streams.operator;
 
+import io.gofka.streams.Origin;
 import io.gofka.streams.state.EntryKind;
 import io.gofka.streams.state.TimedEntry;
 import java.util.List;
@@ -29,6 +30,16 @@ public interface Operator<K, V> {
     Optional<TimedEntry> nextPage();
 
     void onPage(TimedEntry page);
+  }
+
+  /** The entries of its state that become due by the wall clock. */
+  default Optional<Expiry> wallClockExpiry() {
+    return Optional.empty();
+  }
+
+  /** The input record that a due entry holds; {@code null} when there is none. */
+  default Origin originOf(TimedEntry entry) {
+    return null;
   }
 
   /** One with a second input. */

@@ -3,6 +3,7 @@ package io.gofka.streams.operator;
 import io.gofka.client.Header;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.Origin;
 import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.StateFormat;
 import io.gofka.streams.state.StoredState;
@@ -10,6 +11,7 @@ import io.gofka.streams.state.TimedState;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /** What a task offers one of its operators. All that it changes is undone if the step fails. */
 public interface OperatorContext {
@@ -65,6 +67,18 @@ public interface OperatorContext {
    * up, this part runs, and its changes reach only tables. If it fails too, the task stops.
    */
   void ifGivenUp(Runnable essentialPart);
+
+  /** The input record that has caused the current step; {@code null} when there is none. */
+  Origin origin();
+
+  /**
+   * The origin to store with a record in an internal topic. {@code null} if the application has no
+   * use for origins, or the record would become too large.
+   */
+  Origin originToStore(String topic, IntSupplier recordBytes);
+
+  /** The timestamp of the wall clock. */
+  long wallClockMs();
 
   /** Whether a record has a key; one that hasn't is counted as skipped. */
   default boolean hasKey(Element<?, ?> record) {

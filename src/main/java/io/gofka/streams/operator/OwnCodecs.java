@@ -7,6 +7,7 @@ import io.gofka.streams.StreamRecord;
 import io.gofka.streams.Window;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The codecs that windows, changes and whole records bring along. */
@@ -46,6 +47,12 @@ public final class OwnCodecs {
                 .bytes(bytes(whole.value(), value))
                 .number(whole.timestamp().toEpochMilli())
                 .headers(whole.headers()));
+  }
+
+  public static <V> Codec<Optional<V>> optional(Codec<V> value) {
+    return of(
+        in -> Optional.ofNullable(read(in, value)),
+        item -> new Fields.Writer().bytes(bytes(item.orElse(null), value)));
   }
 
   private static <T> Codec<T> of(Function<ByteBuffer, T> read, Function<T, Fields.Writer> write) {

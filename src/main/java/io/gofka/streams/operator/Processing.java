@@ -1,37 +1,57 @@
 package io.gofka.streams.operator;
 
 import io.gofka.client.Codec;
+import io.gofka.streams.GlobalTable;
 import io.gofka.streams.KeyContext;
 import io.gofka.streams.Processor;
 import io.gofka.streams.StateMap;
+import io.gofka.streams.Table;
 import io.gofka.streams.state.EntryKind;
 import io.gofka.streams.state.TimedEntry;
 import io.gofka.streams.state.TimedKey;
 import io.gofka.streams.state.TimedState;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Calls a user's {@link Processor}. Its first output has what that emits, the second its state. */
 public final class Processing<K, V, S, R> implements Operator<K, V> {
+  /** Finds the rows that a processor asks for. A missing row is {@code null}. */
+  public interface Lookups<K> {
+    <T> T row(OperatorContext context, Table<K, T> table, Element<K, ?> cause);
+
+    <G, T> T row(OperatorContext context, GlobalTable<G, T> table, G key);
+  }
+
   public static final int STATE_OUTPUT = 1;
+
+  /** Follows the time in the entry with a timer's name. */
+  private static final byte[] BY_WALL_CLOCK = {1};
 
   private final OperatorContext context;
   private final TimedState state;
   private final TableView<K, S, S> table;
   private final StoredTable<K, S> rows;
   private final Processor<K, ? super V, S, R> processor;
+  private final Lookups<K> lookups;
 
   public Processing(
-      OperatorContext context, TableView<K, S, S> table, Processor<K, ? super V, S, R> processor) {
+      OperatorContext context,
+      TableView<K, S, S> table,
+      Processor<K, ? super V, S, R> processor,
+      Lookups<K> lookups) {
     this.context = context;
     this.state = context.timedState();
     this.table = table;
     this.rows = new StoredTable<>(context, table, STATE_OUTPUT);
     this.processor = processor;
+    this.lookups = lookups;
   }
 
   @Override
@@ -44,19 +64,30 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
   /** A timer is due as soon as time has reached it. */
   @Override
   public List<Expiry> expiries() {
-    return List.of(new Expiry(EntryKind.TIMER, -1, this::fire, this::forget));
+    return List.of(
+        new Expiry(EntryKind.TIMER, -1, timer -> fire(timer, timer.key().timeMs()), this::forget));
+  }
+
+  @Override
+  public Optional<Expiry> wallClockExpiry() {
+    return Optional.of(
+        new Expiry(
+            EntryKind.WALL_CLOCK_TIMER,
+            -1,
+            timer -> fire(timer, context.wallClockMs()),
+            this::forget));
   }
 
   private void forget(TimedEntry timer) {
     state.delete(timer.key().as(EntryKind.TIMER_NAME));
   }
 
-  private void fire(TimedEntry timer) {
+  private void fire(TimedEntry timer, long atMs) {
     forget(timer);
     TimedKey key = timer.key();
     String name = new String(key.rest(), StandardCharsets.UTF_8);
-    long timestampMs = Math.max(0, Math.max(key.timeMs(), context.timeMs()));
-    new OneCall(Element.byTime(Datum.stored(key.key(), table.keyCodec()), name, timestampMs))
+    long timestampMs = Math.max(0, Math.max(atMs, context.timeMs()));
+    new OneCall(Element.byTime(Datum.storedKey(key.key(), table.keyCodec()), name, timestampMs))
         .run(call -> processor.onTimer(name, call));
   }
 
@@ -81,12 +112,12 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
         isOver = true;
       }
       if (isSet) {
-        row().store(Datum.stored(newState, table.storedCodec()), cause);
+        ownRow().store(Datum.stored(newState, table.storedCodec()), cause);
       }
       emitted.forEach(value -> context.emitIfAny(cause, value));
     }
 
-    private StoredTable<K, S>.Row row() {
+    private StoredTable<K, S>.Row ownRow() {
       if (row == null) {
         row = rows.row(cause.key());
       }
@@ -113,7 +144,7 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
     @Override
     public S state() {
       requireRunning();
-      return isSet ? Datum.valueOf(Datum.stored(newState, table.storedCodec())) : row().value();
+      return isSet ? Datum.valueOf(Datum.stored(newState, table.storedCodec())) : ownRow().value();
     }
 
     @Override
@@ -137,13 +168,39 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
     }
 
     @Override
+    public <T> T row(Table<K, T> other) {
+      requireRunning();
+      return lookups.row(context, other, cause);
+    }
+
+    @Override
+    public <G, T> T row(GlobalTable<G, T> other, G ofKey) {
+      requireRunning();
+      return lookups.row(context, other, ofKey);
+    }
+
+    @Override
     public void setTimer(String name, Instant at) {
-      long atMs = Times.of(Objects.requireNonNull(at, "at"));
+      putTimer(EntryKind.TIMER, name, Times.of(Objects.requireNonNull(at, "at")));
+    }
+
+    @Override
+    public void setWallClockTimer(String name, Duration delay) {
+      putTimer(
+          EntryKind.WALL_CLOCK_TIMER,
+          name,
+          context.wallClockMs() + Times.of(delay, 1, "the delay of a timer"));
+    }
+
+    private void putTimer(EntryKind kind, String name, long atMs) {
       cancelTimer(name);
-      TimedKey timer =
-          new TimedKey(EntryKind.TIMER, key, atMs, name.getBytes(StandardCharsets.UTF_8));
+      TimedKey timer = new TimedKey(kind, key, atMs, name.getBytes(StandardCharsets.UTF_8));
       state.put(timer, new byte[0], true);
-      state.put(timer.as(EntryKind.TIMER_NAME), Codec.int64().encode(atMs), true);
+      Fields.Writer time = new Fields.Writer().number(atMs);
+      state.put(
+          timer.as(EntryKind.TIMER_NAME),
+          (kind == EntryKind.TIMER ? time : time.rest(BY_WALL_CLOCK)).done(),
+          true);
     }
 
     @Override
@@ -157,7 +214,8 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
       byte[] atMs = state.get(named);
       if (atMs != null) {
         state.delete(named);
-        state.delete(new TimedKey(EntryKind.TIMER, key, Codec.int64().decode(atMs), named.rest()));
+        EntryKind kind = atMs.length == Long.BYTES ? EntryKind.TIMER : EntryKind.WALL_CLOCK_TIMER;
+        state.delete(new TimedKey(kind, key, ByteBuffer.wrap(atMs).getLong(), named.rest()));
       }
     }
 

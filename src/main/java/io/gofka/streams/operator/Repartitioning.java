@@ -1,6 +1,7 @@
 package io.gofka.streams.operator;
 
 import io.gofka.client.value.TypedTopic;
+import java.util.function.IntSupplier;
 
 /** Writes records to a repartition topic, each in its {@link Envelope}. */
 public final class Repartitioning {
@@ -33,10 +34,14 @@ public final class Repartitioning {
       Element<K, ?> record,
       byte[] before,
       byte[] after) {
+    IntSupplier size =
+        () -> Fields.sizeOf(record.headers(), Datum.bytesOf(record.key()), before, after);
     context.repartition(
         topic,
         record.key(),
-        new Envelope.Data(record.timestampMs(), before, after).encode(),
+        new Envelope.Data(
+                record.timestampMs(), before, after, context.originToStore(topic.name(), size))
+            .encode(),
         record.headers());
   }
 }

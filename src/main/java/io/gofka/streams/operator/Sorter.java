@@ -1,6 +1,7 @@
 package io.gofka.streams.operator;
 
 import io.gofka.client.Codec;
+import io.gofka.streams.Origin;
 import io.gofka.streams.state.EntryKind;
 import io.gofka.streams.state.TimedEntry;
 import io.gofka.streams.state.TimedKey;
@@ -9,7 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Holds each record until time has passed it. Stores its value and its headers. */
-public record Sorter<K, V>(OperatorContext context, Codec<K> keyCodec, Codec<V> codec)
+public record Sorter<K, V>(
+    OperatorContext context, String changelog, Codec<K> keyCodec, Codec<V> codec)
     implements Operator<K, V> {
   @Override
   public void onRecord(Element<K, V> record) {
@@ -22,17 +24,34 @@ public record Sorter<K, V>(OperatorContext context, Codec<K> keyCodec, Codec<V> 
       return;
     }
     TimedState state = context.timedState();
-    state.put(
+    TimedKey key =
         TimedKey.of(
             EntryKind.HELD,
             record.key().bytes(keyCodec),
             record.timestampMs(),
-            state.nextSequence()),
+            state.nextSequence());
+    byte[] value =
         new Fields.Writer()
             .bytes(Datum.encode(record.value(), codec))
             .headers(record.headers())
-            .done(),
-        true);
+            .done();
+    Origin origin =
+        context.originToStore(changelog, () -> key.bytes().array().length + value.length);
+    state.put(origin == null ? key : withOrigin(key, origin), value, true);
+  }
+
+  /** The origin follows the sequence number, where release 0.2.0 ignores it. */
+  private static TimedKey withOrigin(TimedKey key, Origin origin) {
+    return new TimedKey(
+        key.kind(),
+        key.key(),
+        key.timeMs(),
+        new Fields.Writer().rest(key.rest()).origin(origin).done());
+  }
+
+  @Override
+  public Origin originOf(TimedEntry held) {
+    return Fields.origin(ByteBuffer.wrap(held.key().rest()).position(Long.BYTES));
   }
 
   @Override
@@ -45,7 +64,7 @@ public record Sorter<K, V>(OperatorContext context, Codec<K> keyCodec, Codec<V> 
     V value = Datum.decode(Fields.bytes(in), codec);
     context.emit(
         new Element<>(
-            Datum.stored(held.key().key(), keyCodec),
+            Datum.storedKey(held.key().key(), keyCodec),
             value,
             held.key().timeMs(),
             Fields.headers(in)));

@@ -43,7 +43,7 @@ final class StoredMap<K, V> implements StateMap<K, V> {
   }
 
   private TimedKey stored(K key) {
-    byte[] bytes = Datum.encode(Objects.requireNonNull(key, "key"), keyCodec);
+    byte[] bytes = Datum.key(Objects.requireNonNull(key, "key"), keyCodec).bytes();
     return TimedKey.of(
         EntryKind.MAP_ENTRY, owner, new Fields.Writer().rest(name).rest(bytes).done());
   }
@@ -93,7 +93,8 @@ final class StoredMap<K, V> implements StateMap<K, V> {
             TimedEntry entry = entries.next();
             byte[] rest = entry.key().rest();
             return Map.entry(
-                Datum.decode(Arrays.copyOfRange(rest, name.length, rest.length), keyCodec),
+                Datum.storedKey(Arrays.copyOfRange(rest, name.length, rest.length), keyCodec)
+                    .value(),
                 Datum.decode(entry.value(), valueCodec));
           }
         };

@@ -119,7 +119,7 @@ public final class StreamJoin<K, V, T, R> implements Operator.WithSecond<K, V, T
           if (result != null) {
             context.emit(
                 Element.byTime(
-                    Datum.stored(entry.key().key(), keyCodec), result, entry.key().timeMs()));
+                    Datum.storedKey(entry.key().key(), keyCodec), result, entry.key().timeMs()));
           }
         });
   }

@@ -3,12 +3,14 @@ package io.gofka.streams.operator;
 import io.gofka.client.Codec;
 import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.StateFormat;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 
 /**
  * How the rows of a table are read: from a state, and through the functions behind it.
  *
  * @param view makes a row from the key and what is stored; may return {@code null}
+ * @param timeToLiveMs see {@link ExpiringRows}
  * @param <S> what is stored
  */
 public record TableView<K, S, V>(
@@ -16,11 +18,18 @@ public record TableView<K, S, V>(
     StateFormat format,
     Codec<K> keyCodec,
     Codec<S> storedCodec,
+    OptionalLong timeToLiveMs,
     BiFunction<K, S, V> view) {
 
   public static <K, V> TableView<K, V, V> of(
       String changelog, StateFormat format, Codec<K> keyCodec, Codec<V> codec) {
-    return new TableView<>(changelog, format, keyCodec, codec, (key, stored) -> stored);
+    return new TableView<>(
+        changelog, format, keyCodec, codec, OptionalLong.empty(), (key, stored) -> stored);
+  }
+
+  public TableView<K, S, V> expiringAfter(long durationMs) {
+    return new TableView<>(
+        changelog, format, keyCodec, storedCodec, OptionalLong.of(durationMs), view);
   }
 
   public <R> TableView<K, S, R> then(BiFunction<? super K, ? super V, ? extends R> function) {
@@ -29,6 +38,7 @@ public record TableView<K, S, V>(
         format,
         keyCodec,
         storedCodec,
+        timeToLiveMs,
         (key, stored) -> {
           V row = view.apply(key, stored);
           return row == null ? null : function.apply(key, row);
@@ -51,5 +61,14 @@ public record TableView<K, S, V>(
       return Datum.valueOf(unseen.before());
     }
     return key == null ? null : row(key.value(), context.state(changelog).get(storedKey(key)));
+  }
+
+  /** The row that a record of a stream sees. The table's own time may be behind the record's. */
+  public V rowFor(OperatorContext context, Element<K, ?> record) {
+    boolean hasExpired =
+        timeToLiveMs.isPresent()
+            && record.key() != null
+            && ExpiringRows.hasExpired(context, this, record);
+    return hasExpired ? null : row(context, record.key());
   }
 }

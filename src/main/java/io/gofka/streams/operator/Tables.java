@@ -57,7 +57,7 @@ public final class Tables {
   public static <K, V, G> Operator<K, Update<V>> regroup(
       OperatorContext context, Function<? super V, ? extends G> group, TypedTopic<G, V> topic) {
     Function<Datum<V>, Datum<G>> groupOf =
-        row -> row == null ? null : Datum.of(group.apply(row.value()), topic.key());
+        row -> row == null ? null : Datum.key(group.apply(row.value()), topic.key());
     return record -> {
       Update<V> update = record.value();
       Datum<G> from = groupOf.apply(update.before());

@@ -60,7 +60,7 @@ public abstract class Windowing<K, V, A> implements Operator<K, V> {
       state.put(window.key().as(EntryKind.CLOSED_WINDOW), window.value(), true);
     }
     if (context.isUsed(RESULTS)) {
-      Datum<K> key = Datum.stored(window.key().key(), windows.keyCodec());
+      Datum<K> key = Datum.storedKey(window.key().key(), windows.keyCodec());
       Window<K, A> result =
           windows.window(key.value(), window.key(), aggregator.decode(window.value()));
       context.emit(RESULTS, Element.byTime(key, result, window.key().timeMs()));

@@ -33,7 +33,7 @@ public interface TypedQueries extends Queries {
   @Override
   default <K, V> Uni<Optional<V>> get(Table<K, V> table, K key) {
     TableView<K, ?, V> view = DescribedTable.of(table).view();
-    Datum<K> asked = Datum.of(Objects.requireNonNull(key, "key"), view.keyCodec());
+    Datum<K> asked = Datum.key(Objects.requireNonNull(key, "key"), view.keyCodec());
     return reader()
         .repeating(
             new Ranges(reader(), view.changelog())
@@ -62,11 +62,12 @@ public interface TypedQueries extends Queries {
                 .chain(
                     () ->
                         reader()
-                            .readGlobal(topic.name(), new Bytes(Datum.encode(key, topic.key()))))
+                            .readGlobal(
+                                topic.name(), new Bytes(Datum.key(key, topic.key()).bytes())))
                 .map(
                     stored ->
                         Optional.ofNullable(stored)
-                            .map(bytes -> Datum.decode(bytes, topic.value()))));
+                            .map(bytes -> DescribedGlobalTable.of(table).decode(key, bytes))));
   }
 
   @Override
@@ -78,15 +79,15 @@ public interface TypedQueries extends Queries {
   @Override
   default <K, V> Multi<Map.Entry<K, V>> scan(Table<K, V> table, K from, K to) {
     TableView<K, ?, V> view = DescribedTable.of(table).view();
-    Datum<K> first = Datum.of(Objects.requireNonNull(from, "from"), view.keyCodec());
-    Datum<K> end = Datum.of(Objects.requireNonNull(to, "to"), view.keyCodec());
+    Datum<K> first = Datum.key(Objects.requireNonNull(from, "from"), view.keyCodec());
+    Datum<K> end = Datum.key(Objects.requireNonNull(to, "to"), view.keyCodec());
     return rows(view, () -> KeyRange.of(view.storedKey(first), view.storedKey(end)));
   }
 
   private <K, V> Multi<Map.Entry<K, V>> rows(TableView<K, ?, V> view, Supplier<KeyRange> range) {
     Function<StateEntry, Optional<Map.Entry<K, V>>> decode =
         entry -> {
-          K key = Datum.decode(view.format().rowOf(entry.key()), view.keyCodec());
+          K key = Datum.storedKey(view.format().rowOf(entry.key()), view.keyCodec()).value();
           return Optional.ofNullable(view.row(key, entry.value())).map(row -> Map.entry(key, row));
         };
     var ranges = new Ranges(reader(), view.changelog());
@@ -112,7 +113,7 @@ public interface TypedQueries extends Queries {
     return new WindowQuery<>(
             new Ranges(reader(), state.changelog()),
             state,
-            Datum.of(Objects.requireNonNull(key, "key"), state.keyCodec()),
+            Datum.key(Objects.requireNonNull(key, "key"), state.keyCodec()),
             Times.of(from),
             Times.of(to))
         .windows();

@@ -13,7 +13,7 @@ public enum EntryKind {
   STATE(1, false),
   /** The rest is the name of a map and a key in it. */
   MAP_ENTRY(2, false),
-  /** The rest is the name of a timer, the value its time. */
+  /** The rest is the name of a timer, the value its time, and then a 1 for the wall clock. */
   TIMER_NAME(3, false),
   /** The key is a foreign key, the rest the key of a row that names it. */
   SUBSCRIPTION(4, false),
@@ -25,6 +25,8 @@ public enum EntryKind {
   SLICE(18, true),
   /** The rest is its name. */
   TIMER(19, true),
+  /** A timer by the wall clock. The rest is its name. */
+  WALL_CLOCK_TIMER(31, true),
   /** A record that waits in {@code sorted}. The rest is a sequence number. */
   HELD(20, true),
   /** A record in a join of streams. The rest is a sequence number. */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** Finds applications in a cluster, by the requests that any Kafka answers. */
 public record Applications(Gofka kafka) {
-  /** That of an application, or of state. A dot could lead to the topics of somebody else. */
+  /** A name that a program gives to state. A dot could lead to the topics of somebody else. */
   static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]+");
 
   private static final String SUFFIX = InternalTopics.streams("");
@@ -42,7 +42,7 @@ public record Applications(Gofka kafka) {
 
   /** What {@code APP.streams} has; empty when there is no such topic, or it has something else. */
   public Uni<Optional<Application>> read(String name) {
-    if (!NAME.matcher(name).matches()) {
+    if (!InternalTopics.APPLICATION.matcher(name).matches()) {
       return Uni.createFrom().item(Optional.empty());
     }
     return ifThere(

@@ -3,6 +3,7 @@ package io.gofka.streams.task;
 import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.observe.Span;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.state.Bytes;
@@ -113,13 +114,13 @@ final class CallQueue {
       return Optional.empty();
     }
     if (first.failure != null) {
-      return Optional.of(StepRunner.problem(stage, first.origin, first.failure));
+      return Optional.of(StepRunner.problem(stage, first, first.failure));
     }
     return nowMs - first.startedAtMs < STUCK_AFTER_MS
         ? Optional.empty()
         : Optional.of(
             "%s has had no answer for %s for a minute"
-                .formatted(stage.node, StepRunner.place(first.origin)));
+                .formatted(stage.node, StepRunner.place(first)));
   }
 
   final class Entry implements Step {
@@ -127,6 +128,7 @@ final class CallQueue {
     private final Supplier<Uni<?>> call;
     private final Bytes key;
     private final StoredRecord origin = task.step.origin();
+    private final Origin input = task.step.input();
     private final Span span = task.span;
     private final long timeMs = stage.timeMs();
     private final Tries tries = new Tries();
@@ -175,7 +177,7 @@ final class CallQueue {
       task.warn(
           TaskEffect.Subject.TRIED_AGAIN,
           cause,
-          () -> StepRunner.triedAgain(task.id, StepRunner.problem(stage, origin, cause)));
+          () -> StepRunner.triedAgain(task.id, StepRunner.problem(stage, this, cause), cause));
     }
 
     private void releaseKey() {
@@ -217,6 +219,11 @@ final class CallQueue {
       if (givenUp.isPresent()) { // Not earlier: after stop(), no later call of the key is made.
         releaseKey();
       }
+    }
+
+    @Override
+    public Origin input() {
+      return input;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.observe.Span;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.operator.Envelope;
@@ -268,9 +269,12 @@ final class Input<K, V> {
       Codec<K> keyCodec = source.topic().key();
       Datum<K> key =
           source.isInternal()
-              ? Datum.stored(record.key(), keyCodec)
+              ? Datum.storedKey(record.key(), keyCodec)
               : Datum.inputKey(record.key(), keyCodec, record.headers());
-      Datum<V> after = Datum.received(data.after(), source.topic().value(), record.headers());
+      Datum<V> after =
+          source.isInternal()
+              ? Datum.received(data.after(), source.topic().value(), record.headers())
+              : Datum.inputValue(data.after(), source.topic().value(), record.headers());
       V value = Datum.valueOf(after);
       long atMs =
           source.timestamp().isEmpty()
@@ -280,7 +284,7 @@ final class Input<K, V> {
         check(atMs);
       }
       timestampMs = atMs;
-      if (source.kind() != Source.Kind.STREAM) {
+      if (stage.node.takesUpdates()) {
         element =
             new Element<>(
                 key,
@@ -422,6 +426,13 @@ final class Input<K, V> {
       } else {
         processed++;
       }
+    }
+
+    @Override
+    public Origin input() {
+      return envelope instanceof Envelope.Data data
+          ? data.origin()
+          : new Origin(record.topic(), record.partition(), record.offset());
     }
 
     /** Without the envelope, if it has one value. */

@@ -5,6 +5,7 @@ import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.operator.Envelope;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** One operator in one task: where its records go, how far its time is, and what is due. */
@@ -392,6 +394,26 @@ final class Stage implements OperatorContext {
   }
 
   @Override
+  public Origin origin() {
+    return task.step.input();
+  }
+
+  @Override
+  public Origin originToStore(String topic, IntSupplier recordBytes) {
+    return task.originToStore(topic, recordBytes);
+  }
+
+  @Override
+  public long wallClockMs() {
+    return task.now().timestampMs();
+  }
+
+  /** What its wall-clock timers do, if its operator can set any. */
+  Optional<Operator.Expiry> wallClockExpiry() {
+    return operator.wallClockExpiry();
+  }
+
+  @Override
   public void countSkipped() {
     task.skipped++;
     task.journal.onUndo(() -> task.skipped--);
@@ -403,7 +425,7 @@ final class Stage implements OperatorContext {
   }
 
   /** The step of an entry that is due. */
-  private final class Due implements Step {
+  class Due implements Step {
     private final Operator.Expiry expiry;
     private final TimedEntry entry;
     private final long lastMs;
@@ -440,6 +462,11 @@ final class Stage implements OperatorContext {
     public void giveUp() {
       timedState.delete(entry.key());
       expiry.onGivenUp().accept(entry);
+    }
+
+    @Override
+    public Origin input() {
+      return operator.originOf(entry);
     }
 
     @Override

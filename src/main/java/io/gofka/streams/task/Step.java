@@ -3,6 +3,7 @@ package io.gofka.streams.task;
 import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.observe.Span;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.Origin;
 import java.util.Optional;
 
 /**
@@ -34,6 +35,16 @@ interface Step {
 
   /** The record as it came into the task, for messages and dead letters. */
   StoredRecord origin();
+
+  /** The record of a user's topic that has caused the step; {@code null} when none is known. */
+  default Origin input() {
+    return null;
+  }
+
+  /** The {@link #input}, if the step has got its record from an internal topic or from state. */
+  default Optional<Origin> earlierInput() {
+    return Optional.ofNullable(input()).filter(input -> !input.topic().equals(origin().topic()));
+  }
 
   /** If there is one, the step doesn't run, but is given up. */
   default Optional<Failure> failedCall() {

@@ -3,12 +3,14 @@ package io.gofka.streams.task;
 import io.gofka.client.Codec;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
-import io.gofka.client.consume.DeadLetter;
 import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.observe.Span;
+import io.gofka.client.value.CodecFailures;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.Origin;
+import io.gofka.streams.operator.UndecodableStateException;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.state.UnknownFormatException;
 import io.gofka.streams.topology.Source;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Runs the steps of a task, undoes those that fail, and follows the failure policy. */
 final class StepRunner {
@@ -105,20 +108,40 @@ final class StepRunner {
       return false;
     }
     task.span.onFailure(cause);
+    if (UndecodableStateException.isCauseOf(cause)) {
+      throw undecodableState(step, cause);
+    }
     NextStep next = tries.onFailure(task.setup, cause);
     if (next != NextStep.TRY_AGAIN) {
       return giveUp(step, new Step.Failure(cause, next));
     }
-    String problem = problem(task.stage, step.origin(), cause);
+    String problem = problem(task.stage, step, cause);
     long atMs = task.now().nowMs() + tries.pauseMs(task.setup, cause);
     retries.put(step.stage(), new Retry(step.identity(), tries, atMs, Optional.empty(), problem));
-    task.warn(TaskEffect.Subject.TRIED_AGAIN, cause, () -> triedAgain(task.id, problem));
+    task.warn(TaskEffect.Subject.TRIED_AGAIN, cause, () -> triedAgain(task.id, problem, cause));
     return false;
+  }
+
+  private StoreException undecodableState(Step step, Throwable cause) {
+    String changelog =
+        task.stage
+            .node
+            .state()
+            .map(state -> " Its state is in " + state.changelog() + ".")
+            .orElse("");
+    return new StoreException(
+        "Task %s stops: %s.%s The record is not at fault: use a codec that reads the stored state, give the state a new name, or compute everything again after: gofka streams reset %s"
+            .formatted(
+                task.id,
+                problem(task.stage, step, cause),
+                changelog,
+                task.layout().topology().name()),
+        cause);
   }
 
   private boolean giveUp(Step step, Step.Failure failure) {
     Throwable cause = failure.cause();
-    String problem = problem(task.stage, step.origin(), cause);
+    String problem = problem(task.stage, step, cause);
     if (failure.next() == NextStep.STOP) {
       return stop(problem, cause);
     }
@@ -128,7 +151,7 @@ final class StepRunner {
               + ". The policy can't give this up, because a table would stay wrong. Fix the cause, and start again",
           cause);
     }
-    var letter = new DeadLetter(step.origin(), cause);
+    var letter = new TracedLetter(step, cause);
     Optional<String> topic =
         task.setup.policy().deadLetterTopic().filter(name -> !letter.hasBeenIn(name));
     if (topic.isPresent() && !send(letter, topic.get())) {
@@ -178,7 +201,7 @@ final class StepRunner {
   }
 
   /** Leaves out the value, and then key and headers, until it fits. Returns whether it did. */
-  private boolean send(DeadLetter letter, String topic) {
+  private boolean send(TracedLetter letter, String topic) {
     Topic<byte[], byte[]> bytes = Topic.of(topic, Codec.bytes(), Codec.bytes());
     for (int timesTooLarge = 0; timesTooLarge <= 2; timesTooLarge++) {
       EncodedRecord record =
@@ -191,6 +214,16 @@ final class StepRunner {
     return false;
   }
 
+  /** Whether a step has failed, and waits for its next try or is about to have it. */
+  boolean hasRetry(Predicate<Object> identity) {
+    return retries.values().stream().map(Retry::identity).anyMatch(identity);
+  }
+
+  /** Forgets the failures of a step that doesn't come again. */
+  void forget(Object identity) {
+    retries.values().removeIf(retry -> retry.identity().equals(identity));
+  }
+
   long wakeAtMs() {
     return retries.values().stream().mapToLong(Retry::atMs).min().orElse(NEVER);
   }
@@ -199,21 +232,30 @@ final class StepRunner {
     return retries.values().stream().map(Retry::problem).findFirst();
   }
 
-  static String problem(Stage where, StoredRecord origin, Throwable cause) {
+  static String problem(Stage where, Step step, Throwable cause) {
     String what = where.node.source().isPresent() ? "reading" : where.node.label();
     return "%s fails at %s: %s"
+        .formatted(what, place(step), cause instanceof GofkaException ? cause.getMessage() : cause);
+  }
+
+  static String place(Step step) {
+    StoredRecord origin = step.origin();
+    String own =
+        origin.offset() < 0
+            ? "what is due at " + Instant.ofEpochMilli(origin.timestampMs())
+            : place(new Origin(origin.topic(), origin.partition(), origin.offset()));
+    return own + step.earlierInput().map(input -> ", which comes from " + place(input)).orElse("");
+  }
+
+  private static String place(Origin record) {
+    return "offset %s of %s-%s".formatted(record.offset(), record.topic(), record.partition());
+  }
+
+  static String triedAgain(TaskId task, String problem, Throwable cause) {
+    return "Task %s: %s. It is tried again, and the task waits%s"
         .formatted(
-            what, place(origin), cause instanceof GofkaException ? cause.getMessage() : cause);
-  }
-
-  static String place(StoredRecord origin) {
-    return origin.offset() < 0
-        ? "what is due at " + Instant.ofEpochMilli(origin.timestampMs())
-        : "offset %s of %s-%s".formatted(origin.offset(), origin.topic(), origin.partition());
-  }
-
-  static String triedAgain(TaskId task, String problem) {
-    return "Task %s: %s. It is tried again, and the task waits; app.onFailure(…) can give it up"
-        .formatted(task, problem);
+            task,
+            problem,
+            CodecFailures.isOutage(cause) ? "" : "; app.onFailure(…) can give it up");
   }
 }

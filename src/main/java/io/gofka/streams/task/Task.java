@@ -49,6 +49,7 @@ public final class Task {
   private final StepRunner steps;
   private final Unfinished unfinished;
   private final JoinOrder joins;
+  private final WallClockTimers timers;
   private final List<Stage> stages;
 
   /** Those whose time counts. */
@@ -108,6 +109,12 @@ public final class Task {
     this.timed =
         stages.stream().filter(stage -> setup.layout().topology().needsTime(stage.node)).toList();
     this.calling = stages.stream().filter(stage -> stage.calls != null).toList();
+    this.timers =
+        new WallClockTimers(
+            task,
+            steps,
+            stages,
+            stage -> !isBlocked(stage) && !mustDrain() && unfinished.next() == null);
     this.allInputs = List.copyOf(inputs.values());
     this.waits = new TimeWaits(allInputs, timed, setup.hasPauses());
   }
@@ -156,7 +163,7 @@ public final class Task {
     task.setNow(now);
     for (int done = 0; done < maxSteps; done++) {
       startCalls();
-      Step step = nextStep(mode);
+      Step step = mode == Mode.ALL ? timers.orElse(nextStep(mode)) : nextStep(mode);
       if (step == null || !steps.attempt(step)) {
         return false;
       }
@@ -267,10 +274,12 @@ public final class Task {
     return effects;
   }
 
-  /** When something is to be tried again; {@link Long#MAX_VALUE} for never. May have passed. */
+  /**
+   * When a retry or a wall-clock timer is due; {@link Long#MAX_VALUE} for never. May have passed.
+   */
   public long wakeAtMs() {
     return Math.min(
-        steps.wakeAtMs(),
+        Math.min(steps.wakeAtMs(), timers.wakeAtMs()),
         calling.stream().mapToLong(stage -> stage.calls.wakeAtMs()).min().orElse(Long.MAX_VALUE));
   }
 

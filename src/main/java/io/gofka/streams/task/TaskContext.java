@@ -1,10 +1,12 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.observe.Span;
+import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.Journal;
 import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +22,9 @@ import java.util.function.Supplier;
  */
 final class TaskContext {
   private static final long WARN_EVERY_MS = 60_000;
+
+  /** Bounds the fixed fields of an envelope, an origin, a sender's stamp and a stored queue. */
+  private static final int FIXED_FIELDS_BYTES = 256;
 
   final TaskId id;
   final TaskSetup setup;
@@ -30,6 +36,7 @@ final class TaskContext {
 
   final List<TaskEffect> effects = new ArrayList<>();
   private final Map<TaskEffect.Subject, Long> warnedAtMs = new EnumMap<>(TaskEffect.Subject.class);
+  private final boolean storesOrigins;
   private Now now;
   long skipped;
   TopicClocks.Snapshot clocks = TopicClocks.Snapshot.NONE;
@@ -57,6 +64,9 @@ final class TaskContext {
     this.id = id;
     this.setup = setup;
     this.now = now;
+    this.storesOrigins =
+        setup.policy().deadLetterTopic().isPresent()
+            || layout().topology().hasNode(Node::readsOrigin);
     this.output = new Output(setup, id, journal, () -> span);
     layout()
         .changelogs(id)
@@ -83,6 +93,15 @@ final class TaskContext {
     return chosenPlace.orderMs() == Times.NONE
         ? chosenPlace
         : new Lane.Place(timestampMs, chosenPlace.sinceMs());
+  }
+
+  Origin originToStore(String topic, IntSupplier recordBytes) {
+    Origin origin = storesOrigins ? step.input() : null;
+    boolean fits =
+        origin != null
+            && recordBytes.getAsInt() + origin.topic().length() + FIXED_FIELDS_BYTES
+                <= output.shapeOf(topic).maxRecordBytes();
+    return fits ? origin : null;
   }
 
   Now now() {

@@ -1,5 +1,6 @@
 package io.gofka.streams.topology;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.value.OwnTypes;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.streams.GlobalTable;
@@ -20,11 +21,27 @@ public record DescribedGlobalTable<K, V>(Description app, TypedTopic<K, V> topic
 
   /** {@code null} when there is none, or no key. */
   V row(OperatorContext context, K key) {
-    return key == null
-        ? null
-        : Datum.valueOf(
-            Datum.stored(
-                context.globalTable(topic.name()).get(new Bytes(Datum.encode(key, topic.key()))),
-                topic.value()));
+    if (key == null) {
+      return null;
+    }
+    byte[] stored =
+        context.globalTable(topic.name()).get(new Bytes(Datum.key(key, topic.key()).bytes()));
+    try {
+      return decode(key, stored);
+    } catch (GofkaException.BadData badRow) {
+      // The record that looks the row up is good, so no policy may give it up.
+      throw GofkaException.Unavailable.inCodec(
+          badRow.getMessage()
+              + ". Write a new value or a tombstone for that key, or correct the codec",
+          badRow);
+    }
+  }
+
+  /** {@code null} when the key has no row. */
+  public V decode(K key, byte[] stored) {
+    return Datum.decodeOrNull(
+        stored,
+        topic.value(),
+        () -> "the value of the key %.100s in the global table %s".formatted(key, topic.name()));
   }
 }

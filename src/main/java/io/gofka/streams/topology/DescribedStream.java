@@ -9,6 +9,7 @@ import io.gofka.client.value.TypedTopic;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.GlobalTable;
 import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Origin;
 import io.gofka.streams.ProcessedStream;
 import io.gofka.streams.Processor;
 import io.gofka.streams.StreamRecord;
@@ -137,6 +138,20 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   }
 
   @Override
+  public <R> KeyedStream<K, R> mapWithOrigin(
+      BiFunction<? super Origin, ? super V, ? extends R> function) {
+    Objects.requireNonNull(function, "function");
+    Node node =
+        add(
+            "mapWithOrigin",
+            context ->
+                record ->
+                    context.emitIfAny(record, function.apply(context.origin(), record.value())));
+    node.readsOrigin = true;
+    return newValues(node);
+  }
+
+  @Override
   public <R> KeyedStream<K, R> flatMap(
       Function<? super V, ? extends Iterable<? extends R>> function) {
     Objects.requireNonNull(function, "function");
@@ -248,7 +263,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
         keys,
         (context, record) -> {
           Element<N, V> rekeyed =
-              record.with(Datum.<N>of(key.apply(record.value()), keys), record.value());
+              record.with(Datum.<N>key(key.apply(record.value()), keys), record.value());
           return context.hasKey(rekeyed) ? rekeyed : null;
         });
   }
@@ -292,8 +307,11 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     requireGrace("sorted " + name);
     app.claim(name, NameKind.SORTED);
     app.noteCodecs(name, keyCodec, values);
+    String changelog = InternalTopics.changelog(app.name(), name);
     return sameValues(
-        timed(name, add("sorted " + name, context -> new Sorter<>(context, keyCodec, values))));
+        timed(
+            name,
+            add("sorted " + name, context -> new Sorter<>(context, changelog, keyCodec, values))));
   }
 
   private Node timed(String name, Node node) {
@@ -302,12 +320,15 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     return node;
   }
 
+  private <A> Aggregator<V, A> aggregator(String name, Aggregate<V, A> aggregate) {
+    return Aggregator.of(aggregate)
+        .storedLike(() -> codecFor("aggregate " + name))
+        .withCodec(own -> app.inState(name, own));
+  }
+
   @Override
   public <A> Table<K, A> aggregate(String name, Aggregate<V, A> aggregate) {
-    Aggregator<V, A> aggregator =
-        Aggregator.of(aggregate)
-            .storedLike(() -> codecFor("aggregate " + name))
-            .withCodec(own -> app.inState(name, own));
+    Aggregator<V, A> aggregator = aggregator(name, aggregate);
     app.claim(name, NameKind.AGGREGATE);
     return DescribedTable.stored(
         app,
@@ -321,14 +342,27 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   }
 
   @Override
+  public <A> Table<K, A> aggregate(String name, Aggregate<V, A> aggregate, Duration timeToLive) {
+    TimeToLive expiring = TimeToLive.of(timeToLive);
+    Aggregator<V, A> aggregator = aggregator(name, aggregate);
+    app.claim(name, NameKind.AGGREGATE, TimeToLive.TRAIT, List.of());
+    return expiring.table(
+        app,
+        name,
+        "aggregate " + name,
+        output,
+        keyCodec,
+        aggregator.codec().orElseThrow(),
+        hasGrace,
+        (context, table) -> Tables.aggregate(context, table, aggregator));
+  }
+
+  @Override
   public <A> WindowedTable<K, V, A> aggregate(
       String name, Windows windows, Aggregate<V, A> aggregate) {
     String call = "aggregate " + name;
     WindowShape shape = WindowShape.of(windows);
-    Aggregator<V, A> aggregator =
-        Aggregator.of(aggregate)
-            .storedLike(() -> codecFor(call))
-            .withCodec(own -> app.inState(name, own));
+    Aggregator<V, A> aggregator = aggregator(name, aggregate);
     requireGrace(call);
     if (shape.followsRecords() && aggregator.merge().isEmpty()) {
       throw new IllegalArgumentException(
@@ -367,7 +401,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                     record ->
                         context.emitIfAny(
                             record,
-                            joiner.apply(record.value(), rows.view().row(context, record.key())))));
+                            joiner.apply(record.value(), rows.view().rowFor(context, record)))));
   }
 
   @Override
@@ -455,6 +489,16 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   @Override
   public <S, R> ProcessedStream<K, S, R> process(
       String name, Codec<S> state, Processor<K, ? super V, S, R> processor) {
+    return process(name, state, List.of(), processor);
+  }
+
+  @Override
+  public <S, R> ProcessedStream<K, S, R> process(
+      String name,
+      Codec<S> state,
+      List<? extends Table<K, ?>> tables,
+      Processor<K, ? super V, S, R> processor) {
+    ProcessTables<K> lookups = ProcessTables.of(app, name, tables);
     Objects.requireNonNull(state, "state");
     Objects.requireNonNull(processor, "processor");
     app.claim(name, NameKind.PROCESS);
@@ -466,7 +510,12 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
             keyCodec,
             app.inState(name, state));
     Node node =
-        timed(name, add("process " + name, context -> new Processing<>(context, view, processor)));
+        timed(
+            name,
+            app.add(
+                "process " + name,
+                lookups.after(output),
+                context -> new Processing<K, V, S, R>(context, view, processor, lookups)));
     return new Processed<>(
         this,
         node,
@@ -491,36 +540,46 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   @Override
   public void to(Topic<K, ? super V> topic) {
-    write(TypedTopic.of(topic), Element::keyValue);
+    write(TypedTopic.of(topic), Element::keyValue, value -> value);
   }
 
   @Override
   public <N> void to(Topic<N, ? super V> topic, Function<? super V, ? extends N> key) {
     Objects.requireNonNull(key, "key");
-    write(TypedTopic.of(topic), record -> key.apply(record.value()));
+    write(TypedTopic.of(topic), record -> key.apply(record.value()), value -> value);
   }
 
-  private <N> void write(TypedTopic<N, ? super V> topic, Function<Element<K, V>, N> key) {
+  private <N, R> void write(
+      TypedTopic<N, R> topic, Function<Element<K, V>, N> key, Function<V, R> value) {
     Node node =
         add(
             "to " + topic.name(),
             context ->
                 record ->
-                    context.write(record.encodeFor(topic, key.apply(record), record.value())));
+                    context.write(
+                        record.encodeFor(topic, key.apply(record), value.apply(record.value()))));
     node.writesTo = topic.name();
+  }
+
+  @Override
+  public <R> void toWithTombstones(Topic<K, R> topic, Function<? super V, Optional<R>> value) {
+    TypedTopic<K, R> typed = TypedTopic.of(topic);
+    own(this.<Optional<R>>map(value)).write(typed, Element::keyValue, row -> row.orElse(null));
   }
 
   @Override
   public void send(BiFunction<? super K, ? super V, NewRecord> function) {
     Objects.requireNonNull(function, "record");
-    add(
-        "send",
-        context ->
-            record -> {
-              NewRecord made = function.apply(record.keyValue(), record.value());
-              if (made != null) {
-                context.write(RecordToSend.of(made).encode(record.timestampMs()));
-              }
-            });
+    Node node =
+        add(
+            "send",
+            context ->
+                record -> {
+                  NewRecord made = function.apply(record.keyValue(), record.value());
+                  if (made != null) {
+                    context.write(RecordToSend.of(made).encode(record.timestampMs()));
+                  }
+                });
+    node.writesAnyTopic = true;
   }
 }

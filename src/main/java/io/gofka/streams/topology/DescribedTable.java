@@ -80,19 +80,12 @@ public record DescribedTable<K, V>(
   static <K, V> Table<K, V> storing(
       Description app,
       String name,
-      Node source,
+      Node.Input source,
       Codec<K> keyCodec,
       Codec<V> codec,
       boolean hasGrace) {
     return stored(
-        app,
-        name,
-        "table " + name,
-        List.of(source.output(0)),
-        keyCodec,
-        codec,
-        hasGrace,
-        Tables::store);
+        app, name, "table " + name, List.of(source), keyCodec, codec, hasGrace, Tables::store);
   }
 
   /** Notes that an input of a node needs all rows of this table. */
@@ -315,7 +308,7 @@ public record DescribedTable<K, V>(
                 (Operator<K, Update<V>>)
                     record -> Repartitioning.row(context, topic.topic(), record));
     feed(as, app.writerFor(moved), 0);
-    return storing(app, as, moved, keyCodec(), topic.topic().value(), hasGrace);
+    return storing(app, as, moved.output(0), keyCodec(), topic.topic().value(), hasGrace);
   }
 
   @Override

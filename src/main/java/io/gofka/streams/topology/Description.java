@@ -15,7 +15,9 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
+import io.gofka.streams.operator.OwnCodecs;
 import io.gofka.streams.operator.PlacedCodec;
+import io.gofka.streams.operator.Tables;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.StateFormat;
 import java.time.Duration;
@@ -44,6 +46,7 @@ public final class Description implements Streams {
   private final Map<String, TypedTopic<?, ?>> globalTables = new LinkedHashMap<>();
   private final Map<String, Integer> partitions = new TreeMap<>();
   private final Set<String> topicsRead = new HashSet<>();
+  private final Map<String, TopicUses> uses = new LinkedHashMap<>();
   private final Set<String> inputNames = new HashSet<>();
   private HandlerPolicy policy = HandlerPolicy.FOREVER;
   private TimeSettings time = TimeSettings.DEFAULT;
@@ -53,7 +56,13 @@ public final class Description implements Streams {
    * @param instances makes what {@link #on} returns
    */
   public Description(String name, BiFunction<Description, Gofka, InstanceBuilder> instances) {
-    this.name = checked(name);
+    if (!InternalTopics.APPLICATION.matcher(Objects.requireNonNull(name, "name")).matches()) {
+      throw new IllegalArgumentException(
+          "'"
+              + name
+              + "' can't name an application: it takes letters, digits, dashes and underscores, with single dots between them");
+    }
+    this.name = name;
     this.instances = instances;
     TopicNames.check(InternalTopics.queries(name));
   }
@@ -86,10 +95,17 @@ public final class Description implements Streams {
 
   private <K, V> KeyedStream<K, V> stream(
       TypedTopic<K, V> topic, Optional<Function<? super V, Instant>> timestamp) {
-    requireUnread(topic);
-    Node node = read(new Source<>(topic.name(), topic, Source.Kind.STREAM, false, timestamp));
+    Node.Input records = use(readable(topic, Source.Kind.STREAM, timestamp));
+    return new DescribedStream<>(this, records, topic.key(), Optional.of(topic.value()), false);
+  }
+
+  @Override
+  public <K, V> KeyedStream<K, Optional<V>> streamWithTombstones(Topic<K, V> topic) {
+    TypedTopic<K, V> typed = input(topic);
+    Node.Input records = use(readable(typed, Source.Kind.STREAM, Optional.empty()));
+    uses.get(typed.name()).keepTombstones();
     return new DescribedStream<>(
-        this, node.output(0), topic.key(), Optional.of(topic.value()), false);
+        this, records, typed.key(), Optional.of(OwnCodecs.optional(typed.value())), false);
   }
 
   @Override
@@ -98,15 +114,35 @@ public final class Description implements Streams {
   }
 
   @Override
+  public <K, V> Table<K, V> table(Topic<K, V> topic, Duration timeToLive) {
+    TimeToLive expiring = TimeToLive.of(timeToLive);
+    TypedTopic<K, V> typed = input(topic);
+    Node.Input rows = rowsOf(typed, Source.Kind.TABLE, TimeToLive.TRAIT);
+    return expiring.table(
+        this,
+        typed.name(),
+        "table " + typed.name(),
+        rows,
+        typed.key(),
+        typed.value(),
+        false,
+        Tables::store);
+  }
+
+  @Override
   public <K, V> Table<K, V> lookupTable(Topic<K, V> topic) {
     return table(input(topic), Source.Kind.LOOKUP_TABLE);
   }
 
   private <K, V> Table<K, V> table(TypedTopic<K, V> topic, Source.Kind kind) {
-    requireUnread(topic);
-    claimUnchecked(new Graph.Name(topic.name(), NameKind.TABLE, "", List.of()));
-    Node node = read(new Source<>(topic.name(), topic, kind, false, Optional.empty()));
-    return DescribedTable.storing(this, topic.name(), node, topic.key(), topic.value(), false);
+    return DescribedTable.storing(
+        this, topic.name(), rowsOf(topic, kind, ""), topic.key(), topic.value(), false);
+  }
+
+  private Node.Input rowsOf(TypedTopic<?, ?> topic, Source.Kind kind, String trait) {
+    Source<?, ?> source = readable(topic, kind, Optional.empty());
+    claimUnchecked(new Graph.Name(topic.name(), NameKind.TABLE, trait, List.of()));
+    return use(source);
   }
 
   @Override
@@ -283,11 +319,16 @@ public final class Description implements Streams {
   private void claimUnchecked(Graph.Name wanted) {
     requireOpen();
     InternalTopics.of(name, wanted).forEach(TopicNames::check);
-    Graph.Name taken = names.get(wanted.name());
+    String changelog = InternalTopics.changelog(name, wanted.name());
+    Graph.Name taken =
+        names.values().stream()
+            .filter(each -> InternalTopics.changelog(name, each.name()).equals(changelog))
+            .findFirst()
+            .orElse(null);
     if (taken != null) {
       throw new IllegalArgumentException(
           "the name %s is taken by %s: give this one another"
-              .formatted(wanted.name(), taken.describe()));
+              .formatted(taken.name(), taken.describe()));
     }
     if (wanted.kind().isRepartitioning()) {
       requireNoInput(wanted.name());
@@ -315,13 +356,30 @@ public final class Description implements Streams {
     return name;
   }
 
-  private void requireUnread(TypedTopic<?, ?> topic) {
-    if (topicsRead.contains(topic.name())) {
+  /** Checks that a user's topic can be read in this way. */
+  private <K, V> Source<K, V> readable(
+      TypedTopic<K, V> topic, Source.Kind kind, Optional<Function<? super V, Instant>> timestamp) {
+    requireOpen();
+    var source = new Source<>(topic.name(), topic, kind, false, timestamp);
+    if (uses.containsKey(topic.name())) {
+      uses.get(topic.name()).requireShareable(source);
+    } else if (topicsRead.contains(topic.name())) {
       throw new IllegalArgumentException(
-          topic.name()
-              + " is read already: use that stream or table again. The changes() of a table are a stream");
+          topic.name() + " is read already: use that stream or table again");
+    } else {
+      requireNoInput(topic.name());
     }
-    requireNoInput(topic.name());
+    return source;
+  }
+
+  private Node.Input use(Source<?, ?> source) {
+    if (uses.containsKey(source.topicName())) {
+      return uses.get(source.topicName()).share();
+    }
+    var topic = new TopicUses(this, source);
+    uses.put(source.topicName(), topic);
+    inputNames.add(source.name());
+    return topic.firstOutput();
   }
 
   private synchronized void requireOpen() {

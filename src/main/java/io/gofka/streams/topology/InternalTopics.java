@@ -2,9 +2,14 @@ package io.gofka.streams.topology;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The names of the topics that an application makes for itself. */
 public final class InternalTopics {
+  /** The names that an application can have. */
+  public static final Pattern APPLICATION =
+      Pattern.compile("[a-zA-Z0-9_-]++(?:\\.[a-zA-Z0-9_-]++)*+");
+
   /** Ends the name of the state in which records of a repartition topic wait for a join. */
   static final String WAITING = ".waiting";
 
@@ -19,8 +24,18 @@ public final class InternalTopics {
     return application + ".queries";
   }
 
+  /**
+   * The state of a table has its topic's name, which may have dots. So {@code a.b.c.changelog}
+   * belongs to the application {@code a}, and the application {@code a.b} needs another form.
+   */
+  private static String ofState(String application, String name, String kind) {
+    return application.contains(".")
+        ? application + "." + name.replace('.', '-') + "-" + kind
+        : application + "." + name + "." + kind;
+  }
+
   static String changelog(String application, String name) {
-    return application + "." + name + ".changelog";
+    return ofState(application, name, "changelog");
   }
 
   static String repartition(String application, String name) {
@@ -41,7 +56,7 @@ public final class InternalTopics {
 
   /** See {@link Fill}. */
   public static String fill(String application, String name) {
-    return application + "." + name + ".fill";
+    return ofState(application, name, "fill");
   }
 
   /** The topics of a name, with the topic that only an upgrade creates. */
@@ -55,9 +70,9 @@ public final class InternalTopics {
 
   /** Whether an internal topic has state. */
   public static boolean isChangelog(String topic) {
-    return topic.endsWith(".changelog")
+    return topic.endsWith("changelog")
         || topic.endsWith(".subscriptions")
-        || topic.endsWith(".fill");
+        || topic.endsWith("fill");
   }
 
   /** All that belong to a name. */

@@ -40,10 +40,11 @@ public final class Layout {
       partitionings.put(
           source.topicName(), new Partitioning<>(partitions, topology.model(source).topic()));
     }
+    List<Graph.Name> names = topology.graph().names();
     for (Node node : topology.nodes()) {
       List<Source<?, ?>> sources = topology.sourcesBefore(node);
       node.state().ifPresent(state -> place(state, sources.get(0)));
-      if (node.needsKeysTogether()) {
+      if (node.needsKeysTogether() && !isRepartitionedTable(node, names)) {
         sources.forEach(source -> reachingState.add(source.topicName()));
       }
     }
@@ -90,6 +91,14 @@ public final class Layout {
       }
     }
     return largest;
+  }
+
+  /** The keys of such a table may be in any partition, unless it is also joined directly. */
+  private static boolean isRepartitionedTable(Node node, List<Graph.Name> names) {
+    String state = node.state().map(StateSpec::name).orElse("");
+    return names.stream()
+        .anyMatch(
+            name -> name.kind() == NameKind.REPARTITIONED_TABLE && name.follows().contains(state));
   }
 
   private Optional<Integer> fixedCount(Source<?, ?> source) {

@@ -29,6 +29,9 @@ public final class Node {
   Source<?, ?> source;
   StateSpec state;
   String writesTo;
+  boolean writesAnyTopic;
+  boolean readsOrigin;
+  boolean takesUpdates;
   int concurrency;
   boolean endsTable;
   final List<Feed<?, ?>> feeds = new ArrayList<>();
@@ -79,6 +82,20 @@ public final class Node {
   /** Whether it makes a stream or an output of the changes of a table. */
   public boolean endsTable() {
     return endsTable;
+  }
+
+  /** Whether it is a {@code send}. */
+  public boolean writesAnyTopic() {
+    return writesAnyTopic;
+  }
+
+  public boolean readsOrigin() {
+    return readsOrigin;
+  }
+
+  /** Whether this reader of a topic gets each record as an update, and so gets tombstones. */
+  public boolean takesUpdates() {
+    return takesUpdates || source.kind() != Source.Kind.STREAM;
   }
 
   /** Of {@code mapAsync}; 0 for all others. */

@@ -24,6 +24,8 @@ public record Source<K, V>(
     /** Always first, whatever the timestamps are. */
     LOOKUP_TABLE,
     TABLE,
+    /** A user's topic that is read as both, with one offset. */
+    STREAM_AND_TABLE,
     STREAM
   }
 

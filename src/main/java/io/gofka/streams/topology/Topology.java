@@ -13,6 +13,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** An application that has been described. Can't be changed, and may be used by all threads. */
 public final class Topology {
@@ -146,6 +147,10 @@ public final class Topology {
         .forEach(node -> node.writesTo().ifPresent(topics::add));
     policy.deadLetterTopic().ifPresent(topics::add);
     return topics;
+  }
+
+  public boolean hasNode(Predicate<Node> test) {
+    return nodes.stream().anyMatch(test);
   }
 
   /** The node that reads an input. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.client.JsonType;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
@@ -16,7 +17,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 class JsonCodecTest {
   record Visit(
@@ -117,5 +120,21 @@ class JsonCodecTest {
     OnlyOwnClasses(URL classes) {
       super(new URL[] {classes}, ClassLoader.getPlatformClassLoader());
     }
+  }
+
+  @Test
+  void genericTypeIsReadWithItsElementsByBothJacksons() {
+    var type = new JsonType<Map<Long, List<Order>>>() {};
+    byte[] json = "{\"7\":[{\"id\":\"a\",\"cents\":5}]}".getBytes(StandardCharsets.UTF_8);
+    Map<Long, List<Order>> orders = Map.of(7L, List.of(new Order("a", 5)));
+    for (var codec : List.of(Codec.json(type), Codec.json(type, new ObjectMapper()))) {
+      assertEquals(orders, codec.decode(json));
+      assertArrayEquals(json, codec.encode(orders));
+    }
+  }
+
+  @Test
+  <T> void genericTypeWithAVariableIsRefused() {
+    assertThrows(IllegalArgumentException.class, () -> new JsonType<List<? extends T[]>>() {});
   }
 }

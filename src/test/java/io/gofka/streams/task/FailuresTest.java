@@ -411,8 +411,8 @@ class FailuresTest {
 
     assertLinesMatch(
         List.of(
-            "a key or value can't be decoded: .*4 bytes can't be read from 1 bytes",
-            "a key or value can't be decoded: .*",
+            "the record's value can't be decoded: .*4 bytes can't be read from 1 bytes",
+            "the record's key can't be decoded: .*",
             "the record has no timestamp, or one before 1970",
             "the timestamp 1970-01-01T01:16:40.001Z is more than 1h ahead of the wall clock, 1970-01-01T00:16:40Z: one of the two is wrong. If neither is, raise app.maxTimeAhead(…)"),
         reasons(task));
@@ -557,5 +557,27 @@ class FailuresTest {
     task.fetch("in", "k=v@1");
 
     assertThrows(StoreException.class, task::run);
+  }
+
+  @Test
+  void originIsLeftOutOfARecordThatOnlyFitsWithoutIt() {
+    app.onFailure(FailurePolicy.deadLetter("dead"));
+    app.stream(IN).repartition("moved");
+    var task = new OwnedTask(app);
+    task.fetch("in", "k=" + "v".repeat(990) + "@1");
+
+    assertEquals(1, recordsTo("app.moved.repartition", task.runAndCommit()).count());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void keysInTheWrongPartitionAreLoggedUnlessTheTableIsRepartitioned(boolean isRepartitioned) {
+    var table = app.table(IN);
+    (isRepartitioned ? table.repartition("moved") : table).to(OUT);
+    var task = new OwnedTask(app, 0, 7);
+    task.fetch("in", "a=v@1", "b=v@1", "c=v@1");
+    task.run();
+
+    assertEquals(isRepartitioned ? 0 : 1, task.take(TaskEffect.Warning.class).size());
   }
 }

@@ -22,6 +22,7 @@ import io.gofka.streams.Windows;
 import io.gofka.streams.Within;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -172,8 +173,10 @@ class DescriptionTest {
         "use that stream or table again",
         () -> app.stream(IN),
         () -> app.stream(ROWS, value -> Instant.EPOCH),
-        () -> app.table(IN),
+        () -> app.streamWithTombstones(IN),
         () -> app.lookupTable(ROWS));
+    assertRefused("use app.table", () -> app.lookupTable(IN));
+    assertRefused("the same Topic object", () -> app.table(Topic.of("in", TEXT, Codec.int32())));
     assertRefused("use that object again", () -> app.globalTable(IN));
     assertUsable();
   }
@@ -289,5 +292,22 @@ class DescriptionTest {
           app.by-value.waiting.changelog
         """,
         app.describe());
+  }
+
+  @Test
+  void applicationsWhoseNamesHaveDotsShareNoChangelog() {
+    List<String> changelogs = new ArrayList<>();
+    for (String[] names : new String[][] {{"a", "b.c.d"}, {"a.b", "c.d"}, {"a.b.c", "d"}}) {
+      Streams dotted = Streams.named(names[0]);
+      dotted.table(Topic.ofStrings(names[1]));
+      changelogs.addAll(Description.of(dotted).topology().graph().internalTopics());
+    }
+    assertEquals(
+        List.of("a.b.c.d.changelog", "a.b.c-d-changelog", "a.b.c.d-changelog"), changelogs);
+
+    Streams dotted = Streams.named("a.b");
+    dotted.table(Topic.ofStrings("c.d"));
+    assertRefused("is taken", () -> dotted.table(Topic.ofStrings("c-d")));
+    assertRefused("single dots", () -> Streams.named(".."), () -> Streams.named("a."));
   }
 }

@@ -1,0 +1,97 @@
+package io.gofka.streams.task;
+
+import static io.gofka.streams.task.OwnedTask.list;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gofka.client.GofkaException;
+import io.gofka.client.Topic;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
+import io.gofka.streams.TestDriver;
+import io.gofka.streams.state.EntryKind;
+import io.gofka.streams.state.KeyRange;
+import io.gofka.streams.state.TimedKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class TimeToLiveTest {
+  private static final Topic<String, String> ROWS = Topic.ofStrings("rows");
+  private static final Topic<String, String> IN = Topic.ofStrings("in");
+  private static final Topic<String, String> OUT = Topic.ofStrings("out");
+
+  private final Streams app = Streams.named("app");
+
+  private static void writeChanges(Table<String, ?> table) {
+    table.changes().map(change -> String.valueOf(change.after())).to(OUT);
+  }
+
+  @Test
+  void rowLivesFromTheLatestRecordOfItsKeyAndLeavesNoState() {
+    writeChanges(app.table(ROWS, ofMillis(10)));
+    var task = new OwnedTask(app);
+    task.fetch("rows", "a=1@0", "b=1@1", "a=1@9", "a=2@3", "c=1@9", "c=null@10");
+    assertEquals(list("a=1@0 b=1@1 a=2@3 c=1@9 c=null@10"), task.output());
+    task.openAgain();
+
+    task.fetch("rows", "z=null@19");
+
+    assertEquals(list("b=null@11 a=null@19"), task.output());
+    assertEquals(
+        List.of(EntryKind.PROGRESS),
+        task.store.state(new TopicPartition("app.rows.changelog", 0)).scan(KeyRange.ALL, 9).stream()
+            .map(entry -> TimedKey.parse(entry.key()).kind())
+            .toList());
+  }
+
+  @Test
+  void aggregateBeginsAgainAlsoWhileAGraceHoldsTimeBack() {
+    writeChanges(
+        app.stream(IN).grace(ofMillis(100)).aggregate("x", Aggregate.count(), ofMillis(10)));
+    var task = new OwnedTask(app);
+    task.fetch("in", "a=v@0", "a=v@9", "a=v@19");
+
+    assertEquals(list("a=1@0 a=2@9 a=null@19 a=1@19"), task.output());
+  }
+
+  private OwnedTask joined() {
+    app.idleAfter(ofMillis(100));
+    app.stream(IN)
+        .leftJoin(app.table(ROWS, ofMillis(10)), (value, row) -> row == null ? "none" : row)
+        .to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("rows", "a=row@0");
+    return task;
+  }
+
+  @Test
+  void joinSeesNoExpiredRowAlthoughTheTableHasNoLaterRecord() {
+    var task = joined();
+    task.fetch("in", "a=v@9", "a=v@10");
+
+    assertEquals(list("a=row@9 a=none@10"), task.output());
+  }
+
+  @Test
+  void shorterTimeToLiveAppliesToStoredRowsAndDroppingItIsRefused() {
+    app.table(ROWS, ofHours(9));
+    var driver = TestDriver.start(app, Instant.EPOCH);
+    driver.send(ROWS.record("a", "row"));
+    Streams plain = Streams.named("app");
+    plain.table(ROWS);
+    assertThrows(GofkaException.Refused.class, () -> driver.restart(plain));
+    Streams shorter = Streams.named("app");
+    Table<String, String> rows = shorter.table(ROWS, ofHours(1));
+
+    driver.restart(shorter);
+    assertEquals(Optional.of("row"), driver.get(rows, "a").await().indefinitely());
+    driver.advance(ofHours(2));
+    assertEquals(Optional.empty(), driver.get(rows, "a").await().indefinitely());
+  }
+}

@@ -2,12 +2,15 @@ package io.gofka.streams.instance;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.Task;
 import io.gofka.streams.task.TopicClocks;
 import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.Topology;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,6 +38,8 @@ final class CommittedInputs {
   private TopicClocks.Snapshot snapshot = TopicClocks.Snapshot.NONE;
   private long endsDueAtMs = Long.MIN_VALUE;
   private boolean hasRecords;
+  private final Map<TopicPartition, Long> timedOffsets = new HashMap<>();
+  private long lastRecordMs = Times.NONE;
 
   CommittedInputs(Scope scope, ClusterAccess access, Topics topics, Warnings warnings) {
     this.scope = scope;
@@ -61,6 +66,11 @@ final class CommittedInputs {
     return hasRecords;
   }
 
+  /** See {@link Task#onLastRecord}. */
+  long lastRecordMs() {
+    return hasRecords ? lastRecordMs : Times.FOREVER_MS;
+  }
+
   TopicClocks.Snapshot clocks() {
     return snapshot;
   }
@@ -68,7 +78,14 @@ final class CommittedInputs {
   void onCommitted(Map<TopicPartition, InputOffset> offsets) {
     offsets.forEach(
         (partition, at) -> {
-          hasRecords |= at.hasTime() && timed.contains(partition.topic());
+          if (at.hasTime() && timed.contains(partition.topic())) {
+            hasRecords = true;
+            boolean hasMoved =
+                !Objects.equals(timedOffsets.put(partition, at.offset()), at.offset());
+            if (hasMoved) {
+              lastRecordMs = Math.max(lastRecordMs, at.timeMs());
+            }
+          }
           if (repartitions.contains(partition.topic())) {
             deletable.put(partition, at.offset());
           }
@@ -76,7 +93,7 @@ final class CommittedInputs {
   }
 
   private void askForOffsets() {
-    if (!timed.isEmpty() && (usesClocks || !hasRecords)) {
+    if (!timed.isEmpty() && (usesClocks || !hasRecords || !repartitions.isEmpty())) {
       scope.ask(() -> access.recentOffsets(topics.partitionsOf(timed)), this::onOffsets);
     }
   }

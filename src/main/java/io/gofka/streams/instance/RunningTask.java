@@ -197,6 +197,8 @@ final class RunningTask {
     }
     TopicClocks.Snapshot clocks = parts.committed().clocks();
     events.add(0, each -> each.onClocks(clocks));
+    long lastRecordMs = parts.committed().lastRecordMs();
+    tell(each -> each.onLastRecord(lastRecordMs));
     boolean isLast = finished != null;
     Turn turn =
         new Turn(

@@ -47,10 +47,10 @@ final class WaitingRecords {
                 () -> access.recentOffsets(partitions),
                 offsets -> {
                   for (TopicPartition partition : partitions) {
-                    read(
-                        partition,
-                        offsets.getOrDefault(partition, InputOffset.at(0)).offset(),
-                        ends.get(partition));
+                    InputOffset at = offsets.getOrDefault(partition, InputOffset.at(0));
+                    // Each queue of a join has at least one record.
+                    at.waiting().forEach(queue -> counts.merge(partition.topic(), 1L, Long::sum));
+                    read(partition, at.offset(), ends.get(partition));
                   }
                   maybeFinish();
                 }));

@@ -53,6 +53,10 @@ public final class StoredQueue {
     return first == next;
   }
 
+  public long size() {
+    return next - first;
+  }
+
   public long firstNumber() {
     return first;
   }

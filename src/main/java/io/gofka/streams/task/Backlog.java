@@ -166,7 +166,7 @@ public final class Backlog {
     for (Watched lane : lanesBefore.get(source)) {
       var input = new TopicPartition(lane.topic(), number);
       InputOffset at = offsets.getOrDefault(input, InputOffset.at(0));
-      if (at.waiting().contains(lane.name())) {
+      if (at.waiting().contains(lane.name()) || at.waiting().contains(JoinOrder.PAGES)) {
         return new Sender(before.caughtUpAtMs(), List.of(), ends);
       }
       if (lane.isRead() && number < layout.partitions(lane.topic())) {

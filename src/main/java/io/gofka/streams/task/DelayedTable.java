@@ -255,6 +255,11 @@ final class DelayedTable<K, V> extends Lane {
   }
 
   @Override
+  long storedRecords() {
+    return queue.size();
+  }
+
+  @Override
   boolean hasBacklog() {
     return !queue.isEmpty();
   }

@@ -23,6 +23,9 @@ final class JoinOrder {
       Comparator.<Lane>comparingLong(lane -> lane.next.orderMs())
           .thenComparingInt(lane -> lane.rank);
 
+  /** In {@link InputOffset#waiting} while a row has subscribers left to answer. */
+  static final String PAGES = "pages";
+
   private final TaskContext task;
   private final JoinPlan plan;
   private final Map<Node, Stage> stages;
@@ -31,6 +34,9 @@ final class JoinOrder {
   private final Map<TopicPartition, List<DelayedTable<?, ?>>> delayed = new HashMap<>();
   private final List<Lane> candidates = new ArrayList<>();
   private final boolean isUsed;
+
+  /** The stages whose answers a join waits for, by their topics of requests. */
+  private final Map<String, Stage> paged = new HashMap<>();
 
   /** Since the last reports; may be {@code null}. */
   private TaskEffect.BacklogNeeded asked;
@@ -60,6 +66,7 @@ final class JoinOrder {
       plan.delayed().stream().filter(way -> stages.containsKey(way.node())).forEach(this::delay);
       lanes.forEach(this::connect);
       stages.values().forEach(this::addStamper);
+      stages.values().stream().filter(stage -> stage.paged().isPresent()).forEach(this::watchPages);
     }
     this.isUsed =
         !delayed.isEmpty()
@@ -87,6 +94,13 @@ final class JoinOrder {
         .forEach(lane.calls::add);
     if (lane instanceof DelayedTable<?, ?> table) {
       table.origins.addAll(inTask(plan.origins(planned)));
+    }
+  }
+
+  private void watchPages(Stage stage) {
+    Node reader = stage.node.inputs().get(0).node();
+    if (plan.watchedReaders().contains(reader)) {
+      paged.put(reader.source().orElseThrow().topicName(), stage);
     }
   }
 
@@ -203,6 +217,10 @@ final class JoinOrder {
     }
   }
 
+  long waitingRecords() {
+    return lanes.values().stream().mapToLong(Lane::storedRecords).sum();
+  }
+
   /** See {@link InputOffset#waiting}. */
   List<String> waitingAt(TopicPartition input) {
     List<String> names = new ArrayList<>();
@@ -212,12 +230,17 @@ final class JoinOrder {
     delayed.getOrDefault(input, List.of()).stream()
         .filter(Lane::hasBacklog)
         .forEach(table -> names.add(table.name));
+    Stage answering = paged.get(input.topic());
+    if (answering != null && answering.paged().orElseThrow().nextPage().isPresent()) {
+      names.add(PAGES);
+    }
     return names;
   }
 
   /** A version without the join would never process the records that wait for it. */
   void requireWaiting(TopicPartition input, InputOffset committed) {
-    if (!waitingAt(input).containsAll(committed.waiting())) {
+    if (committed.waiting().stream()
+        .anyMatch(name -> !name.equals(PAGES) && !waitingAt(input).contains(name))) {
       throw new GofkaException.Refused(
           "Records at %s wait for a join that this version of %s doesn't have, and would be lost. Run the previous version until it has caught up, or compute everything again after: gofka streams reset %2$s"
               .formatted(input, task.layout().topology().name()),

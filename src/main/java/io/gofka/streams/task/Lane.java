@@ -48,6 +48,10 @@ abstract class Lane {
 
   abstract boolean hasBacklog();
 
+  long storedRecords() {
+    return 0;
+  }
+
   /** Whether the next record has been let through already, and waits for no lane again. */
   boolean isChosen() {
     return false;

@@ -2,19 +2,27 @@ package io.gofka.streams.task;
 
 import io.gofka.streams.operator.Envelope;
 import io.gofka.streams.operator.Times;
+import io.gofka.streams.topology.Deadlines;
+import io.gofka.streams.topology.Node;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * Decides which partitions of a repartition topic learn the time of one task with its next batch.
+ * Decides which partitions of a repartition topic learn the time of one task with its next batch. A
+ * time that only follows a clock is sent promptly when it can make a result due, and seldom
+ * otherwise.
  */
 final class Marks {
   private static final long TO_ALL_MS = 1_000;
 
   /** A reader that has been opened again knows only the least time of all senders. */
-  private static final long REPEAT_MS = 30_000;
+  static final long REPEAT_MS = 30_000;
 
+  private static final long LONGEST_PAUSE_MS = 600_000;
+
+  private final TaskContext task;
+  private final Deadlines deadlines;
   private final String topic;
   private final int sender;
   private final int senders;
@@ -24,12 +32,14 @@ final class Marks {
   private long sentToAllMs = Times.NONE;
   private long sentToAllAtMs;
 
-  Marks(String topic, int partitions, int sender, int senders, boolean hasPauses) {
-    this.topic = topic;
-    this.sender = sender;
-    this.senders = senders;
-    this.toAllMs = hasPauses ? TO_ALL_MS : 0;
-    this.sentMs = new long[partitions];
+  Marks(Node writer, TaskContext task) {
+    this.task = task;
+    this.deadlines = Deadlines.behind(writer, task.layout().topology());
+    this.topic = writer.writesTo().orElseThrow();
+    this.sender = task.id.partition();
+    this.senders = task.layout().tasksWith(writer);
+    this.toAllMs = task.setup.hasPauses() ? TO_ALL_MS : 0;
+    this.sentMs = new long[task.layout().partitions(topic)];
     Arrays.fill(sentMs, Times.NONE);
   }
 
@@ -38,17 +48,30 @@ final class Marks {
   }
 
   /** When this time is to be sent to all partitions; {@link Long#MAX_VALUE} for never. */
-  long dueAtMs(long timeMs) {
+  long dueAtMs(long timeMs, boolean byClock) {
     if (timeMs == Times.NONE) {
       return Long.MAX_VALUE;
     }
-    return sentToAllMs == Times.NONE
-        ? Long.MIN_VALUE
-        : sentToAllAtMs + (timeMs > sentToAllMs ? toAllMs : REPEAT_MS);
+    return sentToAllMs == Times.NONE ? Long.MIN_VALUE : sentToAllAtMs + pauseMs(timeMs, byClock);
+  }
+
+  private long pauseMs(long timeMs, boolean byClock) {
+    if (!byClock || !task.setup.hasPauses()) {
+      return timeMs > sentToAllMs ? toAllMs : REPEAT_MS;
+    }
+    long allClosedForMs = sentToAllMs - task.lastRecordMs - deadlines.reachMs();
+    if (allClosedForMs > 0) {
+      return deadlines.hasTimers()
+          ? REPEAT_MS
+          : Math.max(REPEAT_MS, Math.min(allClosedForMs, LONGEST_PAUSE_MS));
+    }
+    boolean passesDeadline =
+        Math.floorDiv(timeMs, deadlines.stepMs()) > Math.floorDiv(sentToAllMs, deadlines.stepMs());
+    return passesDeadline ? toAllMs : REPEAT_MS;
   }
 
   Optional<SealedBatch.Mark> seal(long timeMs, boolean byClock, long nowMs) {
-    boolean toAll = nowMs >= dueAtMs(timeMs);
+    boolean toAll = nowMs >= dueAtMs(timeMs, byClock);
     BitSet partitions = new BitSet();
     for (int partition = 0; partition < sentMs.length; partition++) {
       if (toAll || (written.get(partition) && timeMs > sentMs[partition])) {

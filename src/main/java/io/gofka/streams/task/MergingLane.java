@@ -67,6 +67,11 @@ final class MergingLane extends InputLane {
     return input.hasHead();
   }
 
+  @Override
+  long storedRecords() {
+    return filled.stream().mapToLong(queue -> queue.stored.size()).sum();
+  }
+
   boolean isHolding() {
     return !filled.isEmpty() || marks.first != null;
   }

@@ -72,6 +72,9 @@ final class Stage implements OperatorContext {
   private long timeMs = Times.NONE;
   private long passedOnMs = Times.NONE;
 
+  /** Of a source: the wall clock when its time last rose. Marks may be half a minute apart. */
+  private long risenAtMs;
+
   /** What it would pass on by {@link #lookAhead}. */
   private long aheadMs;
 
@@ -91,7 +94,7 @@ final class Stage implements OperatorContext {
             .topology()
             .repartitionReader(node)
             .filter(task.layout().topology()::needsTime)
-            .map(reader -> newMarks())
+            .map(reader -> new Marks(node, task))
             .orElse(null);
     this.timedState =
         node.state()
@@ -105,14 +108,8 @@ final class Stage implements OperatorContext {
     }
   }
 
-  private Marks newMarks() {
-    String topic = node.writesTo().orElseThrow();
-    return new Marks(
-        topic,
-        task.layout().partitions(topic),
-        task.id.partition(),
-        task.layout().tasksWith(node),
-        task.setup.hasPauses());
+  boolean isMarkDue(long nowMs) {
+    return marks != null && nowMs >= marks.dueAtMs(timeMs, byClock);
   }
 
   void connect(int output, Stage to, int port) {
@@ -186,6 +183,7 @@ final class Stage implements OperatorContext {
 
   void onSourceTime(long ofInputMs, boolean fromClock) {
     timeMs = ofInputMs;
+    risenAtMs = task.now().timestampMs();
     byClock = fromClock;
   }
 
@@ -389,8 +387,9 @@ final class Stage implements OperatorContext {
 
   /** Adds when the next entry is due, if there is an entry and time follows a clock. */
   Optional<TimeWait> withDeadline(TimeWait wait) {
+    long asOfMs = Math.max(slowestSource().risenAtMs, task.now().timestampMs() - Marks.REPEAT_MS);
     return Optional.ofNullable(byClock && timeMs != Times.NONE ? firstDue(Times.FOREVER_MS) : null)
-        .map(due -> wait.withDeadline(node, task.now().timestampMs() + due.lastMs - timeMs));
+        .map(due -> wait.withDeadline(node, asOfMs + due.lastMs - timeMs));
   }
 
   @Override

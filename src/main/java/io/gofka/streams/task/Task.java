@@ -132,6 +132,11 @@ public final class Task {
     joins.onBacklog(backlog);
   }
 
+  /** No task has committed a record of the {@link Topology#timedInputs} with a later timestamp. */
+  public void onLastRecord(long timestampMs) {
+    task.lastRecordMs = timestampMs;
+  }
+
   public void onFetchFailed(TopicPartition partition) {
     inputs.get(partition).onFetchFailed();
   }
@@ -298,8 +303,7 @@ public final class Task {
     return batchBytes() > 0
         || task.states.values().stream().anyMatch(BatchedState::isChanged)
         || inputs.keySet().stream().anyMatch(this::hasMoved)
-        || timed.stream()
-            .anyMatch(stage -> stage.marks != null && nowMs >= stage.marks.dueAtMs(stage.timeMs()));
+        || timed.stream().anyMatch(stage -> stage.isMarkDue(nowMs));
   }
 
   private boolean hasMoved(TopicPartition input) {
@@ -418,7 +422,7 @@ public final class Task {
         task.id,
         inputs.keySet().stream().map(TopicPartition::topic).toList(),
         problem.isPresent() ? StreamsStatus.Phase.STUCK : StreamsStatus.Phase.RUNNING,
-        allInputs.stream().mapToLong(Input::lag).sum(),
+        allInputs.stream().mapToLong(Input::lag).sum() + joins.waitingRecords(),
         timeMs == Times.NONE ? Optional.empty() : Optional.of(Instant.ofEpochMilli(timeMs)),
         allInputs.stream().mapToLong(Input::processed).sum(),
         counts.stream().mapToLong(TaskStatus.Counts::late).sum(),

@@ -39,6 +39,10 @@ final class TaskContext {
   private final boolean storesOrigins;
   private Now now;
   long skipped;
+
+  /** See {@link Task#onLastRecord}. */
+  long lastRecordMs = Times.FOREVER_MS;
+
   TopicClocks.Snapshot clocks = TopicClocks.Snapshot.NONE;
 
   /** The step that runs, and the stage in which it is, or has failed. */

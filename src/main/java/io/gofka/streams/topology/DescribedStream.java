@@ -239,6 +239,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                     return Times.minus(timeMs, graceMs);
                   }
                 });
+    node.deadlines = new Deadlines(graceMs, graceMs, false);
     return new DescribedStream<>(app, node.output(0), keyCodec, codec, true);
   }
 
@@ -311,10 +312,12 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     return sameValues(
         timed(
             name,
+            Deadlines.within(0),
             add("sorted " + name, context -> new Sorter<>(context, changelog, keyCodec, values))));
   }
 
-  private Node timed(String name, Node node) {
+  private Node timed(String name, Deadlines deadlines, Node node) {
+    node.deadlines = deadlines;
     node.state = app.state(name, StateFormat.TIMED);
     node.isTimed = true;
     return node;
@@ -375,7 +378,10 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
         new WindowState<>(
             app.state(name, StateFormat.TIMED).changelog(), shape, keyCodec, aggregator);
     return new DescribedWindows<>(
-        app, timed(name, add(call + ", " + shape, state::operator)), state, codec);
+        app,
+        timed(name, Deadlines.of(shape), add(call + ", " + shape, state::operator)),
+        state,
+        codec);
   }
 
   @Override
@@ -479,6 +485,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     return newValues(
         timed(
             name,
+            Deadlines.within(beforeMs + afterMs),
             app.add(
                 call + ", " + distance,
                 List.of(output, other.output),
@@ -512,6 +519,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     Node node =
         timed(
             name,
+            Deadlines.TIMERS,
             app.add(
                 "process " + name,
                 lookups.after(output),

@@ -37,6 +37,9 @@ public final class Node {
   final List<Feed<?, ?>> feeds = new ArrayList<>();
   boolean isTimed;
 
+  /** A timed node that sets none counts as having timers. */
+  Deadlines deadlines = Deadlines.NONE;
+
   Node(
       int id,
       String label,

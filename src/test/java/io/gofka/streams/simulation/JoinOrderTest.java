@@ -2,8 +2,10 @@ package io.gofka.streams.simulation;
 
 import static io.gofka.simulation.World.MILLIS;
 import static io.gofka.simulation.World.SECONDS;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
 import io.gofka.client.Topic;
@@ -242,6 +244,31 @@ class JoinOrderTest {
       assertEquals(i, trial.output.stream().filter("1 price"::equals).count());
     }
     assertEquals(stored, trial.offsetsOf(".waiting."));
+  }
+
+  @Test
+  void idleApplicationClosesItsWindowOnTimeAndWritesNextToNothing() {
+    var trial =
+        new Trial(
+            1,
+            app ->
+                moved(app.idleAfter(ofSeconds(10)).stream(ORDERS).grace(ofSeconds(5)), "by")
+                    .aggregate("w", Windows.tumbling(ofMinutes(2)), Aggregate.count())
+                    .results()
+                    .map(window -> "" + window.value())
+                    .to(OUT));
+    trial.start();
+    for (int round = 1; round <= 2; round++) {
+      trial.send(ORDERS, "1", "1", trial.wallClockMs());
+      // Grace, idleAfter, two fetches of 900 ms and two commits.
+      trial.pass((120_000 - trial.wallClockMs() % 120_000 + 17_500) * MILLIS);
+      assertEquals(round, trial.output.size());
+
+      long before = trial.offsetsOf(".repartition");
+      trial.pass(600 * SECONDS);
+      long added = trial.offsetsOf(".repartition") - before;
+      assertTrue(added < 200, added + " offsets in ten minutes");
+    }
   }
 
   /**

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** What of two outputs must be equal. */
-enum Comparison {
+public enum Comparison {
   SEQUENCE,
   SEQUENCE_WITHOUT_TIMESTAMPS,
   SEQUENCE_PER_KEY,
@@ -18,7 +18,7 @@ enum Comparison {
   CHANGES_PER_KEY,
   LAST_ROWS;
 
-  List<String> of(List<Event> output) {
+  public List<String> of(List<Event> output) {
     return switch (this) {
       case SEQUENCE -> output.stream().map(Event::toString).toList();
       case SEQUENCE_WITHOUT_TIMESTAMPS -> output.stream().map(Comparison::row).toList();

@@ -9,10 +9,10 @@ import java.util.Random;
  *
  * @param value {@code null} for a tombstone
  */
-record Event(String topic, String key, String value, long timestampMs) {
+public record Event(String topic, String key, String value, long timestampMs) {
   static final String IN = "in";
-  static final String OUT = "out";
-  static final List<String> KEYS = List.of("a", "b", "c", "d");
+  public static final String OUT = "out";
+  public static final List<String> KEYS = List.of("a", "b", "c", "d");
 
   /** The records that close everything come at multiples of this; all others long before it. */
   static final long FAR_MS = 1_000_000;
@@ -60,11 +60,11 @@ record Event(String topic, String key, String value, long timestampMs) {
     return timestampMs < FAR_MS / 2;
   }
 
-  Event in(String other) {
+  public Event in(String other) {
     return new Event(other, key, value, timestampMs);
   }
 
-  Event result(String other) {
+  public Event result(String other) {
     return new Event(OUT, key, other, timestampMs);
   }
 

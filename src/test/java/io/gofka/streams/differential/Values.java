@@ -4,46 +4,46 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /** The functions that both libraries are given. */
-final class Values {
+public final class Values {
   private Values() {}
 
   /** An aggregate that shows the order in which values were added and merged. */
-  static String inOrder(String earlier, String later) {
+  public static String inOrder(String earlier, String later) {
     return earlier.isEmpty() || later.isEmpty() ? earlier + later : earlier + "," + later;
   }
 
-  static String inAnyOrder(String earlier, String later) {
+  public static String inAnyOrder(String earlier, String later) {
     return Arrays.stream(inOrder(earlier, later).split(","))
         .sorted()
         .collect(Collectors.joining(","));
   }
 
-  static String pair(String left, String right) {
+  public static String pair(String left, String right) {
     return left + "+" + right;
   }
 
-  static String window(long startMs, long endMs, String value) {
+  public static String window(long startMs, long endMs, String value) {
     return "[" + startMs + " " + endMs + " " + value + "]";
   }
 
   /** From 0 up to, but without, the bound. */
-  static int number(String value, int bound) {
+  public static int number(String value, int bound) {
     return Math.floorMod(value.hashCode(), bound);
   }
 
-  static String key(String value) {
+  public static String key(String value) {
     return Event.KEYS.get(number(value, Event.KEYS.size()));
   }
 
-  static String keyOrNull(String value) {
+  public static String keyOrNull(String value) {
     return number(value, 5) == 0 ? null : key(value);
   }
 
-  static String plus(String sum, String value) {
+  public static String plus(String sum, String value) {
     return Long.toString(Long.parseLong(sum) + 1 + number(value, 1_000));
   }
 
-  static String minus(String sum, String value) {
+  public static String minus(String sum, String value) {
     return Long.toString(Long.parseLong(sum) - 1 - number(value, 1_000));
   }
 }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Does to instances and brokers what its seed has chosen, at any time or right after an effect. */
 final class Nemesis {
@@ -25,7 +26,10 @@ final class Nemesis {
   private static final List<String> EFFECTS =
       List.of("appends", "adds offsets", "commits", "writes", "joins", "syncs", "initializes");
 
-  private final Run run;
+  private final SimulatedCluster cluster;
+  private final Instances instances;
+  private final Consumer<Machine> start;
+  private final Consumer<Machine.Life> query;
   private final World world;
   private final List<Trouble> troubles = new ArrayList<>();
   private final long meanGapMicros;
@@ -33,15 +37,22 @@ final class Nemesis {
   private String awaitedEffect;
   private Trouble awaitedTrouble;
 
-  Nemesis(Run run) {
-    this.run = run;
-    this.world = run.world;
+  Nemesis(
+      SimulatedCluster cluster,
+      Instances instances,
+      Consumer<Machine> start,
+      Consumer<Machine.Life> query) {
+    this.cluster = cluster;
+    this.instances = instances;
+    this.start = start;
+    this.query = query;
+    this.world = cluster.world();
     this.meanGapMicros = world.between(SECONDS, 5 * SECONDS);
     for (Trouble trouble : Trouble.values()) {
       troubles.addAll(Collections.nCopies((int) world.between(0, 2), trouble));
     }
     troubles.add(Trouble.CLEAN);
-    run.instances.tell(this::onEffect);
+    instances.tell(this::onEffect);
   }
 
   /** Keeps a machine down until then. */
@@ -53,10 +64,10 @@ final class Nemesis {
   void rage(long untilMicros) {
     long nextMicros = world.nowMicros() + world.about(meanGapMicros);
     while (world.nowMicros() < untilMicros) {
-      for (Machine machine : run.instances.all()) {
+      for (Machine machine : instances.all()) {
         if (machine.life().isEmpty()
             && world.nowMicros() >= downUntilMicros.getOrDefault(machine, 0L)) {
-          run.start(machine);
+          start.accept(machine);
         }
       }
       world.runUntil(world.nowMicros() + world.between(1, 200 * MILLIS));
@@ -65,7 +76,7 @@ final class Nemesis {
         choose();
       }
       if (world.chance(0.1)) {
-        pick(run.instances.all()).life().ifPresent(run::query);
+        pick(instances.all()).life().ifPresent(query);
       }
     }
     awaitedEffect = null;
@@ -77,14 +88,14 @@ final class Nemesis {
       awaitedTrouble = trouble;
       awaitedEffect = pick(EFFECTS);
     } else {
-      strike(trouble, pick(run.instances.all()));
+      strike(trouble, pick(instances.all()));
     }
   }
 
   private void onEffect(SimulatedProcess process, String what) {
     if (awaitedEffect != null && what.startsWith(awaitedEffect)) {
       awaitedEffect = null;
-      run.instances.of(process).ifPresent(machine -> strike(awaitedTrouble, machine));
+      instances.of(process).ifPresent(machine -> strike(awaitedTrouble, machine));
     }
   }
 
@@ -117,8 +128,8 @@ final class Nemesis {
         process.pause(micros);
         machine.abandon();
       }
-      case LOSE_LEADER -> pick(run.cluster.logs()).loseLeader(micros);
-      case CLEAN -> run.cluster.clean();
+      case LOSE_LEADER -> pick(cluster.logs()).loseLeader(micros);
+      case CLEAN -> cluster.clean();
     }
   }
 
@@ -130,7 +141,7 @@ final class Nemesis {
   /** All instances are down or suspended until the morning, when the tombstones have expired. */
   void night(long morningMicros) {
     world.trace("the night begins");
-    for (Machine machine : run.instances.running()) {
+    for (Machine machine : instances.running()) {
       if (world.chance(0.5)) {
         machine.crash();
       } else {
@@ -138,15 +149,14 @@ final class Nemesis {
       }
     }
     world.runUntil(morningMicros - SECONDS);
-    run.cluster.clean();
+    cluster.clean();
     world.runUntil(morningMicros);
   }
 
   /** Replaces the instances one by one, among the other troubles. */
   void upgrade() {
     world.trace("the upgrade begins");
-    run.version = Shop.Version.SECOND;
-    for (Machine machine : run.instances.running()) {
+    for (Machine machine : instances.running()) {
       if (machine.life().isPresent()) {
         machine.close();
       }

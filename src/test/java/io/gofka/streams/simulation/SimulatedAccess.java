@@ -90,7 +90,7 @@ final class SimulatedAccess implements ClusterAccess {
   }
 
   private void deleteBefore(TopicPartition partition, long offset) {
-    if (!partition.topic().startsWith(Shop.NAME + ".")
+    if (!partition.topic().startsWith(cluster.application() + ".")
         || offset > cluster.offsets().decidedOffset(partition)) {
       throw new Violation(
           "only the committed part of a repartition topic is deleted", partition + "@" + offset);

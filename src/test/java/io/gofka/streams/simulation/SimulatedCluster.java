@@ -38,7 +38,8 @@ final class SimulatedCluster {
   private final World world;
   private final Faults faults;
   private final Consumer<StoredRecord> committed;
-  private final Map<String, Created> topics = new TreeMap<>();
+  private final Map<String, Created> topics;
+  private final String application;
   private final Map<String, TransactionalId> transactionalIds = new HashMap<>();
   private final GroupOffsets offsets = new GroupOffsets();
   private final Changelogs changelogs = new Changelogs(this);
@@ -48,6 +49,17 @@ final class SimulatedCluster {
    * @param committed is told each record of each topic when it is decided that it counts
    */
   SimulatedCluster(World world, Faults faults, Consumer<StoredRecord> committed) {
+    this(world, faults, committed, new TreeMap<>(), Shop.NAME);
+  }
+
+  private SimulatedCluster(
+      World world,
+      Faults faults,
+      Consumer<StoredRecord> committed,
+      Map<String, Created> topics,
+      String application) {
+    this.topics = topics;
+    this.application = application;
     this.world = world;
     this.faults = faults;
     this.committed = committed;
@@ -57,6 +69,15 @@ final class SimulatedCluster {
   /** The true wall clock at a time of the world. */
   static long timestampMs(long micros) {
     return START_MS + micros / MILLIS;
+  }
+
+  /** The same topics, with the group of another application. */
+  SimulatedCluster forApplication(String name) {
+    return new SimulatedCluster(world, faults, committed, topics, name);
+  }
+
+  String application() {
+    return application;
   }
 
   World world() {

@@ -23,7 +23,7 @@ public final class StreamsSimulation {
   static long withFaults(long seed) {
     Run run = new Run(seed, 1 + (int) Math.floorMod(seed + 1, 3L));
     World world = run.world;
-    Nemesis nemesis = new Nemesis(run);
+    Nemesis nemesis = new Nemesis(run.cluster, run.instances, run::start, run::query);
     int standbys = (int) world.between(0, 2);
     boolean isStatic = world.chance(0.4);
     for (long left = world.between(2, 4); left > 0; left--) {
@@ -53,6 +53,7 @@ public final class StreamsSimulation {
             nemesis.night(morningMicros);
           }
           if (last == Shop.Version.SECOND) {
+            run.version = last;
             nemesis.upgrade();
           }
           nemesis.rage(morningMicros + HALF_MICROS);

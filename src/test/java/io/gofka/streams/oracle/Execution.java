@@ -1,0 +1,154 @@
+package io.gofka.streams.oracle;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Topic;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.simulation.Violation;
+import io.gofka.streams.differential.Event;
+import io.gofka.streams.oracle.Scenario.Write;
+import io.gofka.streams.simulation.Deployment;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Runs a scenario on the simulated cluster until the oracle accepts or rejects its output. */
+final class Execution {
+  private static final long ROUND_MS = 5_000;
+  private static final long FAULTS_MS = 20_000;
+
+  /** A step that doesn't wait for time has this long, which is too short to wait for silence. */
+  private static final long PATIENCE_MS = 60_000;
+
+  /** An empty topic holds time back for 13 minutes; grace and the sizes of windows add to that. */
+  private static final long TIMED_PATIENCE_MS = Duration.ofMinutes(22).toMillis();
+
+  /**
+   * @param subject the kind of the step that is wrong; empty when the simulation has failed
+   */
+  record Failure(Optional<Step.Kind> subject, RuntimeException cause, String status) {}
+
+  private final Scenario scenario;
+  private final Deployment deployment;
+  private final Set<String> topics = new HashSet<>();
+  private final List<Write> committed = new ArrayList<>();
+  private long lastActivityMs = Deployment.START_MS;
+
+  private Execution(Scenario scenario) {
+    this.scenario = scenario;
+    this.deployment = new Deployment(scenario.cluster().seed(), this::onCommitted);
+  }
+
+  static Optional<Failure> failureOf(Scenario scenario) {
+    Execution execution = new Execution(scenario);
+    try {
+      execution.deploy();
+      return execution
+          .run()
+          .map(
+              found ->
+                  new Failure(
+                      Optional.of(found.step.kind()), found, execution.deployment.status()));
+    } catch (Violation found) {
+      return Optional.of(new Failure(Optional.empty(), found, ""));
+    }
+  }
+
+  private void deploy() {
+    for (Step step : scenario.steps()) {
+      if (step.readsTopic()) {
+        create(step.name(), scenario.cluster().partitionsOf(step.name()));
+      }
+      Stream.of(Step.Output.values()).forEach(output -> create(step.topic(output), 1));
+    }
+    for (Write write : scenario.writes()) {
+      Event event = write.event();
+      deployment.write(
+          Topic.ofStrings(event.topic())
+              .record(event.key(), event.value())
+              .timestamp(Instant.ofEpochMilli(event.timestampMs()))
+              .partition(scenario.cluster().partitionOf(event)),
+          write.atMs());
+    }
+    scenario.steps().stream()
+        .filter(step -> step.kind() != Step.Kind.GLOBAL_TABLE)
+        .map(Step::application)
+        .distinct()
+        .forEach(this::deploy);
+  }
+
+  private void deploy(int application) {
+    deployment.add(
+        "app" + application,
+        scenario.cluster().instances(),
+        (app, service) -> new Wiring(scenario, app, service).describe(application));
+  }
+
+  private void create(String topic, int partitions) {
+    topics.add(topic);
+    deployment.create(topic, partitions);
+  }
+
+  private Optional<Mismatch> run() {
+    Random random = new Random(scenario.cluster().seed());
+    long inputEndMs =
+        scenario.writes().stream().mapToLong(Write::atMs).max().orElse(Deployment.START_MS);
+    // The last faults strike while partitions become quiet, if the run lasts that long.
+    long lastFaultsMs = inputEndMs + random.nextInt(60_000, 200_000);
+    do {
+      pass(deployment.timestampMs() == Deployment.START_MS || random.nextInt(5) == 0);
+    } while (deployment.timestampMs() <= inputEndMs);
+    Optional<Mismatch> mismatch = Oracle.firstMismatch(scenario, committed);
+    while (deployment.timestampMs() - lastActivityMs < patienceMs(mismatch)) {
+      int before = committed.size();
+      long untilFaultsMs = lastFaultsMs - deployment.timestampMs();
+      pass(untilFaultsMs >= 0 && untilFaultsMs < ROUND_MS);
+      if (committed.size() > before) {
+        mismatch = Oracle.firstMismatch(scenario, committed);
+      }
+    }
+    return mismatch.or(
+        () -> {
+          deployment.close();
+          return Oracle.firstMismatch(scenario, committed).filter(found -> found.isFinal);
+        });
+  }
+
+  private void pass(boolean wantsFaults) {
+    if (wantsFaults && scenario.cluster().hasFaults()) {
+      deployment.runWithFaults(FAULTS_MS);
+      lastActivityMs = deployment.timestampMs();
+    } else {
+      deployment.run(ROUND_MS);
+    }
+  }
+
+  /** How long nothing must have happened before this verdict stands. */
+  private long patienceMs(Optional<Mismatch> verdict) {
+    return verdict
+        .map(
+            found ->
+                found.isFinal ? 0 : found.step.waitsForTime() ? TIMED_PATIENCE_MS : PATIENCE_MS)
+        .orElse(scenario.cluster().hasFaults() ? FAULTS_MS : ROUND_MS);
+  }
+
+  private void onCommitted(StoredRecord record) {
+    if (topics.contains(record.topic())) {
+      lastActivityMs = deployment.timestampMs();
+      committed.add(
+          new Write(
+              new Event(
+                  record.topic(), text(record.key()), text(record.value()), record.timestampMs()),
+              lastActivityMs));
+    }
+  }
+
+  private static String text(byte[] bytes) {
+    return bytes == null ? null : Codec.string().decode(bytes);
+  }
+}

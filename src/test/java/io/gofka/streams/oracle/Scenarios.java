@@ -1,0 +1,198 @@
+package io.gofka.streams.oracle;
+
+import static io.gofka.streams.simulation.Deployment.START_MS;
+
+import io.gofka.streams.differential.Event;
+import io.gofka.streams.oracle.Scenario.Write;
+import io.gofka.streams.oracle.Step.JoinType;
+import io.gofka.streams.oracle.Step.Kind;
+import io.gofka.streams.oracle.Step.Shape;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Draws a scenario from a seed. */
+final class Scenarios {
+  private enum Arrival {
+    /** Yesterday's records are there at the start. */
+    HISTORY,
+    /** Yesterday's records are written quickly after the start, with one pause. */
+    LOADED,
+    /** Each record is written at its timestamp. The first records may precede the start. */
+    LIVE,
+    /** The same, but the producer of one partition is away for a while. */
+    INTERRUPTED
+  }
+
+  private static final List<Kind> OPERATORS =
+      Stream.of(Kind.values()).filter(kind -> !kind.inputs.isEmpty() && kind != Kind.LINK).toList();
+
+  private final SplittableRandom random;
+  private final List<Step> steps = new ArrayList<>();
+  private final Set<String> misfits = new TreeSet<>();
+  private int application;
+
+  private Scenarios(long seed) {
+    random = new SplittableRandom(seed);
+  }
+
+  static Scenario of(long seed) {
+    return new Scenarios(seed).draw(seed);
+  }
+
+  private Scenario draw(long seed) {
+    addOperators(random.nextInt(1, 7));
+    if (oneIn(4)) {
+      int written = oneIn(2) ? addOperator(Kind.TUMBLING) : input(Shape.STREAM, 2);
+      application = 1;
+      add(Kind.LINK, List.of(written));
+      if (oneIn(2)) {
+        addOperator(Kind.TUMBLING);
+      }
+      addOperators(random.nextInt(1, 3));
+    }
+    Arrival arrival = oneIn(4) ? Arrival.HISTORY : pick(List.of(Arrival.values()));
+    long ageMs =
+        switch (arrival) {
+          case HISTORY, LOADED -> Duration.ofDays(1).toMillis();
+          case LIVE, INTERRUPTED -> pick(List.of(0L, 30_000L));
+        };
+    var timing =
+        new Scenario.Timing(
+            START_MS - ageMs,
+            pick(List.of(0L, 5_000L)),
+            oneIn(4) ? Optional.of(Duration.ofSeconds(10)) : Optional.empty());
+    var cluster =
+        new Scenario.Cluster(seed, random.nextInt(1, 5), misfits, random.nextInt(1, 4), oneIn(2));
+    return new Scenario(steps, writes(arrival, timing, cluster), timing, cluster);
+  }
+
+  private void addOperators(int count) {
+    for (int i = 0; i < count; i++) {
+      addOperator(
+          oneIn(8)
+              ? Kind.KEY_BY
+              : oneIn(i == count - 1 ? 3 : 8) ? Kind.JOIN_TABLE : pick(OPERATORS));
+    }
+  }
+
+  private int addOperator(Kind kind) {
+    List<Integer> inputs = new ArrayList<>();
+    for (Shape shape : kind.inputs) {
+      int input = input(shape, kind.inputs.size() == 1 ? 8 : 5);
+      inputs.add(inputs.contains(input) && !oneIn(4) ? addSource(shape) : input);
+    }
+    return add(kind, inputs);
+  }
+
+  /** Prefers the latest step of this shape, so that programs get deep. */
+  private int input(Shape shape, int newSourceOneIn) {
+    List<Step> usable =
+        steps.stream()
+            .filter(
+                step ->
+                    step.application() == application
+                        && step.kind().output == shape
+                        && !misfits.contains(step.name()))
+            .toList();
+    if (usable.isEmpty() || oneIn(newSourceOneIn)) {
+      return addSource(shape);
+    }
+    return (oneIn(3) ? pick(usable) : usable.get(usable.size() - 1)).id();
+  }
+
+  private int addSource(Shape shape) {
+    Kind kind =
+        switch (shape) {
+          case STREAM -> Kind.STREAM;
+          case TABLE -> oneIn(5) ? Kind.LOOKUP_TABLE : Kind.TABLE;
+          case GLOBAL -> Kind.GLOBAL_TABLE;
+        };
+    int source = add(kind, List.of());
+    if (shape == Shape.GLOBAL || !oneIn(6)) {
+      return source;
+    }
+    misfits.add(steps.get(source).name());
+    return add(shape == Shape.STREAM ? Kind.REPARTITION : Kind.REPARTITION_TABLE, List.of(source));
+  }
+
+  private int add(Kind kind, List<Integer> inputs) {
+    JoinType type =
+        pick(
+            kind == Kind.JOIN_STREAMS || kind == Kind.JOIN_TABLES
+                ? List.of(JoinType.values())
+                : List.of(JoinType.INNER, JoinType.LEFT));
+    long sizeMs =
+        pick(
+            kind == Kind.LINK
+                ? List.of(5_000L, 5_000L, 300_000L)
+                : List.of(2_500L, 10_000L, 20_000L));
+    steps.add(new Step(steps.size(), application, kind, inputs, type, sizeMs));
+    return steps.size() - 1;
+  }
+
+  private List<Write> writes(Arrival arrival, Scenario.Timing timing, Scenario.Cluster cluster) {
+    List<Step> sources = steps.stream().filter(step -> step.inputs().isEmpty()).toList();
+    List<String> keys = Event.KEYS.subList(0, pick(List.of(1, 2, 4, 4)));
+    long disorderMs = oneIn(8) ? 30_000 : oneIn(4) ? timing.graceMs() : 0;
+    int count = random.nextInt(10, 25) + 8 * sources.size();
+    long loadAtMs = START_MS + (oneIn(5) ? 170_000 : 5_000);
+    int pauseAt = random.nextInt(count);
+    long pauseMs = pick(List.of(40_000L, 119_000L, 119_000L, 200_000L));
+    int silenceAt = oneIn(6) ? random.nextInt(count) : count;
+    List<Write> writes = new ArrayList<>();
+    long timeMs = timing.originMs();
+    for (int i = 0; i < count; i++) {
+      // Round timestamps meet each other and the bounds of windows.
+      timeMs += i == silenceAt ? 200_000 : 500L * random.nextInt(oneIn(10) ? 30 : 6);
+      Step source = pick(sources);
+      String value =
+          oneIn(source.kind() == Kind.STREAM ? 20 : 6)
+              ? null
+              : source.kind() == Kind.STREAM ? "v" + i : "r" + random.nextInt(12);
+      var event =
+          new Event(
+              source.name(),
+              pick(keys),
+              value,
+              timeMs - 500 * random.nextLong(disorderMs / 500 + 1));
+      long atMs =
+          arrival == Arrival.LOADED
+              ? loadAtMs + 10L * i + (i >= pauseAt ? pauseMs : 0)
+              : Math.max(START_MS, timeMs);
+      boolean isReadFirst =
+          source.kind() == Kind.LOOKUP_TABLE || source.kind() == Kind.GLOBAL_TABLE;
+      writes.add(new Write(event, isReadFirst ? START_MS : atMs));
+    }
+    if (arrival == Arrival.INTERRUPTED) {
+      interrupt(writes, writes.get(pauseAt), pauseMs, cluster);
+    }
+    writes.sort(Comparator.comparingLong(Write::atMs));
+    return writes;
+  }
+
+  private static void interrupt(
+      List<Write> writes, Write last, long awayMs, Scenario.Cluster cluster) {
+    writes.replaceAll(
+        write ->
+            write.atMs() > last.atMs()
+                    && write.event().topic().equals(last.event().topic())
+                    && cluster.partitionOf(write.event()) == cluster.partitionOf(last.event())
+                ? new Write(write.event(), Math.max(write.atMs(), last.atMs() + awayMs))
+                : write);
+  }
+
+  private boolean oneIn(int cases) {
+    return random.nextInt(cases) == 0;
+  }
+
+  private <T> T pick(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+}

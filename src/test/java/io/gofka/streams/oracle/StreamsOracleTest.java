@@ -1,0 +1,36 @@
+package io.gofka.streams.oracle;
+
+import io.gofka.simulation.QuietLogs;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Random applications on the simulated cluster write what the guide promises. */
+@InCi
+@ExtendWith(QuietLogs.class)
+class StreamsOracleTest {
+  private static final Seeds SEEDS = Seeds.of(10, 30, 3_000);
+
+  @Test
+  void randomApplicationsAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.of(seed)));
+  }
+
+  static void check(Scenario scenario) {
+    Optional<Execution.Failure> first = Execution.failureOf(scenario);
+    if (first.isPresent()) {
+      Scenario small =
+          Shrinker.shrink(
+              scenario,
+              smaller ->
+                  Execution.failureOf(smaller)
+                      .filter(found -> found.subject().equals(first.get().subject()))
+                      .isPresent());
+      Execution.Failure failure = Execution.failureOf(small).orElseThrow();
+      throw new AssertionError(
+          failure.cause().getMessage() + "\n" + small + failure.status(), failure.cause());
+    }
+  }
+}

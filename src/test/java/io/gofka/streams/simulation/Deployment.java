@@ -1,0 +1,138 @@
+package io.gofka.streams.simulation;
+
+import static io.gofka.simulation.World.MILLIS;
+import static io.gofka.simulation.World.SECONDS;
+
+import io.gofka.client.NewRecord;
+import io.gofka.client.Topic;
+import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.simulation.World;
+import io.gofka.streams.Streams;
+import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Partitioning;
+import io.smallrye.mutiny.Uni;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Any applications on one simulated cluster. Times are those of the true wall clock. */
+public final class Deployment {
+  public static final long START_MS = SimulatedCluster.timestampMs(0);
+
+  /** An instance's wall clock is wrong by at most this much. */
+  public static final long MAX_SKEW_MS = SimulatedProcess.MAX_SKEW_MS;
+
+  private static final long MAX_EVENTS = 20_000_000;
+
+  /** Describes an application for one process. */
+  public interface Definition {
+    /**
+     * @param service for {@code mapAsync}: answers with its argument after a random delay
+     */
+    void describe(Streams app, Function<String, Uni<String>> service);
+  }
+
+  private record Application(Instances instances, Consumer<Machine> start, Nemesis nemesis) {}
+
+  private final World world;
+  private final SimulatedCluster cluster;
+  private final List<Application> applications = new ArrayList<>();
+
+  /**
+   * @param committed is told each record of each topic when it is committed
+   */
+  public Deployment(long seed, Consumer<StoredRecord> committed) {
+    world = new World(seed, false, MAX_EVENTS);
+    cluster = new SimulatedCluster(world, new Faults(world), committed);
+  }
+
+  public long timestampMs() {
+    return SimulatedCluster.timestampMs(world.nowMicros());
+  }
+
+  public void create(String topic, int partitions) {
+    cluster.create(topic, partitions, Map.of());
+  }
+
+  /** The partition that a producer chooses for this key. */
+  public static int partitionOf(String key, int partitions) {
+    EncodedRecord record = RecordToSend.of(Topic.ofStrings("any").tombstone(key)).encode(0);
+    return Partitioning.of(record, partitions).orElseThrow();
+  }
+
+  /** Appends the record to the partition that it names, at the given time. */
+  public void write(NewRecord record, long atMs) {
+    EncodedRecord encoded = RecordToSend.of(record).encode(atMs);
+    world.at(micros(atMs), () -> cluster.logOf(encoded).append(encoded, null));
+  }
+
+  /** The instances start when time passes. */
+  public void add(String name, int instanceCount, Definition definition) {
+    SimulatedCluster own = cluster.forApplication(name);
+    Instances instances = new Instances(own);
+    int standbys = (int) world.between(0, 1);
+    boolean isStatic = world.chance(0.4);
+    for (int i = 0; i < instanceCount; i++) {
+      instances.add(standbys, isStatic, (int) world.between(1, 3), world.chance(0.7));
+    }
+    Consumer<Machine> start =
+        machine ->
+            machine.start(
+                process -> {
+                  Streams app = Streams.named(name);
+                  definition.describe(app, value -> call(process, value));
+                  return Description.of(app).finish();
+                });
+    applications.add(
+        new Application(instances, start, new Nemesis(own, instances, start, life -> {})));
+  }
+
+  private Uni<String> call(SimulatedProcess process, String value) {
+    return Uni.createFrom()
+        .emitter(
+            answer ->
+                process.after(10 * cluster.faults().delayMicros(), () -> answer.complete(value)));
+  }
+
+  /** Lets time pass without new faults. Instances that are down start first. */
+  public void run(long durationMs) {
+    for (Application each : applications) {
+      each.instances().all().stream()
+          .filter(machine -> machine.life().isEmpty())
+          .forEach(each.start());
+    }
+    world.runUntil(world.nowMicros() + durationMs * MILLIS);
+  }
+
+  /** Lets time pass with crashes, pauses, lost messages and the other troubles. */
+  public void runWithFaults(long durationMs) {
+    long untilMicros = world.nowMicros() + durationMs * MILLIS;
+    cluster.faults().begin();
+    while (world.nowMicros() < untilMicros) {
+      applications.forEach(each -> each.nemesis().rage(world.nowMicros() + 10 * SECONDS));
+    }
+    cluster.faults().end();
+  }
+
+  /** The status of each running instance. */
+  public String status() {
+    return applications.stream()
+        .flatMap(each -> each.instances().running().stream())
+        .map(machine -> machine.life().orElseThrow().running.status().toString())
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Closes all instances, and compares their folders with the changelogs. */
+  public void close() {
+    applications.forEach(each -> each.instances().closeAll());
+  }
+
+  private static long micros(long timestampMs) {
+    return (timestampMs - START_MS) * MILLIS;
+  }
+}

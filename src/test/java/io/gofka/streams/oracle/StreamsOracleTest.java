@@ -11,14 +11,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @InCi
 @ExtendWith(QuietLogs.class)
 class StreamsOracleTest {
-  private static final Seeds SEEDS = Seeds.of(10, 30, 3_000);
+  private static final Seeds SEEDS = Seeds.of(5, 15, 2_000);
 
   @Test
   void randomApplicationsAgreeWithTheOracle() {
     SEEDS.forEach(seed -> check(Scenarios.of(seed)));
   }
 
-  static void check(Scenario scenario) {
+  @Test void randomJoinsWithComputedTablesAgreeWithTheOracle() { SEEDS.forEach(seed -> check(Scenarios.ofJoins(seed))); }
+
+@Test void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() { check(Examples.historyBehindKeyBy()); }
+
+@Test void windowResultsAreNotLateForAnotherApplication() { check(Examples.windowsOfAnotherApplication()); }
+
+@Test void skippedRowLeavesNoTraceInItsGroup() { check(Examples.rowThatIsSometimesBad()); }
+
+static void check(Scenario scenario) {
     Optional<Execution.Failure> first = Execution.failureOf(scenario);
     if (first.isPresent()) {
       Scenario small =

@@ -1,0 +1,77 @@
+package io.gofka.streams.oracle;
+
+import static io.gofka.streams.oracle.Examples.history;
+import static io.gofka.streams.oracle.Examples.step;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.streams.oracle.Scenario.Write;
+import io.gofka.streams.oracle.Step.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The oracle rejects wrong output, and its scenarios reach each operator and shrink. */
+class OracleTest {
+  private static final List<Step> JOIN = List.of(step(0, Kind.STREAM), step(1, Kind.TABLE), step(2, Kind.JOIN_TABLE, 0, 1));
+
+  @Test
+  void joinMustSeeTheRowOfItsTimeOnce() {
+    assertTrue(acceptsJoin(19, "v+old"));
+    assertFalse(acceptsJoin(19, "v+new"));
+    assertFalse(acceptsJoin(19, "v+none"));
+    assertFalse(acceptsJoin(21, "v+old"));
+    assertFalse(acceptsJoin(19, "v+old", "v+old"));
+    assertFalse(acceptsJoin(19));
+  }
+
+  @Test
+  void joinMaySeeEitherRowAtTheTimestampOfAChange() {
+    assertTrue(acceptsJoin(20, "v+old"));
+    assertTrue(acceptsJoin(20, "v+new"));
+  }
+
+  private static boolean acceptsJoin(long atMs, String... results) {
+    List<Write> input = List.of(history("s0", "v", atMs), history("s1", "old", 10), history("s1", "new", 20));
+    List<Write> committed = new ArrayList<>(input);
+    committed.add(history("s0-RECORDS", "v", atMs));
+    committed.add(history("s1-RECORDS", "null>old", 10));
+    committed.add(history("s1-RECORDS", "old>new", 20));
+    committed.add(history("s1-ROWS", "new", 20));
+    Stream.of(results).forEach(result -> committed.add(history("s2-RECORDS", result, atMs)));
+    return Oracle.firstMismatch(Examples.scenario(JOIN, input), committed).isEmpty();
+  }
+
+  @Test
+  void recordsMayBeLateOnlyWhenTheirDelayGrowsByTwoMinutesAndTheGrace() {
+    assertTrue(isPunctual(155_000, 279_000));
+    assertFalse(isPunctual(155_000, 281_000));
+  }
+
+  private static boolean isPunctual(long firstDelayMs, long secondDelayMs) {
+    List<Write> input = List.of(Examples.live("s0", "v", 0, firstDelayMs), Examples.live("s0", "w", 1, secondDelayMs));
+    return Limits.of(JOIN.get(0), Examples.scenario(JOIN, input), input).isPunctual();
+  }
+
+  @Test
+  void seedsReachEachOperator() {
+    assertEquals(Set.of(Kind.values()), LongStream.range(0, 100).mapToObj(Scenarios::of).flatMap(scenario -> scenario.steps().stream()).map(Step::kind).collect(Collectors.toSet()));
+  }
+
+  @Test
+  void scenarioShrinksToWhatItsFailureNeeds() {
+    Scenario large = Examples.historyBehindKeyBy();
+    Write needed = large.writes().get(7);
+
+    Scenario small = Shrinker.shrink(large, scenario -> scenario.writes().contains(needed) && scenario.steps().stream().anyMatch(step -> step.kind() == Kind.JOIN_TABLE));
+
+    assertEquals(List.of(Kind.STREAM, Kind.TABLE, Kind.JOIN_TABLE), small.steps().stream().map(Step::kind).toList());
+    assertEquals(List.of(needed), small.writes());
+    assertEquals(1, small.cluster().partitions());
+  }
+}

@@ -4,6 +4,7 @@ import io.gofka.simulation.QuietLogs;
 import io.gofka.support.InCi;
 import io.gofka.support.Seeds;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -20,7 +21,7 @@ class StreamsOracleTest {
 
   @Test void randomJoinsWithComputedTablesAgreeWithTheOracle() { SEEDS.forEach(seed -> check(Scenarios.ofJoins(seed))); }
 
-@Test void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() { check(Examples.historyBehindKeyBy()); }
+@Test void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() { for (long seed : Seeds.of(4, 4, 100)) { check(Examples.historyBehindKeyBy().on(new Scenario.Cluster(seed, 3, Set.of(), 1, false))); } }
 
 @Test void windowResultsAreNotLateForAnotherApplication() { check(Examples.windowsOfAnotherApplication()); }
 

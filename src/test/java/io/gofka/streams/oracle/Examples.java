@@ -23,7 +23,8 @@ final class Examples {
     List<Write> writes = new ArrayList<>();
     for (int minute = 0; minute < 20; minute++) {
       writes.add(history("s2", "price" + minute, minute * 60_000L));
-      writes.add(history("s0", "order" + minute, minute * 60_000L + 30_000));
+      for (String key : Event.KEYS) {
+writes.add(new Write(new Event("s0", key, key + minute, YESTERDAY_MS + minute * 60_000L + 30_000), START_MS)); }
     }
     return scenario(List.of(step(0, Kind.STREAM), step(1, Kind.KEY_BY, 0), step(2, Kind.TABLE), step(3, Kind.JOIN_TABLE, 1, 2)), writes);
   }

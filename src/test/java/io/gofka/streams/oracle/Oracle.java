@@ -113,7 +113,7 @@ final class Oracle {
     return table(join, 1)
         .between(
             record.key(),
-            record.timestampMs() - slackMs,
+            scenario.joinsOwnResults(join) ? 0 : record.timestampMs() - slackMs,
             stream.isHeld() ? Rows.END_MS : record.timestampMs() + slackMs);
   }
 

@@ -113,7 +113,14 @@ final class StepRunner {
     }
     NextStep next = tries.onFailure(task.setup, cause);
     if (next != NextStep.TRY_AGAIN) {
-      return giveUp(step, new Step.Failure(cause, next));
+      try {
+        return giveUp(step, new Step.Failure(cause, next));
+      } catch (RuntimeException inEssentialPart) {
+        if (!isTemporary(inEssentialPart)) {
+          throw inEssentialPart;
+        }
+        return onFailure(step, inEssentialPart, tries);
+      }
     }
     String problem = problem(task.stage, step, cause);
     long atMs = task.now().nowMs() + tries.pauseMs(task.setup, cause);
@@ -179,17 +186,32 @@ final class StepRunner {
           .filter(source -> source.isInternal() && source.kind() == Source.Kind.TABLE)
           .isEmpty();
     }
-    task.isForTablesOnly = true;
+    Runnable part = task.essentialPart;
+    // Streams and outputs miss the change only if they fail, too.
+    return tryEssentialPart(part, /* isForTablesOnly= */ false)
+        || tryEssentialPart(part, /* isForTablesOnly= */ true);
+  }
+
+  private boolean tryEssentialPart(Runnable part, boolean isForTablesOnly) {
+    task.isForTablesOnly = isForTablesOnly;
     try {
-      task.essentialPart.run();
+      part.run();
       return true;
     } catch (StoreException | UnknownFormatException | OutOfMemoryError fatal) {
       throw fatal;
     } catch (Throwable again) {
+      task.journal.undoStep();
+      if (isTemporary(again)) {
+        throw again;
+      }
       return false;
     } finally {
       task.isForTablesOnly = false;
     }
+  }
+
+  private static boolean isTemporary(Throwable failure) {
+    return failure instanceof Output.UnknownTopicException || CodecFailures.isOutage(failure);
   }
 
   private boolean stop(String problem, Throwable cause) {

@@ -53,6 +53,16 @@ class GivenUpChangesTest {
   }
 
   @Test
+  void streamOfChangesFollowsTheAggregatePastABadRow() {
+    sums().changes().map(change -> change.before() + ">" + change.after()).to(OUT);
+    TestDriver driver = start();
+    List.of("5", "bad", "7").forEach(value -> driver.send(ROWS.record("k", value)));
+    assertEquals(
+        List.of("null>5", "5>0", "0>7"),
+        driver.take(OUT).stream().map(record -> record.value()).toList());
+  }
+
+  @Test
   void rowThatWasNeverAddedIsNotRemoved() {
     Aggregate<String, Long> unsigned =
         Aggregate.reversible(

@@ -24,26 +24,45 @@ final class Examples {
     for (int minute = 0; minute < 20; minute++) {
       writes.add(history("s2", "price" + minute, minute * 60_000L));
       for (String key : Event.KEYS) {
-writes.add(new Write(new Event("s0", key, key + minute, YESTERDAY_MS + minute * 60_000L + 30_000), START_MS)); }
+        writes.add(
+            new Write(
+                new Event("s0", key, key + minute, YESTERDAY_MS + minute * 60_000L + 30_000),
+                START_MS));
+      }
     }
-    return scenario(List.of(step(0, Kind.STREAM), step(1, Kind.KEY_BY, 0), step(2, Kind.TABLE), step(3, Kind.JOIN_TABLE, 1, 2)), writes);
+    return scenario(
+        List.of(
+            step(0, Kind.STREAM),
+            step(1, Kind.KEY_BY, 0),
+            step(2, Kind.TABLE),
+            step(3, Kind.JOIN_TABLE, 1, 2)),
+        writes);
   }
 
   /** All records have one key, so the other partitions are quiet. */
   static Scenario windowsOfAnotherApplication() {
-    return scenario(List.of(step(0, Kind.STREAM), step(1, Kind.KEY_BY, 0), step(2, Kind.TUMBLING, 1),
-        new Step(3, 1, Kind.LINK, List.of(2), JoinType.LEFT, 5_000),
-        new Step(4, 1, Kind.TUMBLING, List.of(3), JoinType.LEFT, 40_000)),
+    return scenario(
+        List.of(
+            step(0, Kind.STREAM),
+            step(1, Kind.KEY_BY, 0),
+            step(2, Kind.TUMBLING, 1),
+            new Step(3, 1, Kind.LINK, List.of(2), JoinType.LEFT, 5_000),
+            new Step(4, 1, Kind.TUMBLING, List.of(3), JoinType.LEFT, 40_000)),
         IntStream.range(0, 50).mapToObj(i -> live("s0", "v" + i, i * 2_000L, 0)).toList());
   }
 
   static Scenario rowThatIsSometimesBad() {
-    return scenario(List.of(step(0, Kind.TABLE), step(1, Kind.FAILING_AGGREGATE_BY, 0)),
+    return scenario(
+        List.of(step(0, Kind.TABLE), step(1, Kind.FAILING_AGGREGATE_BY, 0)),
         List.of(history("s0", "r4", 0), history("s0", "r0", 1), history("s0", "r8", 2)));
   }
 
   static Scenario scenario(List<Step> steps, List<Write> writes) {
-    return new Scenario(steps, writes, new Scenario.Timing(START_MS, 5_000, Optional.empty()), new Scenario.Cluster(0, 3, Set.of(), 2, false));
+    return new Scenario(
+        steps,
+        writes,
+        new Scenario.Timing(START_MS, 5_000, Optional.empty()),
+        new Scenario.Cluster(0, 3, Set.of(), 2, false));
   }
 
   static Step step(int id, Kind kind, Integer... inputs) {
@@ -55,6 +74,7 @@ writes.add(new Write(new Event("s0", key, key + minute, YESTERDAY_MS + minute * 
   }
 
   static Write live(String topic, String value, long afterMs, long delayMs) {
-    return new Write(new Event(topic, "a", value, START_MS + afterMs), START_MS + afterMs + delayMs);
+    return new Write(
+        new Event(topic, "a", value, START_MS + afterMs), START_MS + afterMs + delayMs);
   }
 }

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** The oracle rejects wrong output, and its scenarios reach each operator and shrink. */
 class OracleTest {
-  private static final List<Step> JOIN = List.of(step(0, Kind.STREAM), step(1, Kind.TABLE), step(2, Kind.JOIN_TABLE, 0, 1));
+  private static final List<Step> JOIN =
+      List.of(step(0, Kind.STREAM), step(1, Kind.TABLE), step(2, Kind.JOIN_TABLE, 0, 1));
 
   @Test
   void joinMustSeeTheRowOfItsTimeOnce() {
@@ -37,7 +38,8 @@ class OracleTest {
   }
 
   private static boolean acceptsJoin(long atMs, String... results) {
-    List<Write> input = List.of(history("s0", "v", atMs), history("s1", "old", 10), history("s1", "new", 20));
+    List<Write> input =
+        List.of(history("s0", "v", atMs), history("s1", "old", 10), history("s1", "new", 20));
     List<Write> committed = new ArrayList<>(input);
     committed.add(history("s0-RECORDS", "v", atMs));
     committed.add(history("s1-RECORDS", "null>old", 10));
@@ -54,13 +56,21 @@ class OracleTest {
   }
 
   private static boolean isPunctual(long firstDelayMs, long secondDelayMs) {
-    List<Write> input = List.of(Examples.live("s0", "v", 0, firstDelayMs), Examples.live("s0", "w", 1, secondDelayMs));
+    List<Write> input =
+        List.of(
+            Examples.live("s0", "v", 0, firstDelayMs), Examples.live("s0", "w", 1, secondDelayMs));
     return Limits.of(JOIN.get(0), Examples.scenario(JOIN, input), input).isPunctual();
   }
 
   @Test
   void seedsReachEachOperator() {
-    assertEquals(Set.of(Kind.values()), LongStream.range(0, 100).mapToObj(Scenarios::of).flatMap(scenario -> scenario.steps().stream()).map(Step::kind).collect(Collectors.toSet()));
+    assertEquals(
+        Set.of(Kind.values()),
+        LongStream.range(0, 100)
+            .mapToObj(Scenarios::of)
+            .flatMap(scenario -> scenario.steps().stream())
+            .map(Step::kind)
+            .collect(Collectors.toSet()));
   }
 
   @Test
@@ -68,9 +78,16 @@ class OracleTest {
     Scenario large = Examples.historyBehindKeyBy();
     Write needed = large.writes().get(7);
 
-    Scenario small = Shrinker.shrink(large, scenario -> scenario.writes().contains(needed) && scenario.steps().stream().anyMatch(step -> step.kind() == Kind.JOIN_TABLE));
+    Scenario small =
+        Shrinker.shrink(
+            large,
+            scenario ->
+                scenario.writes().contains(needed)
+                    && scenario.steps().stream().anyMatch(step -> step.kind() == Kind.JOIN_TABLE));
 
-    assertEquals(List.of(Kind.STREAM, Kind.TABLE, Kind.JOIN_TABLE), small.steps().stream().map(Step::kind).toList());
+    assertEquals(
+        List.of(Kind.STREAM, Kind.TABLE, Kind.JOIN_TABLE),
+        small.steps().stream().map(Step::kind).toList());
     assertEquals(List.of(needed), small.writes());
     assertEquals(1, small.cluster().partitions());
   }

@@ -62,19 +62,24 @@ record Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster clu
   }
 
   /** Whether a topic that brings the join's records also feeds its table by an internal topic. */
-boolean joinsOwnResults(Step join) {
-List<Step> ofStream = upstream(input(join, 0), step -> !step.passesInternalTopic()).toList();
-return upstream(input(join, 1), step -> true).filter(Step::passesInternalTopic)
- .flatMap(hop -> upstream(hop, step -> true).skip(1)).filter(step -> step.kind().output == Step.Shape.STREAM).anyMatch(ofStream::contains);
-}
+  boolean joinsOwnResults(Step join) {
+    List<Step> ofStream = upstream(input(join, 0), step -> !step.passesInternalTopic()).toList();
+    return upstream(input(join, 1), step -> true)
+        .filter(Step::passesInternalTopic)
+        .flatMap(hop -> upstream(hop, step -> true).skip(1))
+        .filter(step -> step.kind().output == Step.Shape.STREAM)
+        .anyMatch(ofStream::contains);
+  }
 
-/** This step, then the steps before it in its application. */
-private Stream<Step> upstream(Step step, Predicate<Step> goesOn) {
-int inputs = step.readsTopic() || !goesOn.test(step) ? 0 : step.inputs().size();
-return Stream.concat(Stream.of(step), IntStream.range(0, inputs).boxed().flatMap(index -> upstream(input(step, index), goesOn)));
-}
+  /** This step, then the steps before it in its application. */
+  private Stream<Step> upstream(Step step, Predicate<Step> goesOn) {
+    int inputs = step.readsTopic() || !goesOn.test(step) ? 0 : step.inputs().size();
+    return Stream.concat(
+        Stream.of(step),
+        IntStream.range(0, inputs).boxed().flatMap(index -> upstream(input(step, index), goesOn)));
+  }
 
-long graceMs(Step source) {
+  long graceMs(Step source) {
     return source.kind() == Step.Kind.LINK ? source.sizeMs() : timing.graceMs();
   }
 

@@ -33,9 +33,19 @@ final class Scenarios {
   private static final List<Kind> OPERATORS =
       Stream.of(Kind.values()).filter(kind -> !kind.inputs.isEmpty() && kind != Kind.LINK).toList();
 
-  private static final List<Kind> BEFORE_JOINS = Stream.concat(OPERATORS.stream().filter(kind -> kind.output == Shape.TABLE), Stream.of(Kind.FILTER, Kind.MAP_ASYNC, Kind.MERGE, Kind.CHANGES, Kind.JOIN_STREAMS, Kind.JOIN_TABLE)).toList();
+  private static final List<Kind> BEFORE_JOINS =
+      Stream.concat(
+              OPERATORS.stream().filter(kind -> kind.output == Shape.TABLE),
+              Stream.of(
+                  Kind.FILTER,
+                  Kind.MAP_ASYNC,
+                  Kind.MERGE,
+                  Kind.CHANGES,
+                  Kind.JOIN_STREAMS,
+                  Kind.JOIN_TABLE))
+          .toList();
 
-private final SplittableRandom random;
+  private final SplittableRandom random;
   private final List<Step> steps = new ArrayList<>();
   private final Set<String> misfits = new TreeSet<>();
   private int application;
@@ -46,22 +56,28 @@ private final SplittableRandom random;
 
   static Scenario of(long seed) {
     Scenarios drawn = new Scenarios(seed);
-drawn.addAnyProgram();
-return drawn.withInput(seed, List.of(Arrival.values())); }
+    drawn.addAnyProgram();
+    return drawn.withInput(seed, List.of(Arrival.values()));
+  }
 
-/** A program that ends in a join with a table, with input for which most results are exact. */
-static Scenario ofJoins(long seed) {
-Scenarios drawn = new Scenarios(~seed);
-drawn.addJoinProgram();
-return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE)); }
+  /** A program that ends in a join with a table, with input for which most results are exact. */
+  static Scenario ofJoins(long seed) {
+    Scenarios drawn = new Scenarios(~seed);
+    drawn.addJoinProgram();
+    return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
+  }
 
-private void addJoinProgram() {
-for (int left = random.nextInt(1, 6); left > 0; left--) { addOperator(oneIn(4) ? Kind.KEY_BY : pick(BEFORE_JOINS)); }
-addOperator(Kind.JOIN_TABLE);
-if (oneIn(6)) { addOperator(Kind.TUMBLING); }
-}
+  private void addJoinProgram() {
+    for (int left = random.nextInt(1, 6); left > 0; left--) {
+      addOperator(oneIn(4) ? Kind.KEY_BY : pick(BEFORE_JOINS));
+    }
+    addOperator(Kind.JOIN_TABLE);
+    if (oneIn(6)) {
+      addOperator(Kind.TUMBLING);
+    }
+  }
 
-private void addAnyProgram() {
+  private void addAnyProgram() {
     addOperators(random.nextInt(1, 7));
     if (oneIn(4)) {
       int written = oneIn(2) ? addOperator(Kind.TUMBLING) : input(Shape.STREAM, 2);
@@ -72,10 +88,10 @@ private void addAnyProgram() {
       }
       addOperators(random.nextInt(1, 3));
     }
-    }
+  }
 
-private Scenario withInput(long seed, List<Arrival> arrivals) {
-Arrival arrival = oneIn(4) ? Arrival.HISTORY : pick(arrivals);
+  private Scenario withInput(long seed, List<Arrival> arrivals) {
+    Arrival arrival = oneIn(4) ? Arrival.HISTORY : pick(arrivals);
     long ageMs =
         switch (arrival) {
           case HISTORY, LOADED -> Duration.ofDays(1).toMillis();

@@ -108,9 +108,20 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
   }
 
   boolean passesInternalTopic() {
-return switch (kind) { case KEY_BY, FAILING_KEY_BY, REPARTITION, REPARTITION_TABLE, AGGREGATE_BY, FAILING_AGGREGATE_BY, JOIN_FOREIGN_KEY -> true; default -> false; }; }
+    return switch (kind) {
+      case KEY_BY,
+          FAILING_KEY_BY,
+          REPARTITION,
+          REPARTITION_TABLE,
+          AGGREGATE_BY,
+          FAILING_AGGREGATE_BY,
+          JOIN_FOREIGN_KEY ->
+          true;
+      default -> false;
+    };
+  }
 
-boolean waitsForTime() {
+  boolean waitsForTime() {
     return switch (kind) {
       case SORTED, TIMERS, TUMBLING, HOPPING, DAILY, SLIDING, SESSION -> true;
       case JOIN_STREAMS -> type != JoinType.INNER;

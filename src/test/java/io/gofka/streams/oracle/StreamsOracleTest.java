@@ -19,15 +19,29 @@ class StreamsOracleTest {
     SEEDS.forEach(seed -> check(Scenarios.of(seed)));
   }
 
-  @Test void randomJoinsWithComputedTablesAgreeWithTheOracle() { SEEDS.forEach(seed -> check(Scenarios.ofJoins(seed))); }
+  @Test
+  void randomJoinsWithComputedTablesAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.ofJoins(seed)));
+  }
 
-@Test void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() { for (long seed : Seeds.of(4, 4, 100)) { check(Examples.historyBehindKeyBy().on(new Scenario.Cluster(seed, 3, Set.of(), 1, false))); } }
+  @Test
+  void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() {
+    for (long seed : Seeds.of(4, 4, 100)) {
+      check(Examples.historyBehindKeyBy().on(new Scenario.Cluster(seed, 3, Set.of(), 1, false)));
+    }
+  }
 
-@Test void windowResultsAreNotLateForAnotherApplication() { check(Examples.windowsOfAnotherApplication()); }
+  @Test
+  void windowResultsAreNotLateForAnotherApplication() {
+    check(Examples.windowsOfAnotherApplication());
+  }
 
-@Test void skippedRowLeavesNoTraceInItsGroup() { check(Examples.rowThatIsSometimesBad()); }
+  @Test
+  void skippedRowLeavesNoTraceInItsGroup() {
+    check(Examples.rowThatIsSometimesBad());
+  }
 
-static void check(Scenario scenario) {
+  static void check(Scenario scenario) {
     Optional<Execution.Failure> first = Execution.failureOf(scenario);
     if (first.isPresent()) {
       Scenario small =

@@ -69,19 +69,15 @@ public final class ExpiringRows<K, V, R> implements Operator<K, V> {
     }
   }
 
-  /** If a policy gives a deletion up, the row stays, as it does for those who follow the table. */
   @Override
   public List<Expiry> expiries() {
-    return List.of(new Expiry(EntryKind.TIMER, timeToLiveMs - 1, this::expire, this::forget));
+    return List.of(new Expiry(EntryKind.TIMER, timeToLiveMs - 1, this::expire));
   }
 
   private void expire(TimedEntry timer) {
-    forget(timer);
-    deleteRow(timer.key());
-  }
-
-  private void forget(TimedEntry timer) {
+    context.ifGivenUp(() -> expire(timer));
     state.delete(timer.key().as(EntryKind.TIMER_NAME));
+    deleteRow(timer.key());
   }
 
   private void cancel(TimedKey timer) {

@@ -67,6 +67,7 @@ final class JoinOrder {
       lanes.forEach(this::connect);
       stages.values().forEach(this::addStamper);
       stages.values().stream().filter(stage -> stage.paged().isPresent()).forEach(this::watchPages);
+      stages.values().forEach(this::addExpiryLane);
     }
     this.isUsed =
         !delayed.isEmpty()
@@ -111,6 +112,12 @@ final class JoinOrder {
         .filter(plan::mergesSenders)
         .isPresent()) {
       stage.stamper = new Stamper(task, stage.node, inTask(plan.lanesBefore(stage.node)));
+    }
+  }
+
+  private void addExpiryLane(Stage stage) {
+    if (stage.node.expiresRows()) {
+      stage.expiryLane = new ExpiryLane(task, inTask(plan.lanesBefore(stage.node)), stages);
     }
   }
 

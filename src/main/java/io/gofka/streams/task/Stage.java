@@ -58,6 +58,9 @@ final class Stage implements OperatorContext {
   /** Only where a repartition topic is written whose reader merges the senders. */
   Stamper stamper;
 
+  /** Only for a table with a time to live. */
+  ExpiryLane expiryLane;
+
   /** The tables whose changes reach it later. */
   private final List<DelayedTable<?, ?>> delayed = new ArrayList<>(0);
 
@@ -206,7 +209,8 @@ final class Stage implements OperatorContext {
     Due due = firstDue(targetMs);
     timeMs = Math.max(timeMs, due == null ? targetMs : due.lastMs);
     passedOnMs = calls == null ? operator.timePassedOn(timeMs) : calls.timePassedOn(timeMs);
-    return due;
+    boolean waits = due != null && expiryLane != null && expiryLane.mustKeep(due.lastMs, targetMs);
+    return waits ? null : due;
   }
 
   /** By the last millisecond, then by the key, then by the order of the expiries. */

@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.streams.operator.Operator;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.TimedEntry;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ final class WallClockTimers {
       return other;
     }
     chosen = due;
+    // At a join, the wall clock's timestamp would hold back the older records behind the results.
+    task.chosen = due;
+    task.chosenPlace = Lane.Place.of(Times.NONE, task.now());
     return due;
   }
 

@@ -216,9 +216,26 @@ public final class Description implements Streams {
                   .formatted(each, name));
         }
       }
-      finished = topology();
+      Topology whole = topology();
+      requireDistinctChangelogs(whole);
+      finished = whole;
     }
     return finished;
+  }
+
+  /**
+   * Only the whole graph shows where records wait for a join, in state that has no claimed name.
+   */
+  private static void requireDistinctChangelogs(Topology whole) {
+    Set<String> changelogs = new HashSet<>();
+    for (StateSpec state : whole.states()) {
+      if (!changelogs.add(state.changelog())) {
+        throw new IllegalStateException(
+            "two states would share the topic "
+                + state.changelog()
+                + ": give the keyBy or repartition in that name another name");
+      }
+    }
   }
 
   /** The graph so far. */

@@ -31,6 +31,7 @@ public final class Node {
   String writesTo;
   boolean writesAnyTopic;
   boolean readsOrigin;
+  boolean expiresRows;
   boolean takesUpdates;
   int concurrency;
   boolean endsTable;
@@ -90,6 +91,11 @@ public final class Node {
   /** Whether it is a {@code send}. */
   public boolean writesAnyTopic() {
     return writesAnyTopic;
+  }
+
+  /** Whether it keeps a table with a time to live. */
+  public boolean expiresRows() {
+    return expiresRows;
   }
 
   public boolean readsOrigin() {

@@ -41,6 +41,7 @@ record TimeToLive(long durationMs) {
             context -> new ExpiringRows<>(context, view, storing.apply(context, view)));
     node.state = state;
     node.isTimed = true;
+    node.expiresRows = true;
     app.noteCodecs(name, keyCodec, codec);
     return new DescribedTable<>(app, name, node.output(0), view, codec, hasGrace);
   }

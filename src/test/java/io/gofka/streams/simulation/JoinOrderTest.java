@@ -166,6 +166,42 @@ class JoinOrderTest {
             both(order.prices().get(order.key()), order.prices().get(named(order.value()))));
   }
 
+  /** Values end with the second of their timestamp. */
+  private static String youngPrice(Order order, String key) {
+    String price = order.prices().get(key);
+    return price != null
+            && Integer.parseInt(order.value().substring(2)) - Integer.parseInt(price.substring(2))
+                < 9
+        ? price
+        : null;
+  }
+
+  @Test
+  void tableWithATimeToLiveBeforeAndBehindKeyBy() {
+    history(
+        app -> {
+          var prices = app.idleAfter(Duration.ofMillis(1)).table(PRICES, ofSeconds(9));
+          return join(moved(join(app.stream(ORDERS), prices), "by"), prices);
+        },
+        (order, last) ->
+            both(youngPrice(order, order.key()), youngPrice(order, named(order.value()))));
+  }
+
+  @Test
+  void processorThatReadsAQuietTableWithATimeToLive() {
+    history(
+        app -> {
+          var prices = app.idleAfter(Duration.ofMillis(1)).table(PRICES, ofSeconds(9));
+          return moved(app.stream(ORDERS), "by")
+              .process(
+                  "reads",
+                  TEXT,
+                  List.of(prices),
+                  (order, key) -> key.emit(both(order, key.row(prices))));
+        },
+        (order, last) -> youngPrice(order, named(order.value())));
+  }
+
   @Test
   void streamBehindCalls() {
     history(

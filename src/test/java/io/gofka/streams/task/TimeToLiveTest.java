@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.common.TopicPartition;
@@ -43,6 +44,10 @@ class TimeToLiveTest {
     task.fetch("rows", "z=null@19");
 
     assertEquals(list("b=null@11 a=null@19"), task.output());
+    assertNoRows(task);
+  }
+
+  private static void assertNoRows(OwnedTask task) {
     assertEquals(
         List.of(EntryKind.PROGRESS),
         task.store.state(new TopicPartition("app.rows.changelog", 0)).scan(KeyRange.ALL, 9).stream()
@@ -76,6 +81,36 @@ class TimeToLiveTest {
     task.fetch("in", "a=v@9", "a=v@10");
 
     assertEquals(list("a=row@9 a=none@10"), task.output());
+  }
+
+  @Test
+  void rowOfAQuietTableStaysUntilTheStreamHasCaughtUp() {
+    var task = joined();
+    task.fetch("in", 1, 0, "a=v@1");
+    assertEquals(list("a=row@1"), task.output());
+    task.fetch("rows");
+    task.pass(100);
+    task.fetch("rows");
+    task.runAndCommit();
+
+    task.fetch("in", "a=v@9");
+
+    assertEquals(list("a=row@9"), task.output());
+    assertNoRows(task);
+  }
+
+  @Test
+  void rowIsDeletedAlthoughAStreamOfItsChangesFails() {
+    app.onFailure(FailurePolicy.skip().retries(0));
+    app.table(ROWS, ofMillis(10)).changes().map(change -> change.after().trim());
+    var task = new OwnedTask(app);
+    task.fetch("rows", "a=1@0");
+    task.runAndCommit();
+
+    task.fetch("rows", "z=null@10");
+    task.runAndCommit();
+
+    assertNoRows(task);
   }
 
   @Test

@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.Topic;
+import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.KeyContext;
+import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Processor;
 import io.gofka.streams.Streams;
+import io.gofka.streams.operator.Times;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,30 +24,32 @@ class WallClockTimersTest {
   private final Streams app = Streams.named("app");
 
   /** A value names a timer, which fires each 100 ms. */
-  private OwnedTask ticking(String... records) {
-    app.stream(IN)
-        .process(
-            "x",
-            Codec.string(),
-            new Processor<String, String, String, String>() {
-              @Override
-              public void onRecord(String value, KeyContext<String, String, String> key) {
-                switch (value) {
-                  case "cancel" -> key.cancelTimer("tick");
-                  case "replace" -> key.setTimer("tick", Instant.ofEpochMilli(50));
-                  case "echo" -> key.emit(value);
-                  case "fail" -> throw new IllegalStateException("no");
-                  default -> key.setWallClockTimer(value, ofMillis(100));
+  private final KeyedStream<String, String> results =
+      app.stream(IN)
+          .process(
+              "x",
+              Codec.string(),
+              new Processor<String, String, String, String>() {
+                @Override
+                public void onRecord(String value, KeyContext<String, String, String> key) {
+                  switch (value) {
+                    case "cancel" -> key.cancelTimer("tick");
+                    case "replace" -> key.setTimer("tick", Instant.ofEpochMilli(50));
+                    case "echo" -> key.emit(value);
+                    case "fail" -> throw new IllegalStateException("no");
+                    default -> key.setWallClockTimer(value, ofMillis(100));
+                  }
                 }
-              }
 
-              @Override
-              public void onTimer(String name, KeyContext<String, String, String> key) {
-                key.emit(name);
-                key.setWallClockTimer(name, ofMillis(name.equals("bad") ? 0 : 100));
-              }
-            })
-        .to(OUT);
+                @Override
+                public void onTimer(String name, KeyContext<String, String, String> key) {
+                  key.emit(name);
+                  key.setWallClockTimer(name, ofMillis(name.equals("bad") ? 0 : 100));
+                }
+              });
+
+  private OwnedTask ticking(String... records) {
+    results.to(OUT);
     var task = new OwnedTask(app);
     task.fetch("in", records);
     assertEquals(List.of(), task.output());
@@ -117,5 +122,21 @@ class WallClockTimersTest {
     assertEquals(List.of(), task.output());
     task.pass(100);
     assertEquals(list("k=tick@1000200"), task.output());
+  }
+
+  /** A join would else move its table on to the present, past the sender's older records. */
+  @Test
+  void resultOfATimerHoldsNoOlderRecordBackAtAJoin() {
+    results
+        .withCodec(Codec.string())
+        .repartition("moved")
+        .join(app.table(Topic.ofStrings("rows")), String::concat);
+    var task = ticking("k=tick@1");
+    task.pass(100);
+
+    var sent = OwnedTask.recordsTo("app.moved.repartition", task.runAndCommit()).toList().get(0);
+
+    var read = new StoredRecord(sent.topic(), 0, 0, 0, sent.key(), sent.value(), sent.headers());
+    assertEquals(Times.NONE, SenderStamp.of(read).orderMs());
   }
 }

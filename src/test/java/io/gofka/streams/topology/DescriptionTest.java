@@ -310,4 +310,15 @@ class DescriptionTest {
     assertRefused("is taken", () -> dotted.table(Topic.ofStrings("c-d")));
     assertRefused("single dots", () -> Streams.named(".."), () -> Streams.named("a."));
   }
+
+  @Test
+  void stateCannotShareTheChangelogOfRecordsThatWaitForAJoin() {
+    Streams dotted = Streams.named("a.b");
+    dotted.stream(IN)
+        .repartition("x")
+        .join(dotted.table(ROWS), String::concat)
+        .aggregate("x-waiting", Aggregate.count());
+
+    assertRefused("a.b.x-waiting-changelog", () -> TestDriver.start(dotted, Instant.EPOCH));
+  }
 }

@@ -14,7 +14,9 @@ import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.GlobalTable;
+import io.gofka.streams.KeyContext;
 import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Processor;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.StreamsStatus;
@@ -171,6 +173,46 @@ class QueriesIT {
     long tookNs = System.nanoTime() - beganNs;
     assertTrue(answer >= atLeast, () -> key + " is " + answer + ", after " + atLeast + " was seen");
     return tookNs;
+  }
+
+  @Test
+  void applicationWithDotsInItsNameFiresWallClockTimersExpiresRowsAndIsReset() {
+    describe("com.example.shop");
+    Table<String, String> rows = app.table(orders, Duration.ofMinutes(1));
+    app.streamWithTombstones(names)
+        .process(
+            "delay",
+            Codec.int64(),
+            new Processor<String, Optional<String>, Long, Long>() {
+              @Override
+              public void onRecord(Optional<String> name, KeyContext<String, Long, Long> key) {
+                key.setWallClockTimer("soon", Duration.ofMillis(50));
+              }
+
+              @Override
+              public void onTimer(String name, KeyContext<String, Long, Long> key) {
+                key.emit(1L);
+              }
+            })
+        .to(output);
+    send(Stream.of(names.tombstone("gone")));
+    send(KEYS.stream().map(key -> orders.record(key, "old").timestamp(thisHour.minus(1, HOURS))));
+    send(IntStream.range(0, PARTITIONS).mapToObj(i -> orders.record("keyless").partition(i)));
+    send(Stream.of(orders.record("new", "row").timestamp(thisHour.plus(1, HOURS))));
+    RunningStreams instance = start();
+
+    Await.until("the timer has fired", () -> seen.containsKey("gone") && seen.containsKey("new"));
+    Await.until(
+        "the old rows have expired",
+        () -> all(instance.scan(rows)).equals(List.of(Map.entry("new", "row"))));
+
+    clients.remove(1).close();
+    await(await(app.on(kafka).planReset()).apply());
+    Await.until(
+        "the internal topics are gone",
+        () ->
+            await(kafka.admin().topics()).stream()
+                .noneMatch(topic -> topic.name().startsWith("com.example.shop.")));
   }
 
   private void assertAllIsAnswered(RunningStreams instance) {

@@ -1,0 +1,83 @@
+package io.gofka.streams.task;
+
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.topology.Node;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The deletions of a table with a time to live. They wait for the same lanes as the table's
+ * records, because a quiet table's time runs on while a stream has older records to join. No lane
+ * waits for the deletions.
+ */
+final class ExpiryLane extends Lane {
+  private final TaskContext task;
+  private final List<Lane> inputs;
+  private final List<CallQueue> callsBefore;
+
+  /** The table's time, and since when it has been reached. */
+  private Place reached = new Place(Times.NONE, 0);
+
+  ExpiryLane(TaskContext task, List<Lane> inputs, Map<Node, Stage> stages) {
+    this.task = task;
+    this.inputs = inputs;
+    inputs.forEach(input -> awaited.addAll(input.awaited));
+    this.callsBefore =
+        inputs.stream()
+            .flatMap(input -> input.calls.stream())
+            .map(before -> stages.get(before.node()).calls)
+            .toList();
+  }
+
+  /**
+   * Whether a record may still come that has to see a row.
+   *
+   * @param lastMs the row's last millisecond
+   * @param timeMs the time of the table's inputs
+   */
+  boolean mustKeep(long lastMs, long timeMs) {
+    if (callsBefore.stream().anyMatch(queue -> !queue.isEmpty())) {
+      return true;
+    }
+    if (inputs.stream().anyMatch(input -> input.reachedMs > lastMs)) {
+      return false; // A later record of the table has waited for these lanes already.
+    }
+    if (lastMs >= reached.orderMs()) {
+      reached = new Place(timeMs, task.now().nowMs());
+    }
+    next = new Place(lastMs + 1, reached.sinceMs());
+    return awaited.stream()
+        .anyMatch(
+            lane ->
+                (lane instanceof InputLane read && read.input.isAwaited())
+                    || lane.look() != null
+                    || lane.holdsBack(this));
+  }
+
+  /** The table's stage makes the steps. */
+  @Override
+  Step look() {
+    return null;
+  }
+
+  @Override
+  Step choose() {
+    return null;
+  }
+
+  @Override
+  Datum<?> key() {
+    return null;
+  }
+
+  @Override
+  boolean hasBacklog() {
+    return false;
+  }
+
+  @Override
+  boolean mayGetEarlier(Lane waiting) {
+    return false;
+  }
+}

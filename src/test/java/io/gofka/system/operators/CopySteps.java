@@ -1,11 +1,13 @@
 package io.gofka.system.operators;
 
+import io.gofka.log.tier.format.MarkObject;
 import io.gofka.system.operators.Step.CopyUse;
 import io.gofka.system.operators.Step.Ending;
 import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.TestFolders;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,26 +58,37 @@ final class CopySteps {
     main.end(Ending.STOP);
     main.saveDisks(disks);
     deployment.mainTopics().forEach(it -> copiedTopics.put(it.name, it.copy()));
-    Set<String> seen = new HashSet<>(deployment.objects(marks));
+
     main.start();
     // The original must reach the bucket within the delay. A slow machine can't promise that later.
-    // The first new mark may have been committed before the stop.
-    awaitNewMarks(seen, 3);
+
+    awaitRounds(2);
     hasCopy = true;
     return true;
   }
 
   /** Each round of a cluster leaves a mark. With a long delay, rounds are too rare to wait for. */
-  private void awaitNewMarks(Set<String> seen, int count) {
+  private void awaitRounds(int count) {
     if (Deployment.PROTECTS_BUCKET && deployment.setup.hasShortDelay()) {
-      int enough = seen.size() + count;
-      Await.until(
-          count + " new marks in the bucket",
-          () -> {
-            seen.addAll(deployment.objects(marks));
-            return seen.size() >= enough;
-          });
+      Map<Long, Long> startByRun = new HashMap<>();
+      Await.slowlyUntil(
+          () -> count + " further rounds after " + startByRun,
+          () ->
+              lastRoundByRun().entrySet().stream()
+                  .anyMatch(
+                      it ->
+                          it.getValue()
+                              >= count
+                                  + startByRun.computeIfAbsent(it.getKey(), run -> it.getValue())));
     }
+  }
+
+  private Map<Long, Long> lastRoundByRun() {
+    Map<Long, Long> rounds = new HashMap<>();
+    deployment.objects(marks).stream()
+        .flatMap(key -> MarkObject.parse(key).stream())
+        .forEach(mark -> rounds.merge(mark.run(), mark.round(), Math::max));
+    return rounds;
   }
 
   /** The copied disks may name objects that no longer exist. */
@@ -152,8 +165,7 @@ final class CopySteps {
       }
     } else {
       awaitAlarm(copy);
-      int clusters = isStagingRunning ? 2 : 1;
-      awaitNewMarks(new HashSet<>(deployment.objects(marks)), clusters * HARMFUL_ROUNDS);
+      awaitRounds(HARMFUL_ROUNDS);
     }
   }
 

@@ -78,7 +78,7 @@ class HostileInputTest {
   void whoSaysNothingIsNotWaitedFor() throws IOException {
     try (Socket mute = new Socket(node.address().host(), node.address().port())) {
       assertClosedAfter(joined(PREFACE, EMPTY_SETTINGS));
-      mute.setSoTimeout((int) LIMIT_MS);
+      mute.setSoTimeout(LIMIT_MS);
       assertEquals(-1, mute.getInputStream().read());
     }
   }
@@ -226,7 +226,7 @@ class HostileInputTest {
 
   private void assertClosedAfter(byte[] bytes) throws IOException {
     try (Socket socket = new Socket(node.address().host(), node.address().port())) {
-      socket.setSoTimeout((int) LIMIT_MS);
+      socket.setSoTimeout(LIMIT_MS);
       try {
         socket.getOutputStream().write(bytes);
         InputStream in = socket.getInputStream();

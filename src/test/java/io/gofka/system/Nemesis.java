@@ -59,7 +59,9 @@ final class Nemesis implements AutoCloseable {
   private final Random random;
   private final List<Fault> faults = new ArrayList<>();
   private final List<Fault> left = new ArrayList<>();
+  private final List<Fault> essentials = new ArrayList<>();
   private final Admin admin;
+  private int numStrikes;
 
   Nemesis(
       Cluster cluster, Optional<NetworkNamespaces> network, ReplicatedLoad load, Random random) {
@@ -68,13 +70,13 @@ final class Nemesis implements AutoCloseable {
     this.load = load;
     this.random = random;
     this.admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
-    add("kill -9 of a leader", () -> kill(leader()));
+    addEssential("kill -9 of a leader", () -> kill(leader()));
     add("kill -9 of the controller", () -> kill(cluster.activeController()));
     add("kill -9 of the group's coordinator", () -> kill(coordinator()));
     add("kill -9 of all", this::killAll);
     add("restart of a leader", () -> restart(leader()));
     add("a leader pauses for a moment", () -> pause(leader(), SHORT));
-    add("a leader pauses until it is replaced", () -> pauseUntilReplaced(leader()));
+    addEssential("a leader pauses until it is replaced", () -> pauseUntilReplaced(leader()));
     add("the controller pauses", () -> pause(cluster.activeController(), LONG));
     add("a leader's replica is taken away and given back", () -> reassign(leader()));
     add("every partition is led as preferred", this::electPreferred);
@@ -82,7 +84,7 @@ final class Nemesis implements AutoCloseable {
   }
 
   private void addNetworkFaults(NetworkNamespaces hosts) {
-    add("a leader is alone", () -> isolateUntilReplaced(hosts, leader()));
+    addEssential("a leader is alone", () -> isolateUntilReplaced(hosts, leader()));
     add("the controller is alone", () -> isolate(hosts, cluster.activeController()));
     add("a node is not heard", () -> cutOut(hosts, leader()));
     add("a node does not hear", () -> cutIn(hosts, leader()));
@@ -97,19 +99,30 @@ final class Nemesis implements AutoCloseable {
     faults.add(new Fault(name, action));
   }
 
-  /** One fault from begin to end; each kind comes once before any comes again. */
+  /** Adds a fault that every run has, whatever its seed. */
+  private void addEssential(String name, Action action) {
+    add(name, action);
+    essentials.add(new Fault(name, action));
+  }
+
+  int numEssentials() {
+    return essentials.size();
+  }
+
+  /** One fault from begin to end. The essential faults come first. */
   String strike() throws Exception {
-    if (left.isEmpty()) {
-      left.addAll(faults);
-    }
-    Fault fault = left.remove(random.nextInt(left.size()));
+    Fault fault = numStrikes < essentials.size() ? essentials.get(numStrikes) : draw();
+    numStrikes++;
     fault.action().run();
     return fault.name();
   }
 
-  /** The number of kinds. */
-  int kinds() {
-    return faults.size();
+  /** Each kind is drawn once before any is drawn again. */
+  private Fault draw() {
+    if (left.isEmpty()) {
+      left.addAll(faults);
+    }
+    return left.remove(random.nextInt(left.size()));
   }
 
   private void kill(int node) {

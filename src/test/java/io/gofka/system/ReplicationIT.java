@@ -27,12 +27,13 @@ import org.junit.jupiter.api.Timeout;
  * Three nodes, each broker and controller, of which one after the other is killed, paused or cut
  * off while clients work: nothing acknowledged is lost, duplicated or reordered.
  *
- * <p>The seed chooses the faults. {@code -Dgofka.peer=kafka} asks Apache Kafka the same.
+ * <p>Every run kills a leader, pauses a leader and, with network namespaces, cuts a leader off. The
+ * seed chooses the further faults. {@code -Dgofka.peer=kafka} asks Apache Kafka the same.
  */
 @Timeout(value = 2, unit = TimeUnit.HOURS) // Every wait has a limit of its own.
 class ReplicationIT {
   private static final int NODES = 3;
-  private static final int FAULTS = Amount.of(2, 100);
+  private static final int RANDOM_FAULTS = Amount.of(1, 100);
 
   private static final Function<BrokerSettings, Broker> PROCESS =
       Broker.testsApacheKafka() ? ApacheKafkaProcess::new : GofkaProcess::new;
@@ -99,7 +100,8 @@ class ReplicationIT {
           var nemesis = new Nemesis(cluster, network, load, new Random(seed))) {
         load.start();
         load.awaitProgress();
-        for (int strikes = 1; strikes <= FAULTS; strikes++) {
+        int numFaults = nemesis.numEssentials() + RANDOM_FAULTS;
+        for (int strikes = 1; strikes <= numFaults; strikes++) {
           long struck = System.nanoTime();
           String fault = nemesis.strike();
           load.awaitProgress();
@@ -115,7 +117,7 @@ class ReplicationIT {
         System.out.println(
             name
                 + ": "
-                + FAULTS
+                + numFaults
                 + " faults, "
                 + load.history().acknowledgements()
                 + " records acknowledged, surfaced "

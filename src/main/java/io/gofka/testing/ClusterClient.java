@@ -125,17 +125,11 @@ final class ClusterClient implements AutoCloseable {
         () -> topics(limit).contains(topic),
         limit,
         () -> "The topic " + topic + " isn't there, and should have " + count + " records");
-    List<StoredRecord> seen = new ArrayList<>();
-    CompletableFuture<?> enough =
-        kafka
-            .read(ofBytes(topic), earliest())
-            .select()
-            .first(count)
-            .invoke(record -> add(seen, stored(record)))
-            .collect()
-            .last()
-            .subscribeAsCompletionStage();
-    await(enough, limit, () -> missing(topic, count, seen));
+    var awaited = new AwaitedRecords(topic, count);
+    await(
+        awaited.read(kafka.read(ofBytes(topic), earliest()).map(ClusterClient::stored)),
+        limit,
+        awaited::missing);
     return records(topic);
   }
 
@@ -180,18 +174,6 @@ final class ClusterClient implements AutoCloseable {
         .collect(
             Collectors.toMap(
                 each -> each.partition().partition(), GroupLag.PartitionLag::committedOffset));
-  }
-
-  private static void add(List<StoredRecord> seen, StoredRecord record) {
-    synchronized (seen) {
-      seen.add(record);
-    }
-  }
-
-  private static String missing(String topic, int count, List<StoredRecord> seen) {
-    synchronized (seen) {
-      return topic + " has " + seen.size() + " of " + count + " records: " + seen;
-    }
   }
 
   /**

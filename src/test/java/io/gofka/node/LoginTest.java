@@ -91,7 +91,6 @@ class LoginTest {
           ssl.client.auth: requested
           listener.name.sasl_plaintext.plain.sasl.jaas.config: >
             org.apache.kafka.common.security.plain.PlainLoginModule required user_bob="bob-secret";
-          listener.name.sasl_plaintext.scram-sha-512.connections.max.reauth.ms: 3000
           connection.failed.authentication.delay.ms: 1
           delegation.token.secret.key: token-secret
         """
@@ -308,6 +307,8 @@ class LoginTest {
   @Test
   @InLongRuns
   void clientRenewsItsSessionWithoutANewConnection() throws Exception { // KIP-368
+    String lifetime = "kafka.listener.name.sasl_plaintext.scram-sha-512.connections.max.reauth.ms";
+    node.with(lifetime, 3_000).restart();
     try (Admin admin = admin("SCRAM-SHA-512", "admin", "admin-secret")) {
       Await.until(
           "a re-authentication",
@@ -319,6 +320,8 @@ class LoginTest {
                         metric.metricName().name().equals("successful-reauthentication-total"))
                 .anyMatch(metric -> (double) metric.metricValue() > 0);
           });
+    } finally {
+      node.without(lifetime).restart();
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class HeldTimers extends VertxWrapper {
   private final Set<Long> due = ConcurrentHashMap.newKeySet();
   private volatile Promise<Void> released = Promise.promise();
+  private volatile long minHeldDelayMs;
 
   /** Timers run as usual until {@link #hold}. */
   public HeldTimers(Vertx vertx) {
@@ -24,6 +25,12 @@ public final class HeldTimers extends VertxWrapper {
   }
 
   public void hold() {
+    holdFrom(0);
+  }
+
+  /** Holds only timers of at least this delay, so that the short pauses between steps still end. */
+  public void holdFrom(long delayMs) {
+    minHeldDelayMs = delayMs;
     if (released.future().isComplete()) {
       released = Promise.promise();
     }
@@ -36,7 +43,7 @@ public final class HeldTimers extends VertxWrapper {
 
   @Override
   public long setTimer(long delayMs, Handler<Long> handler) {
-    return super.setTimer(delayMs, id -> onDue(id, handler));
+    return super.setTimer(delayMs, delayMs < minHeldDelayMs ? handler : id -> onDue(id, handler));
   }
 
   private void onDue(long id, Handler<Long> handler) {

@@ -172,10 +172,10 @@ class ClientGroupsIT {
       awaitPositions(positions(0, 0, 0), first);
       TestLoop.await(first.commit(first.advance(4)));
       first.crash();
-      try (var second = member(earliest())) {
+      try (var second = lastingMember(Optional.empty())) {
         awaitPositions(positions(4, 4, 4), second);
         second.advance(2);
-        try (var third = member(earliest())) {
+        try (var third = lastingMember(Optional.empty())) {
           balanced(3, second, third);
           awaitPositions(positions(6, 6, 6), second, third);
         }
@@ -203,10 +203,9 @@ class ClientGroupsIT {
   @Test
   void secondProcessWithTheSameInstanceIdEndsTheFirst() throws Exception {
     createTopic(admin, topic, 1, Map.of());
-    var subscription = new Subscription.ToTopic(topic);
-    try (var first = member(Optional.of("i1"), subscription, earliest())) {
+    try (var first = lastingMember(Optional.of("i1"))) {
       balanced(1, first);
-      try (var second = member(Optional.of("i1"), subscription, earliest())) {
+      try (var second = lastingMember(Optional.of("i1"))) {
         balanced(1, second);
         Await.until("the first has ended", () -> first.failure != null);
         assertTrue(Failures.toUser(first.failure) instanceof GofkaException.Fenced);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,20 +90,25 @@ class GofkaClusterTest {
   }
 
   @Test
+  void waitForMissingRecordsEndsAtItsLimit() {
+    AssertionError missing =
+        assertThrows(
+            AssertionError.class,
+            () -> cluster.awaitRecords("orders", 1_000, Duration.ofSeconds(1)));
+    assertTrue(missing.getMessage().endsWith(" (waited 1.0 s)"), missing::getMessage);
+  }
+
+  /** The first record must be read within the limit, in real time. */
+  @Test
+  @InLongRuns
   void missingRecordsAreNamed() {
     cluster.createTopic("letters", 1);
     cluster.send("letters", "a", "1");
-    int seconds = 1;
-    String missing;
-    do { // On a slow machine, the time can be over before the first record is read.
-      seconds *= 2;
-      Duration limit = Duration.ofSeconds(seconds);
-      missing =
-          assertThrows(AssertionError.class, () -> cluster.awaitRecords("letters", 2, limit))
-              .getMessage();
-    } while (!missing.startsWith("letters has 1") && seconds < Hang.LIMIT.toSeconds());
+    AssertionError missing =
+        assertThrows(
+            AssertionError.class, () -> cluster.awaitRecords("letters", 2, Duration.ofSeconds(2)));
     assertEquals(
-        "letters has 1 of 2 records: [letters-0@0 a: 1] (waited " + seconds + ".0 s)", missing);
+        "letters has 1 of 2 records: [letters-0@0 a: 1] (waited 2.0 s)", missing.getMessage());
   }
 
   @Test

@@ -28,6 +28,7 @@ import io.gofka.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.StringWriter;
@@ -413,14 +414,18 @@ class ClusterCommandTest {
   }
 
   @Test
+  void silenceEndsWithOne() {
+    silent = true;
+    assertEquals(1, run("brokers", "--timeout", "1"));
+    assertTrue(err.toString().contains(" not answered in "), err.toString());
+  }
+
+  /** The connection must open within the timeout, in real time. */
+  @Test
+  @InLongRuns
   void silenceEndsWithOneAndTellsOfTheControllers() {
     silent = true;
-    int seconds = 1;
-    do { // On a slow machine, the time can be over before the connection is open.
-      err.getBuffer().setLength(0);
-      assertEquals(1, run("brokers", "--timeout", Integer.toString(seconds)));
-      seconds *= 2;
-    } while (err.toString().contains("ApiVersions not answered"));
+    assertEquals(1, run("brokers", "--timeout", "1"));
     assertTrue(
         err.toString().endsWith("The cluster may have lost the majority of its controllers.\n"),
         err.toString());

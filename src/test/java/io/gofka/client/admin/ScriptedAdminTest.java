@@ -34,8 +34,10 @@ import io.gofka.protocol.message.ListOffsetsRequest;
 import io.gofka.protocol.message.ListOffsetsResponse;
 import io.gofka.protocol.message.OffsetFetchRequest;
 import io.gofka.protocol.message.OffsetFetchResponse;
+import io.gofka.support.HeldTimers;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -171,20 +173,23 @@ class ScriptedAdminTest {
   @Test
   void outcomeIsUnknownWhenOnlyTheFirstAttemptCouldBeSent() {
     vanishes = true;
-    GofkaException.Unavailable failed;
     int timeoutMs = 1_000;
-    do { // On a slow machine, the time can be over before anything is sent.
-      try (Gofka hasty =
-          Gofka.builder(nodes.addresses().get(0).toString())
-              .properties(Map.of("request.timeout.ms", timeoutMs))
-              .connect()) {
-        failed =
-            assertThrows(
-                GofkaException.Unavailable.class, () -> await(hasty.admin().ensureTopic("new", 3)));
-      }
-      timeoutMs *= 2;
-    } while (!failed.outcomeUnknown() && nodes.received(ApiKey.CREATE_TOPICS).isEmpty());
-    assertTrue(failed.outcomeUnknown(), failed.getMessage());
+    var timers = new HeldTimers(vertx);
+    timers.holdFrom(timeoutMs);
+    try (Gofka hasty =
+        Gofka.builder(nodes.addresses().get(0).toString())
+            .vertx(timers)
+            .properties(Map.of("request.timeout.ms", timeoutMs))
+            .connect()) {
+      var created = hasty.admin().ensureTopic("new", 3).subscribeAsCompletionStage();
+      Await.until("the request arrives", () -> !nodes.received(ApiKey.CREATE_TOPICS).isEmpty());
+      timers.release();
+      var failed =
+          assertThrows(
+              GofkaException.Unavailable.class,
+              () -> await(Uni.createFrom().completionStage(created)));
+      assertTrue(failed.outcomeUnknown(), failed.getMessage());
+    }
   }
 
   @Test

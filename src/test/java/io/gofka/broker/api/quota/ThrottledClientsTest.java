@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
@@ -94,13 +95,12 @@ class ThrottledClientsTest {
     set("client-id=app", "producer_byte_rate", 50_000.0).get();
     set("user=ANONYMOUS client-id=app", "consumer_byte_rate", 50_000.0).get();
     var record = new ProducerRecord<byte[], byte[]>("bytes", new byte[110_000]);
+    var settings =
+        NODE.client(Map.of("client.id", "app", "metrics.sample.window.ms", Hang.NEVER_MS));
     var bytes = new ByteArrayDeserializer();
     try (var producer =
-            new KafkaProducer<>(
-                NODE.client(Map.of("client.id", "app")),
-                new ByteArraySerializer(),
-                new ByteArraySerializer());
-        var consumer = new KafkaConsumer<>(NODE.client(Map.of("client.id", "app")), bytes, bytes)) {
+            new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+        var consumer = new KafkaConsumer<>(settings, bytes, bytes)) {
       producer.send(record).get();
       assertTrue(wasThrottled(producer.metrics()));
       set("client-id=app", "producer_byte_rate", null).get();
@@ -174,12 +174,15 @@ class ThrottledClientsTest {
   @Test
   void connectionAboveTheRateOfItsAddressIsClosed() throws Exception {
     set("ip=127.0.0.1", "connection_creation_rate", 1.0).get();
-    List<Socket> sockets = connectUntilThrottled();
+    List<Socket> sockets = new ArrayList<>();
     try {
-      // The metric may have been counted for any of the last ones; the others stay open.
+      // A throttled connection is closed only if the rate is still too high after its delay.
       Await.until(
           "a connection is closed",
-          () -> sockets.stream().anyMatch(ThrottledClientsTest::wasClosed));
+          () -> {
+            sockets.addAll(connectUntilThrottled());
+            return sockets.stream().anyMatch(ThrottledClientsTest::wasClosed);
+          });
     } finally {
       close(sockets);
       set("ip=127.0.0.1", "connection_creation_rate", null).get();

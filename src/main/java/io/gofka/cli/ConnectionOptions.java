@@ -22,7 +22,7 @@ public class ConnectionOptions extends CommandOutput {
       paramLabel = "HOST:PORT",
       split = ",",
       description =
-          "Nodes of the cluster, with or without their protocol. Default: the variable"
+          "Addresses of brokers, optionally with a protocol such as SSL:// in front. Default: the variable"
               + " GOFKA_BOOTSTRAP, a profile, or 127.0.0.1:9092.")
   @SuppressWarnings("unused") // Its value is read by its name.
   private List<String> bootstrap;
@@ -31,7 +31,7 @@ public class ConnectionOptions extends CommandOutput {
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description = "Time limit for the answer of the cluster. Default: ${DEFAULT-VALUE}.")
+      description = "How long to wait for the cluster's answer. Default: ${DEFAULT-VALUE}.")
   private int ownTimeoutSeconds;
 
   @ArgGroup(validate = false, heading = LoginOptions.HEADING)

@@ -26,7 +26,7 @@ public final class PlanOptions {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Don't ask.")
+      description = "Don't ask for confirmation.")
   private boolean yes;
 
   @Option(names = "--dry-run", description = "Only show what would happen.")
@@ -112,7 +112,7 @@ public final class PlanOptions {
     }
     if (answer == null) {
       throw connection.mistake(
-          "Nothing has been changed, because nobody answers here: "
+          "Nothing has been changed, because the command could not ask for confirmation: "
               + remedy
               + ", or --dry-run to see"
               + " what would happen");

@@ -25,7 +25,7 @@ final class AclResources {
   @Option(
       names = "--topic",
       paramLabel = "TOPIC",
-      description = "A topic. As for all names, 'orders*' is a prefix and '*' is every one.")
+      description = "A topic. In any resource's name, 'orders*' is a prefix and '*' matches all.")
   private List<String> topics = List.of();
 
   @Option(names = "--group", paramLabel = "GROUP", description = "A group.")

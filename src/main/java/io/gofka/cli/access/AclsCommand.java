@@ -198,7 +198,8 @@ public final class AclsCommand implements Callable<Integer> {
   /** {@code gofka acls remove}. */
   @Command(
       name = "remove",
-      description = "Remove all ACLs of a user, or those for the given operations and resources.",
+      description =
+          "Remove all ACLs of a user, or only the ACLs for the given operations and resources.",
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class Remove implements Callable<Integer> {

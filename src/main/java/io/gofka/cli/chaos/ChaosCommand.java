@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "chaos",
     description = {
       ChaosCommand.SUMMARY,
-      "The cluster needs a node with chaos.enabled and its page; 'gofka demo' starts such a one."
+      "It needs the dashboard of a node with chaos.enabled, as in 'gofka demo'."
     },
     subcommands = {ChaosCommand.Run.class, ChaosCommand.Scenarios.class, ChaosCommand.Undo.class},
     synopsisSubcommandLabel = "COMMAND",
@@ -59,7 +59,7 @@ public final class ChaosCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private PageOptions options;
 
-    @Parameters(paramLabel = "SCENARIO", description = "One that 'gofka chaos list' shows.")
+    @Parameters(paramLabel = "SCENARIO", description = "A scenario from 'gofka chaos list'.")
     private String scenario;
 
     @Override

@@ -18,7 +18,7 @@ final class PageOptions extends CommandOutput {
       names = LoginOptions.PAGE,
       paramLabel = "URL",
       description =
-          "Address of a node's page. Default: the variable GOFKA_PAGE, a profile, or "
+          "URL of a node's dashboard. Default: the variable GOFKA_PAGE, a profile, or "
               + DEFAULT_PAGE
               + ".")
   @SuppressWarnings("unused") // Its value is read by its name.

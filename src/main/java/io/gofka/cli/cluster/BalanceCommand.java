@@ -53,7 +53,8 @@ final class BalanceCommand implements Callable<Integer> {
 
   @Option(
       names = "--cancel",
-      description = "Cancel all moves under way in the cluster, and remove their throttles.")
+      description =
+          "Cancel all moves under way in the cluster, whichever tool has started them, and remove all throttles.")
   private boolean cancel;
 
   @Override

@@ -227,7 +227,7 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
         names = "--directory-id",
         paramLabel = "ID",
-        description = "Id of its metadata directory. Default: the one in use.")
+        description = "Id of its metadata directory. Default: its current directory's id.")
     private String directoryId;
 
     void print(boolean votes, boolean json) {

@@ -19,7 +19,10 @@ final class ElectLeaders implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions plan;
 
-  @Option(names = "--topic", paramLabel = "TOPIC", description = "Default: all topics.")
+  @Option(
+      names = "--topic",
+      paramLabel = "TOPIC",
+      description = "Only this topic. Default: all topics.")
   private String topic;
 
   @Override

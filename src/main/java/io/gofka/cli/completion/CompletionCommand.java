@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     optionListHeading = "%nOptions:%n",
     footer = {
       "",
-      "In this shell, or in its start file for all:",
+      "Run the line for your shell, or add it to the shell's startup file:",
       "  eval \"$(gofka completion bash)\"",
       "  eval \"$(gofka completion zsh)\"",
       "  gofka completion fish | source",

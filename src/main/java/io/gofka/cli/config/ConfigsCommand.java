@@ -48,7 +48,7 @@ public final class ConfigsCommand implements Callable<Integer> {
   @Parameters(
       index = "2..*",
       paramLabel = "SETTING",
-      description = "Shows these settings with their whole meaning.")
+      description = "Shows these settings with their full descriptions.")
   private List<String> names = List.of();
 
   @Option(

@@ -30,12 +30,13 @@ final class Owner {
       arity = "0..1",
       paramLabel = "NAME",
       description =
-          "Name of the topic or group, id of the broker, or all for what all brokers share.")
+          "Name of the topic or group, id of the broker, or 'all' for the defaults of all brokers.")
   private String name;
 
   ConfigResource resource(ClientConnection connection) {
     if (kind == null || name == null) {
-      throw connection.mistake("Say whose settings, for instance 'topic orders' or 'broker 1'");
+      throw connection.mistake(
+          "Name a topic, group or broker, for instance 'topic orders' or 'broker 1'");
     }
     return switch (kind) {
       case "topic", "topics" -> ConfigResource.topic(name);

@@ -53,11 +53,10 @@ import picocli.CommandLine.Option;
       "  gofka consume orders --last 10 --format '%%p@%%o %%k: %%s\\n'",
       "  gofka consume orders --filter 'value.amount > 100' --csv",
       "  gofka consume orders --from 1h --to 30m --json",
-      "  gofka consume orders --group billing          goes on where the group is"
+      "  gofka consume orders --group billing          from the group's offsets"
     })
 public final class ConsumeCommand implements Callable<Integer> {
-  public static final String SUMMARY =
-      "Print the records of a topic, those that are there or new ones.";
+  public static final String SUMMARY = "Print a topic's records, or follow new records.";
 
   private static final String ISOLATION_LEVEL = "isolation.level";
   private static final String READ_UNCOMMITTED = "read_uncommitted";
@@ -83,7 +82,8 @@ public final class ConsumeCommand implements Callable<Integer> {
 
   @Option(
       names = {"-e", "--end"},
-      description = "End with the newest record that there is now. Only a group needs to be told.")
+      description =
+          "Stop at the current end of the topic. This is the default without --group or --follow.")
   private boolean end;
 
   @Option(
@@ -94,13 +94,13 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Option(
       names = "--last",
       paramLabel = "N",
-      description = "Only the last so many records, of all partitions together, oldest first.")
+      description = "Only the last N records, of all partitions together, oldest first.")
   private Long last;
 
   @Option(
       names = {"-s", "--search"},
       paramLabel = "WORDS",
-      description = "Only records that have all these words or \"phrases\", in any case.")
+      description = "Only records that have all these words or \"phrases\", ignoring case.")
   private String search = "";
 
   @Option(
@@ -122,15 +122,14 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Option(
       names = {"-n", "--limit"},
       paramLabel = "N",
-      description = "End after so many records.")
+      description = "Stop after N records.")
   private Long limit;
 
   @Option(
       names = {"-g", "--group"},
       paramLabel = "GROUP",
       description =
-          "Consume as a member of this group, until Ctrl-C: begins where the group is, or at --from"
-              + " when it is new. What is printed is committed.")
+          "Consume as a member of this group, until Ctrl-C. Begins at the committed offsets; a new group begins at --from. Commits the printed records.")
   private String group;
 
   private ClientAdmin admin;
@@ -283,7 +282,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
     if (group != null && (last != null || READ_UNCOMMITTED.equals(isolationLevel))) {
       throw connection.mistake(
-          "A group reads committed records from where it is: leave out --group, or "
+          "A group reads committed records from its own offsets: leave out --group, or "
               + (last == null ? "--isolation-level" : "--last"));
     }
     if (isolationLevel != null

@@ -63,7 +63,7 @@ final class TopicChoice {
       regex();
     } catch (PatternSyntaxException wrong) {
       throw connection.mistake(
-          "--pattern takes a regular expression such as 'orders-.*'; '%s' is none: %s"
+          "--pattern takes a regular expression such as 'orders-.*'; '%s' is invalid: %s"
               .formatted(pattern, wrong.getDescription()));
     }
   }
@@ -121,7 +121,8 @@ final class TopicChoice {
 
   ConsumerBuilder<KafkaRecord<byte[], byte[]>> consumer(Gofka kafka) {
     if (names.size() > 1 && names.stream().anyMatch(name -> name.startsWith("__"))) {
-      throw new IllegalArgumentException("A group reads an internal topic only alone");
+      throw new IllegalArgumentException(
+          "With --group, an internal topic can't be read together with other topics");
     }
     return names.size() == 1
         ? kafka.consume(Topic.of(names.get(0), Codec.bytes(), Codec.bytes()))

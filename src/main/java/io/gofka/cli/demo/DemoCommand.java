@@ -65,7 +65,7 @@ public final class DemoCommand implements Callable<Integer> {
       paramLabel = "PORT",
       defaultValue = "9092",
       description =
-          "Port of the first broker; each further one has the second port after it. Default:"
+          "Port of the first broker. Further brokers count up in steps of 2. Default:"
               + " ${DEFAULT-VALUE}.")
   private int port;
 
@@ -80,7 +80,7 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--data",
       paramLabel = "FOLDER",
       description =
-          "Keep the data in this folder; the next demo with it continues. Default: a temporary"
+          "Keep the data in this folder, so that a later demo can continue with it. Default: a temporary"
               + " folder.")
   private Optional<Path> data;
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 final class GroupHistory implements Callable<Integer> {
   @Mixin private ClientConnection connection;
 
-  @Parameters(paramLabel = "GROUP", description = "Its name.")
+  @Parameters(paramLabel = "GROUP", description = "Name of the group.")
   private String group;
 
   @Option(names = "--last", paramLabel = "N", description = "Only the latest N rebalances.")

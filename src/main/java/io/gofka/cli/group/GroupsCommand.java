@@ -59,7 +59,7 @@ public final class GroupsCommand implements Callable<Integer> {
 
   /** How to list. */
   private static final class ListOptions {
-    @Option(names = "--names", description = "Print only the names, one a line.")
+    @Option(names = "--names", description = "Print only the names, one per line.")
     private boolean onlyNames;
 
     @Option(names = "--lag", description = "Also show how far each group is behind.")
@@ -159,7 +159,8 @@ public final class GroupsCommand implements Callable<Integer> {
     @Option(
         names = "--topic",
         paramLabel = "TOPIC",
-        description = "Delete only the offsets in this topic, which they must no longer consume.")
+        description =
+            "Delete only the offsets in this topic, which the groups must no longer consume.")
     private String topic;
 
     @Override

@@ -57,7 +57,8 @@ record HistoryReport(JsonObject history, ZoneId zone) {
       awaited.forEach(member -> line("waiting", member(member), out));
       more("waiting", open.getInteger("numAwaited") - awaited.size(), out);
     } else if (finished.isEmpty()) {
-      out.println("Its coordinator remembers no rebalance. Earlier ones are in the brokers' logs.");
+      out.println(
+          "Its coordinator remembers no rebalance. Earlier rebalances are in the brokers' logs.");
     }
     if (history.getBoolean("topicsHidden")) {
       out.println();

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     name = "remove",
     description = {
       "Remove members from a classic or consumer group, after asking.",
-      "Others get their partitions at once. A member that still runs joins again."
+      "The other members get their partitions at once. A member that still runs joins again."
     },
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n")
@@ -28,7 +28,7 @@ final class RemoveMember implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions options;
 
-  @Parameters(index = "0", paramLabel = "GROUP", description = "Its name.")
+  @Parameters(index = "0", paramLabel = "GROUP", description = "Name of the group.")
   private String group;
 
   @Parameters(

@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "reset",
     description = {
-      "Let a group go on elsewhere in a topic. Its consumers must be stopped.",
-      "Shows what it would read again or skip, and asks."
+      "Reset a group's offsets in a topic. Its consumers must be stopped.",
+      "Shows what the group would read again or skip, and asks."
     },
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n",
@@ -45,10 +45,14 @@ final class ResetGroup implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions options;
 
-  @Parameters(paramLabel = "GROUP", description = "Its name.")
+  @Parameters(paramLabel = "GROUP", description = "Name of the group.")
   private String group;
 
-  @Option(names = "--topic", paramLabel = "TOPIC", required = true, description = "In this topic.")
+  @Option(
+      names = "--topic",
+      paramLabel = "TOPIC",
+      required = true,
+      description = "The topic whose offsets are reset.")
   private String topic;
 
   @Option(
@@ -62,7 +66,8 @@ final class ResetGroup implements Callable<Integer> {
       names = "--to",
       paramLabel = "POSITION",
       required = true,
-      description = PositionText.FORMS + "; or so many records forward or back, as in +1 or -100.")
+      description =
+          PositionText.FORMS + "; or a number of records forward or back, as in +1 or -100.")
   private String to;
 
   @Override
@@ -99,7 +104,7 @@ final class ResetGroup implements Callable<Integer> {
             connection.await(admin.measuredLag(group)).lag().partitions(), this::isChosen, records);
     if (targets.isEmpty()) {
       throw connection.mistake(
-          "Group '%s' has no offsets there that could be shifted; --to earliest gives it some"
+          "Group '%s' has no committed offsets to shift; set them first, as with --to earliest"
               .formatted(group));
     }
     return targets;

@@ -52,13 +52,15 @@ public final class LoginOptions {
   @Option(
       names = TOKEN_FILE,
       paramLabel = "FILE",
-      description = "Log in by OAUTHBEARER with the token that this file has at that moment.")
+      description =
+          "Log in by OAUTHBEARER with the token in this file, which is read for each login.")
   private String tokenFile;
 
   @Option(
       names = MECHANISM,
       paramLabel = "MECHANISM",
-      description = "Default: SCRAM-SHA-512, SCRAM-SHA-256 or, with TLS, PLAIN, as offered.")
+      description =
+          "Use only this mechanism. Default: SCRAM-SHA-512, SCRAM-SHA-256 or, with TLS, PLAIN, as offered.")
   private String mechanism;
 
   @Option(names = TLS, description = "Encrypt, and trust the CAs that Java knows.")
@@ -70,7 +72,10 @@ public final class LoginOptions {
   @Option(names = CERTIFICATE, paramLabel = "FILE", description = "Client certificate (PEM).")
   private String certificate;
 
-  @Option(names = KEY, paramLabel = "FILE", description = "Its key, if that is in another file.")
+  @Option(
+      names = KEY,
+      paramLabel = "FILE",
+      description = "The client certificate's key, if it is in another file.")
   private String key;
 
   @Option(

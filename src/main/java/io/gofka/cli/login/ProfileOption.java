@@ -18,7 +18,7 @@ public final class ProfileOption {
       names = OPTION,
       paramLabel = "PROFILE",
       description =
-          "A cluster of 'gofka profiles'. Default: GOFKA_PROFILE, or the default profile.")
+          "Use an address and login saved by 'gofka profiles'. Default: GOFKA_PROFILE, or the default profile.")
   @SuppressWarnings("unused") // It is read by its name, since it may precede a subcommand.
   private String profile;
 

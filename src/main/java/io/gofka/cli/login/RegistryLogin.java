@@ -37,27 +37,31 @@ public final class RegistryLogin {
   private static final String TLS_PREFIX = "schema.registry.";
   private static final String CA_KEY = TLS_PREFIX + "ssl.truststore.location";
 
-  @Option(names = URL, paramLabel = "URL", description = "Default: the cluster's own.")
+  @Option(
+      names = URL,
+      paramLabel = "URL",
+      description = "URL of the schema registry. Default: the cluster's own registry.")
   private String url;
 
-  @Option(
-      names = SAME_LOGIN,
-      description = "Send it the login of the cluster, and trust the same CA.")
+  @Option(names = SAME_LOGIN, description = "Use the cluster's login and CA for the registry, too.")
   private boolean sameLogin;
 
-  @Option(names = USER, paramLabel = "USER", description = "Log in there as this user.")
+  @Option(names = USER, paramLabel = "USER", description = "Log in to the registry as this user.")
   private String user;
 
   @Option(
       names = PASSWORD_FILE,
       paramLabel = "FILE",
-      description = "Its password. Default: " + PASSWORD_VARIABLE + ", or it is asked for.")
+      description =
+          "File with the registry user's password. Default: "
+              + PASSWORD_VARIABLE
+              + ", or it is asked for.")
   private String passwordFile;
 
   @Option(names = TOKEN_FILE, paramLabel = "FILE", description = "File with a bearer token.")
   private String tokenFile;
 
-  @Option(names = CA, paramLabel = "FILE", description = "Trust this CA there (PEM).")
+  @Option(names = CA, paramLabel = "FILE", description = "Trust this CA for the registry (PEM).")
   private String ca;
 
   static boolean isSecret(String property, String value) {

@@ -37,13 +37,13 @@ abstract class ChangeMirror implements Callable<Integer> {
       names = "--topics",
       paramLabel = "REGEX",
       description =
-          "Topics to copy. Default: all whose names don't begin with __, except the source's metrics.")
+          "Copy the topics whose whole name matches. Default: all topics whose names don't begin with __, except the source's metrics.")
   private String topics;
 
   @Option(
       names = "--exclude",
       paramLabel = "REGEX",
-      description = "Topics to leave out. Those that are being copied stay.")
+      description = "Topics to leave out. A topic that is already mirrored stays mirrored.")
   private String exclude;
 
   @Option(
@@ -56,14 +56,14 @@ abstract class ChangeMirror implements Callable<Integer> {
       names = "--acls",
       negatable = true,
       description =
-          "Keep the ACLs of topics, groups and transactional ids equal to the source's. Others"
-              + " are deleted. After a promotion, only those of the topics that are still copied.")
+          "Keep the ACLs of topics, groups and transactional ids equal to the source's. Deletes such ACLs that the source doesn't have. After a promotion, this applies only to topics that are still mirrored.")
   private Boolean acls;
 
   @Option(
       names = "--throttle",
       paramLabel = "MIB",
-      description = "MiB per second and broker; 0 for no limit, which is the default.")
+      description =
+          "Maximum copy rate of each broker in MiB per second; 0 for no limit, which is the default.")
   private Double throttle;
 
   final AlterMirrorRequest request(MirrorAction action) {

@@ -42,10 +42,13 @@ public final class MirrorCommand implements Callable<Integer> {
 
   @Mixin private ClientConnection connection;
 
-  @Parameters(paramLabel = "MIRROR", arity = "0..1", description = "Show the topics of this one.")
+  @Parameters(
+      paramLabel = "MIRROR",
+      arity = "0..1",
+      description = "Show the topics of this mirror.")
   private String name;
 
-  @Option(names = "--names", description = "Print only the names of the mirrors, one a line.")
+  @Option(names = "--names", description = "Print only the names of the mirrors, one per line.")
   private boolean onlyNames;
 
   @Override

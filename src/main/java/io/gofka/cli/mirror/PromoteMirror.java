@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "promote",
     description = {
-      "Wait until the source is quiet and all is here, then let the topics accept writes.",
+      "Wait until writes to the source have stopped and everything is copied. Then stop mirroring, and let the topics accept writes.",
       "Without --timeout, it waits for up to 90 seconds."
     },
     abbreviateSynopsis = true,
@@ -67,7 +67,7 @@ final class PromoteMirror implements Callable<Integer> {
   @Option(
       names = "--topics",
       paramLabel = "REGEX",
-      description = "Topics to promote. Default: all.")
+      description = "Promote the topics whose whole name matches. Default: all.")
   private String pattern = ".*";
 
   @Option(

@@ -35,8 +35,7 @@ final class SourceOptions {
       paramLabel = "FILE",
       description =
           "TLS and login at the source, as properties of Kafka's clients: PLAIN, SCRAM, or a"
-              + " client certificate. The password may be a reference such as $${env:NAME}: brokers"
-              + " resolve it, and for verify this machine.")
+              + " client certificate. The password may be a reference such as $${env:NAME}. The brokers resolve the reference; 'verify' resolves it on this machine.")
   private Path file;
 
   boolean isGiven() {

@@ -44,11 +44,11 @@ import picocli.CommandLine.Parameters;
       "  gofka profiles use prod"
     })
 public final class ProfilesCommand implements Callable<Integer> {
-  public static final String SUMMARY = "List, add and remove names for clusters and their logins.";
+  public static final String SUMMARY = "Save a cluster's address and login under a name.";
 
   @Mixin private CommandOutput output;
 
-  @Option(names = "--names", description = "Print only the names, one a line.")
+  @Option(names = "--names", description = "Print only the names, one per line.")
   private boolean names;
 
   private record Line(String name, boolean isDefault, CommandConfig config) {

@@ -25,13 +25,13 @@ public final class FormatOptions {
       names = "--value-format",
       paramLabel = "FORMAT",
       defaultValue = "auto",
-      description = "The same for values.")
+      description = "Format of values; see --key-format.")
   private DataFormat value;
 
   @Option(
       names = "--null",
       paramLabel = "TEXT",
-      description = "What stands for no key, or for no value, as in a tombstone.")
+      description = "The text that stands for a null key, or a null value (a tombstone).")
   private String nullText;
 
   public Optional<String> separator() {

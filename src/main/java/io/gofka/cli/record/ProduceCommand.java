@@ -115,7 +115,8 @@ public final class ProduceCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (key != null && (readsJson() || formats.separator().isPresent())) {
-      throw connection.mistake("--key is for lines that have no keys of their own: leave it out");
+      throw connection.mistake(
+          "--key is for lines that have no keys of their own: leave out --key");
     }
     if (whole && formats.separator().isPresent()) {
       throw connection.mistake("--whole sends one value: give its key by --key");

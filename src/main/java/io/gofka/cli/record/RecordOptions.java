@@ -31,7 +31,7 @@ final class RecordOptions {
   @Option(
       names = "--timestamp",
       paramLabel = "TIME",
-      description = "When it happened, such as 2026-01-01T09:14. Default: now.")
+      description = "Timestamp of the records, such as 2026-01-01T09:14. Default: now.")
   private String timestamp;
 
   /** Makes records as another format does, and adds what the options say. */

@@ -26,25 +26,45 @@ final class SchemaOptions {
       description = "Values are JSON, and are encoded by the latest schema of TOPIC-value.")
   private boolean value;
 
-  @Option(names = "--value-subject", paramLabel = "SUBJECT", description = "By this subject.")
+  @Option(
+      names = "--value-subject",
+      paramLabel = "SUBJECT",
+      description = "Take the schema from this subject.")
   private String valueSubject;
 
-  @Option(names = "--value-version", paramLabel = "N", description = "By this version.")
+  @Option(
+      names = "--value-version",
+      paramLabel = "N",
+      description = "Use this version of the schema.")
   private Integer valueVersion;
 
-  @Option(names = "--value-message", paramLabel = "NAME", description = "As this Protobuf message.")
+  @Option(
+      names = "--value-message",
+      paramLabel = "NAME",
+      description = "Encode as this Protobuf message.")
   private String valueMessage;
 
-  @Option(names = "--key-schema", description = "The same for keys, by TOPIC-key.")
+  @Option(
+      names = "--key-schema",
+      description = "Keys are JSON, and are encoded by the latest schema of TOPIC-key.")
   private boolean key;
 
-  @Option(names = "--key-subject", paramLabel = "SUBJECT", description = "By this subject.")
+  @Option(
+      names = "--key-subject",
+      paramLabel = "SUBJECT",
+      description = "Take the schema from this subject.")
   private String keySubject;
 
-  @Option(names = "--key-version", paramLabel = "N", description = "By this version.")
+  @Option(
+      names = "--key-version",
+      paramLabel = "N",
+      description = "Use this version of the schema.")
   private Integer keyVersion;
 
-  @Option(names = "--key-message", paramLabel = "NAME", description = "As this Protobuf message.")
+  @Option(
+      names = "--key-message",
+      paramLabel = "NAME",
+      description = "Encode as this Protobuf message.")
   private String keyMessage;
 
   /**

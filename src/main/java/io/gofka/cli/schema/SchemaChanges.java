@@ -23,13 +23,17 @@ final class SchemaChanges {
 
   @Command(name = "set", description = "Set the compatibility level or the mode, and show both.")
   static final class Configure extends SchemaAction {
-    @Parameters(paramLabel = "SUBJECT", arity = "0..1", description = "Default: the registry.")
+    @Parameters(
+        paramLabel = "SUBJECT",
+        arity = "0..1",
+        description = "The subject to change. Default: the whole registry.")
     private Optional<String> subject = Optional.empty();
 
     @Option(
         names = "--compatibility",
         paramLabel = "COMPATIBILITY",
-        description = "BACKWARD, FORWARD, FULL, each also with _TRANSITIVE; NONE, or DEFAULT.")
+        description =
+            "BACKWARD, FORWARD, FULL, each also with _TRANSITIVE; or NONE. DEFAULT removes a subject's own level.")
     private Optional<String> level = Optional.empty();
 
     @Option(
@@ -71,7 +75,7 @@ final class SchemaChanges {
 
   @Command(
       name = "take-over",
-      description = "Write to a topic _schemas that another registry wrote, after asking.")
+      description = "Make Gofka the writer of another registry's topic _schemas, after asking.")
   static final class TakeOver extends Confirmed {
     @Override
     int run(Registry registry) {
@@ -90,7 +94,9 @@ final class SchemaChanges {
     @Parameters(index = "1", paramLabel = "VERSION", arity = "0..1", description = "Default: all.")
     private Integer version;
 
-    @Option(names = "--permanent", description = "Also forget the schemas of their ids.")
+    @Option(
+        names = "--permanent",
+        description = "Delete for good. Records with these schemas may become unreadable.")
     private boolean permanent;
 
     @Override

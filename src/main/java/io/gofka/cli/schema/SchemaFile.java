@@ -43,7 +43,7 @@ abstract class SchemaFile extends SchemaAction {
       names = "--reference",
       paramLabel = "NAME=SUBJECT:VERSION",
       description =
-          "A type, import or $ref that it uses. Default: the subject NAME, latest version.")
+          "A type, import or $ref that the schema uses. Default: the subject NAME, latest version.")
   private List<String> references = List.of();
 
   final Draft draft() {
@@ -71,7 +71,7 @@ abstract class SchemaFile extends SchemaAction {
     @Option(
         names = "--against",
         paramLabel = "VERSION",
-        description = "Default: those that the level names.")
+        description = "Check against this version. Default: the compatibility level decides.")
     private Integer version;
 
     @Override
@@ -84,10 +84,16 @@ abstract class SchemaFile extends SchemaAction {
 
   @Command(name = "register", description = "Register a schema as a subject's next version.")
   static final class Register extends SchemaFile {
-    @Option(names = "--id", paramLabel = "ID", description = "Its id, in the mode IMPORT.")
+    @Option(
+        names = "--id",
+        paramLabel = "ID",
+        description = "The schema's id; needs the mode IMPORT.")
     private Integer id;
 
-    @Option(names = "--as-version", paramLabel = "VERSION", description = "Its version, likewise.")
+    @Option(
+        names = "--as-version",
+        paramLabel = "VERSION",
+        description = "The schema's version; needs the mode IMPORT.")
     private Integer version;
 
     @Override

@@ -79,7 +79,10 @@ public final class SchemasCommand extends SchemaAction {
 
   @Command(name = "list", description = "List the subjects with their latest versions.")
   static final class ListSubjects extends SchemaAction {
-    @Parameters(paramLabel = "PREFIX", arity = "0..1", description = "The start of their names.")
+    @Parameters(
+        paramLabel = "PREFIX",
+        arity = "0..1",
+        description = "Only subjects that begin with this.")
     private String prefix = "";
 
     @Option(names = "--names", description = "Print only the names of the subjects.")

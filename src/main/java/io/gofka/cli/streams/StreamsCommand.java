@@ -60,7 +60,7 @@ public final class StreamsCommand implements Callable<Integer> {
 
   /** How to list. */
   private static final class ListOptions {
-    @Option(names = "--names", description = "Print only the names, one a line.")
+    @Option(names = "--names", description = "Print only the names, one per line.")
     private boolean onlyNames;
 
     int run(ClientConnection connection) {

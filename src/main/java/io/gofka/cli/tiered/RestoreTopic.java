@@ -58,7 +58,7 @@ final class RestoreTopic implements Callable<Integer> {
   @Option(
       names = {"-c", "--config"},
       paramLabel = "NAME=VALUE",
-      description = "A setting in place of the stored one. May be repeated.")
+      description = "Overrides a stored setting of the topic. May be repeated.")
   private List<String> settings = List.of();
 
   @Option(

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {VerifyTopic.class, RestoreTopic.class, ClaimCommand.class, HelpCommand.class},
     footer = {"", "Examples:", "  gofka tiered clicks", "  gofka tiered restore clicks"})
 public final class TieredCommand implements Callable<Integer> {
-  public static final String SUMMARY = "Show what topics have in the bucket, and restore them.";
+  public static final String SUMMARY = "Show, verify and restore topics in tiered storage.";
 
   /** How long a broker waits for its check of the bucket. */
   private static final int CHECK_MS = 3_000;
@@ -31,7 +31,7 @@ public final class TieredCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "TOPIC",
       arity = "0..1",
-      description = "Show the partitions of this one.")
+      description = "Show the partitions of this topic.")
   private String topic;
 
   /**

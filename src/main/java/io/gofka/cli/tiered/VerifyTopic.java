@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code gofka tiered verify}. */
 @Command(
     name = "verify",
-    description = "Check that the bucket has all objects of a topic; ends with 1 if not.",
+    description = "Check that the bucket has all objects of a topic; exit code 1 if not.",
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n")
 final class VerifyTopic implements Callable<Integer> {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
     name = "add-partitions",
     description = {
       "Add partitions to a topic.",
-      "New records of a key may then go to another partition than its older ones."
+      "New records of a key may then go to another partition than its older records."
     },
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n")
@@ -26,14 +26,14 @@ final class AddPartitions implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "TOPIC", description = "Its name.")
+  @Parameters(paramLabel = "TOPIC", description = "Name of the topic.")
   private String name;
 
   @Option(
       names = {"-p", "--partitions"},
       paramLabel = "N",
       required = true,
-      description = "How many it shall have, with those that it has now.")
+      description = "The new total number of partitions.")
   private int partitions;
 
   @Override

@@ -34,19 +34,19 @@ final class CreateTopic implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "TOPIC", description = "Its name.")
+  @Parameters(paramLabel = "TOPIC", description = "Name of the topic.")
   private String name;
 
   @Option(
       names = {"-p", "--partitions"},
       paramLabel = "N",
-      description = "Number of partitions. Default: what the brokers are set to.")
+      description = "Number of partitions. Default: the brokers' num.partitions.")
   private Integer partitions;
 
   @Option(
       names = {"-r", "--replicas", "--replication-factor"},
       paramLabel = "N",
-      description = "Replicas of each partition. Default: what the brokers are set to.")
+      description = "Replicas of each partition. Default: the brokers' default.replication.factor.")
   private Integer replicas;
 
   @Option(

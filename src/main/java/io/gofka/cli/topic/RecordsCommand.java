@@ -31,7 +31,7 @@ public final class RecordsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw connection.mistake(
-        "Say what to do, for instance 'gofka records delete orders --before 1d'");
+        "Give a subcommand, for instance 'gofka records delete orders --before 1d'");
   }
 
   /** {@code gofka records delete}. */
@@ -49,7 +49,7 @@ public final class RecordsCommand implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private PlanOptions options;
 
-    @Parameters(paramLabel = "TOPIC", description = "Its name.")
+    @Parameters(paramLabel = "TOPIC", description = "Name of the topic.")
     private String topic;
 
     @Option(

@@ -25,7 +25,7 @@ final class SetReplicas implements Callable<Integer> {
   @Mixin private PlanOptions plan;
   @Mixin private RunOptions run;
 
-  @Parameters(paramLabel = "TOPIC", description = "Its name.")
+  @Parameters(paramLabel = "TOPIC", description = "Name of the topic.")
   private String name;
 
   @Option(

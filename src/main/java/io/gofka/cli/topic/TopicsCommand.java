@@ -70,10 +70,12 @@ public final class TopicsCommand implements Callable<Integer> {
 
   /** What to list, and how. */
   private static final class ListOptions {
-    @Option(names = "--internal", description = "Also list the topics that Kafka uses itself.")
+    @Option(
+        names = "--internal",
+        description = "Also list internal topics, such as __consumer_offsets.")
     private boolean internal;
 
-    @Option(names = "--names", description = "Print only the names, one a line.")
+    @Option(names = "--names", description = "Print only the names, one per line.")
     private boolean onlyNames;
 
     int run(ClientConnection connection) {

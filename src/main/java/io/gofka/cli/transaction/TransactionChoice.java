@@ -19,7 +19,7 @@ final class TransactionChoice {
   @Option(
       names = "--producer-id",
       paramLabel = "NUMBER",
-      description = "The transaction of this producer; for one without a transactional id.")
+      description = "Choose the transaction by its producer id, if it has no transactional id.")
   private List<Long> producerIds = List.of();
 
   boolean isEmpty() {

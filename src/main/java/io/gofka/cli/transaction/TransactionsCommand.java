@@ -42,12 +42,13 @@ public final class TransactionsCommand implements Callable<Integer> {
 
   /** How to list. */
   private static final class ListOptions {
-    @Option(names = "--names", description = "Print only the transactional ids, one a line.")
+    @Option(names = "--names", description = "Print only the transactional ids, one per line.")
     private boolean onlyNames;
 
     @Option(
         names = "--hanging",
-        description = "Only those that are open for over a minute, or that no coordinator knows.")
+        description =
+            "Only transactions that are open for over a minute, or that no coordinator knows.")
     private boolean onlyHanging;
 
     int run(ClientConnection connection) {

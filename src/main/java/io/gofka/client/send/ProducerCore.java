@@ -282,8 +282,7 @@ final class ProducerCore {
     }
     if (startedMs(buffer.waiting()) <= startedMs) {
       failWaiting(
-          expired(buffer.waiting(), startedMs),
-          late("the buffer (buffer.memory) has had no room", ""));
+          expired(buffer.waiting(), startedMs), late("the buffer (buffer.memory) stayed full", ""));
     }
   }
 

@@ -83,6 +83,10 @@ export const loading = (rows = 6) => html`<div class="pad load" aria-busy="true"
 export const empty = (title, sentence, command, buttons = nothing) => html`<div class="empty"><h3>${title}</h3><p class="quiet">${sentence}</p>
   ${command ? html`<pre tabindex="0">${command}</pre>` : nothing}<div class="bar">${command ? html`<button class="btn" type="button" data-offline @click=${() => copy(command)}>Copy</button>` : nothing}${buttons}</div></div>`;
 
+/** A link to the manual, such as `groups#assignors`. It opens in a new tab, so the cluster stays in view. */
+export const manual = (section, text = 'Read the manual') =>
+  html`<a class="help" href=${`/manual/${section}`} target="_blank">${text}</a>`;
+
 /** What did not happen (bold), why, and the next step. `kind` is bad or warn. */
 export const note = (kind, what, why = '', button = nothing) => html`<p class="note ${kind}" role="alert"><span><b>${what}</b> ${why}</span>${button}</p>`;
 

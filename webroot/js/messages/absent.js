@@ -2,7 +2,7 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { now } from '../feed.js';
 import { ago, count, plural } from '../format.js';
-import { empty, note, sentences } from '../parts.js';
+import { empty, manual, note, sentences } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { sendButton } from '../topic.js';
 import { addressOfTransaction } from '../transaction.js';
@@ -44,7 +44,7 @@ export function gaps(name, query, found, isEmpty) {
 export function whyEmpty(name, topic, query, found) {
   const { total, records, held, deleted, offline = [] } = found;
   const all = html`<a class="btn" href=${messagesAt(name, looks(query))}>Show all records</a>`;
-  const send = (title, sentence) => (topic.mirror ? empty(isTail(query) ? title : 'No record is here.', `Only the mirror ${topic.mirror.name} writes to this topic.`) : empty(title, sentence, `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, sendButton(name, topic)));
+  const send = (title, sentence) => (topic.mirror ? empty(isTail(query) ? title : 'No record is here.', `Only the mirror ${topic.mirror.name} writes to this topic.`, '', manual('mirror')) : empty(title, sentence, `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, [sendButton(name, topic), manual('dashboard#send-records')]));
   if (isTail(query)) return send('Waiting for new records.', 'Send one from here, or from a terminal:');
   if (isFiltered(query) && records) {
     const wanted = [query.q && `contains “${query.q}”`, query.key && `has the key “${query.key}”`, query.filter && `matches ${query.filter}`].filter(Boolean).join(' and ');
@@ -53,7 +53,7 @@ export function whyEmpty(name, topic, query, found) {
   }
   if (total) return empty('No record is left in this range.', `Its ${plural(total, 'offset')} ${total === 1 ? 'is' : 'are'} markers of transactions, ${query.isolation === 'read_uncommitted' ? '' : 'aborted records, '}or removed by compaction.`, '', query.isolation === 'read_uncommitted' ? nothing : uncommitted(name, query));
   const others = offline.length ? html` ${withoutLeader(offline)}` : nothing;
-  if (held) return empty(heldBack(found), html`${holders(found)}${others}`, '', uncommitted(name, query));
+  if (held) return empty(heldBack(found), html`${holders(found)}${others}`, '', [uncommitted(name, query), manual('dashboard#transactions')]);
   if (offline.length) return empty(withoutLeader(offline), `The list fills when a broker with a replica is back.${query.p || offline.length === topic.partitions ? '' : ' The other partitions have no records in this range.'}`, '', query.p ? all : nothing);
   if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'Others are outside of it.' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
   if (deleted) return send('All records were deleted.', `Retention or a request has removed ${plural(deleted, 'offset')}. Send a new record from here, or from a terminal:`);

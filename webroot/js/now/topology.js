@@ -3,7 +3,7 @@ import { html, svg, nothing } from '/lib/lit-html/lit-html.js';
 import { chaos, remaining } from '../dock.js';
 import { now } from '../feed.js';
 import { ago, count, plural, size } from '../format.js';
-import { css, empty, ring, state } from '../parts.js';
+import { css, empty, manual, ring, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { openMenu } from '../menu.js';
 
@@ -128,7 +128,7 @@ export function topology(view) {
     <div class="quorum" ${css({ '--n': Math.min(controllers.length, 5) || 1 })}>${controllers.map(one => controller(one, view.term))}</div>
     ${rows ? html`<div class="gap"></div>` : wires(controllers, brokers)}
     <div class="nodes ${rows ? 'slims' : ''}" ${css({ '--n': Math.min(brokers.length, MOST_IN_ROW) || 1 })}>${brokers.map(rows ? row : broker)}</div>
-    ${view.topics ? legend : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t first -P`, html`<a class="btn main" href="#create">Create topic</a>`)}
+    ${view.topics ? legend : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t first -P`, html`<a class="btn main" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}
     ${view.moreTopics && !rows ? html`<p class="small quiet more"><a href="/topics">${plural(view.moreTopics, 'more topic')}</a></p>` : nothing}
   </div>`;
 }

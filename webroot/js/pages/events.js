@@ -3,7 +3,7 @@ import { html, render, nothing, svg } from '/lib/lit-html/lit-html.js';
 import { keep } from '../app.js';
 import { call, events as feed, live, now, watch } from '../feed.js';
 import { ageToX, clock, count, moment as fullTime, plural, span, zone } from '../format.js';
-import { css, empty, health, linked, listedTime, state } from '../parts.js';
+import { css, empty, health, linked, listedTime, manual, state } from '../parts.js';
 import { isHeld } from '../steady.js';
 
 export const title = 'Events';
@@ -168,7 +168,7 @@ export function open(main, { query }) {
     // Nothing moves under the pointer: new events wait until it has left the list.
     if (!isHeld(main.querySelector('#list')) || rows.length < shownRows.length || at !== undefined || !shownRows.length) shownRows = rows;
     const current = at === undefined ? undefined : shownRows.find(event => event.at <= at);
-    return shownRows.length ? shownRows.map(event => row(event, current)) : html`<li>${about || word ? empty('Nothing like that happened.', 'Choose “everything” and clear the text to see all events.') : empty('Nothing has happened yet.', 'Leaders that move, brokers that come and go, new topics and changed settings appear here.')}</li>`;
+    return shownRows.length ? shownRows.map(event => row(event, current)) : html`<li>${about || word ? empty('Nothing like that happened.', 'Choose “everything” and clear the text to see all events.') : empty('Nothing has happened yet.', 'Leaders that move, brokers that come and go, new topics and changed settings appear here.', '', manual('dashboard#events'))}</li>`;
   }
 
   function sentence(picture, end) {

@@ -7,7 +7,7 @@ import { go, keep } from '../app.js';
 import { call, watch } from '../feed.js';
 import { count, plural, short, span } from '../format.js';
 import { axis, brief, late, reachOf, sentence, spark, stretch } from '../lag.js';
-import { empty, health, note, partition, state as stateWord, toast } from '../parts.js';
+import { empty, health, manual, note, partition, state as stateWord, toast } from '../parts.js';
 import { GroupMove } from '../groupmove.js';
 import { noOwner, offsets } from '../offsets.js';
 import { rebalances } from '../rebalances.js';
@@ -95,7 +95,7 @@ export function open(main, place) {
   const listing = () => html`${isLong() || query.q || query.show ? html`<div class="bar"><label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter('q', 'page')}></label>
       <span class="seg" role="group" aria-label="Which groups">${filters.map(([show, name]) => html`<button type="button" aria-pressed=${(query.show ?? '') === show} @click=${() => go(address({ show, page: '' }))}>${name}</button>`)}</span></div>` : nothing}
     <section class="panel">${list.found ? table() : list.groups ? empty('No group is like this.', 'The list is filtered.', '', html`<a class="btn" href=${address({ q: '', show: '', page: '' })}>Show all groups</a>`)
-      : empty('No group yet.', 'Add one here, or start a consumer in a terminal:', `kcat -b ${bootstrap()} -G my-group TOPIC`, html`<a class="btn" href="#group">Add group</a>`)}</section>
+      : empty('No group yet.', 'Add one here, or start a consumer in a terminal:', `kcat -b ${bootstrap()} -G my-group TOPIC`, html`<a class="btn" href="#group">Add group</a>${manual('getting-started#continue-as-a-consumer-group')}`)}</section>
     ${list.pages > 1 ? pages(list, PAGE_ROWS, list.found, 'page', 'Pages of the list') : nothing}`;
 
   const details = () => html`<div class="stack" id="details">${application.panels(main.querySelector('.hero')?.clientWidth, (state, rows) => pages(state, rows, state.rows, 'tasks', 'Pages of tasks'))}

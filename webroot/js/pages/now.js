@@ -4,7 +4,7 @@ import { keep } from '../app.js';
 import { chaos } from '../dock.js';
 import { watch } from '../feed.js';
 import { plural, span } from '../format.js';
-import { empty, happened, health, linked, newRows, state } from '../parts.js';
+import { empty, happened, health, linked, manual, newRows, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
 import { partitions } from '../now/partitions.js';
@@ -51,7 +51,7 @@ export function open(main, { query }) {
     const events = steadyEvents.arrange(view.events, event => `${event.at} ${event.text}`, isHeld(main.querySelector('#events')));
     render(html`
       <section class="hero">
-        ${health(level, linked(said, { group, topic }), linked(rest, { group, topic }))}
+        ${health(level, linked(said, { group, topic }), html`${linked(rest, { group, topic })} ${view.health.manual ? manual(view.health.manual, 'What to do') : nothing}`)}
         <div class="bar actions"><a class="btn" href="#create">Create topic</a><a class="btn" href="#send">Send message</a>${chaos.allowed ? html`<a class="btn break" href="/chaos">Break something</a>` : nothing}</div>
       </section>
       ${traffic(view.traffic)}
@@ -64,7 +64,7 @@ export function open(main, { query }) {
         <div class="stack fit">
           <section class="panel"><header><h2>Furthest behind</h2><a class="push small quiet" href="/groups">All groups</a></header>
             ${groups.length ? html`<ul class="rows" id="behind">${groups.map(laggard)}</ul>`
-              : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', `kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`)}</section>
+              : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', `kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`, manual('getting-started#continue-as-a-consumer-group'))}</section>
           <section class="panel"><header><h2>What changed</h2>${newRows(steadyEvents, draw)}<a class="push small quiet" href="/events">All events</a></header>
             ${events.length ? html`<ul class="rows" id="events">${events.map(happened)}</ul>` : html`<p class="pad quiet">Nothing since this page is watched.</p>`}</section>
         </div>

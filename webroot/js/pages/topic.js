@@ -3,7 +3,7 @@ import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { call, watch } from '../feed.js';
 import { ago, count, plural, size, span } from '../format.js';
 import { Moves, planning } from '../moves.js';
-import { css, empty, health, note, partition, sentences, state as stateWord, toast } from '../parts.js';
+import { css, empty, health, manual, note, partition, sentences, state as stateWord, toast } from '../parts.js';
 import { Settings } from '../settings.js';
 import { bootstrap } from '../shell.js';
 import { addressOf, kept, mirrorLag, sendButton, tabs, trouble, withQuery } from '../topic.js';
@@ -57,7 +57,7 @@ export function open(main, place) {
   function sentence() {
     const wrong = trouble(name, state);
     if (wrong) return health(state.level, ...wrong);
-    if (state.tiered?.fails) return health('warn', name, 'Its tiered storage fails.');
+    if (state.tiered?.fails) return health('warn', name, html`Its tiered storage fails. ${manual('tiered#when-something-fails', 'What to do')}`);
     if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${state.mirror.state.split(':')[0]}.`);
     const rest = state.records === 0 ? 'It is empty.' : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
       : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : plural(state.records, 'record')}, kept for ${kept(state)}. Nobody writes now.`;

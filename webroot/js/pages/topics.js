@@ -5,7 +5,7 @@ import { go, keep } from '../app.js';
 import { watch } from '../feed.js';
 import { count, NB, plural, size } from '../format.js';
 import { Moves } from '../moves.js';
-import { css, empty, health, state as stateWord } from '../parts.js';
+import { css, empty, health, manual, state as stateWord } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
 import { addressOf, kept, mirrorLag, withQuery } from '../topic.js';
@@ -46,7 +46,7 @@ export function open(main, { query: asked }) {
     ${moves.panel()}
     ${state.topics > 10 || query.q ? html`<label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter}></label>` : nothing}
     <section class="panel">${state.found ? list() : query.q ? empty(`No topic has “${query.q}” in its name.`, 'The list is filtered by name.', '', html`<a class="btn" href=${address({ q: '' })}>Show all topics</a>`)
-      : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>`)}</section>
+      : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>
     ${state.pages > 1 ? pages() : nothing}
     ${state.own ? html`<a class="btn bare tiny left" href=${address({ own: query.own ? '' : '1' })}>${query.own ? 'Hide' : 'Show'} the cluster’s own topics</a>` : nothing}`;
 

@@ -6,7 +6,7 @@ import { go } from '../app.js';
 import { call, now, watch } from '../feed.js';
 import { count, plural, span } from '../format.js';
 import { axis, stretch } from '../lag.js';
-import { empty, health, note, partition, sentences, state as stateWord, toast } from '../parts.js';
+import { empty, health, manual, note, partition, sentences, state as stateWord, toast } from '../parts.js';
 import { rights } from '../rights.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
@@ -39,7 +39,7 @@ export function open(main, place) {
     const key = chosen ?? view.order[0], one = view.rows[key];
     return html`<section class="hero">${health(undefined, ...sentence(view, now()))}</section>
       ${view.silent.length ? note('warn', `The transactions of ${view.silent.join(', ')} are missing here.`, 'Such a broker is starting, does not answer, or runs an older release.') : nothing}
-      <section class="panel">${view.order.length ? table(key) : empty('Open transactions of all brokers appear here.', 'A producer needs a transactional.id to write in transactions. To begin one from a terminal:', `kcat -b ${bootstrap()} -t TOPIC -P -X transactional.id=first`)}</section>
+      <section class="panel">${view.order.length ? table(key) : empty('Open transactions of all brokers appear here.', 'A producer needs a transactional.id to write in transactions. To begin one from a terminal:', `kcat -b ${bootstrap()} -t TOPIC -P -X transactional.id=first`, manual('transactions'))}</section>
       <div class="cols"><div class="stack">${one ? heldBack(one, view.details[key]) : chosen ? gone() : nothing}${view.ended.length ? ended() : nothing}</div>
         <div class="stack">${one ? endIt(one, key) : nothing}</div></div>`;
   }

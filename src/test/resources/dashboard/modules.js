@@ -3,6 +3,8 @@ const [format, changes, steady, traffic, parts] = await Promise.all(
   ['format', 'changes', 'steady', 'now/traffic', 'parts'].map(name => import(`/js/${name}.js`)));
 const lit = await import('/lib/lit-html/lit-html.js');
 
+const { markdown } = await import('/js/markdown.js');
+
 const tests = {};
 const plain = value => typeof value === 'string' ? value.replaceAll('\u00a0', ' ') : value;
 const equal = (expected, actual) => {
@@ -117,6 +119,18 @@ tests['names in sentences become links'] = () => {
   const links = template => typeof template === 'string' ? template : template.strings.reduce((text, part, i) => text + part + (i < template.values.length ? links(template.values[i]) : ''), '');
   equal('Broker 3 leads <a href=/topics/orders>orders</a>-2 again', links(parts.linked('Broker 3 leads orders-2 again', { topic: 'orders' })));
   equal('pre-orders is new', links(parts.linked('pre-orders is new', { topic: 'orders' })));
+};
+
+tests['the manual is drawn from Markdown, and other markup stays text'] = () => {
+  const box = document.createElement('div');
+  lit.render(markdown([
+    "## What's new?", '**[a](groups.md#assignors)** [b](../pom.xml) <img src=x>', '- c\n  d\n- `*e*`',
+    '| f |\n| --- |\n| `g \\| h` |', '```sh\n# i\n\nj\n```'].join('\n\n')), box);
+  const texts = selector => [...box.querySelectorAll(selector)].map(each => each.textContent.trim());
+  equal(["What's new?"], texts('h2#whats-new'));
+  equal(['a b <img src=x>'], texts('p'));
+  equal(['/manual/groups#assignors'], [...box.querySelectorAll('a')].map(link => link.getAttribute('href')));
+  equal(['c\n  d', '*e*', 'g | h', '# i\n\nj'], texts('li, td, pre'));
 };
 
 const results = {};

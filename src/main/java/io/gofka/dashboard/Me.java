@@ -27,7 +27,7 @@ final class Me {
         "/me",
         Access.FIGURES,
         Permission.NONE,
-        "What those who can open this page may do.",
+        "What the caller may do at this node.",
         List.of(),
         request -> Future.succeededFuture(answer(settings, request.caller())));
   }

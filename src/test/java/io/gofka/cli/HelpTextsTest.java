@@ -22,7 +22,7 @@ class HelpTextsTest {
   private static final Set<String> LOCAL =
       Set.of("gofka", "server", "version", "help", "completion", "certs", "demo", "chaos");
 
-  private static List<CommandLine> commands() {
+  static List<CommandLine> commands() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     ServerRunner runner =
         new ServerRunner(

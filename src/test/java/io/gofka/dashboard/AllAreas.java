@@ -2,6 +2,7 @@ package io.gofka.dashboard;
 
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.login.TestLogins;
 import io.gofka.log.message.LogShards;
@@ -10,12 +11,20 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The areas of a node, in an empty cluster. */
-final class AllAreas {
+public final class AllAreas {
   private AllAreas() {}
 
-  static List<Area> create(Vertx vertx) {
+  public static List<Call> calls(List<Area> areas) {
+    Call me = Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), ""));
+    return Stream.concat(Stream.of(me), areas.stream().flatMap(area -> area.calls().stream()))
+        .toList();
+  }
+
+  public static List<Area> create(Vertx vertx) {
     TestCluster cluster = new TestCluster();
     Extension chaos = new ChaosExtension(true, Optional.empty());
     return Areas.create(

@@ -15,7 +15,6 @@ import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -213,10 +212,7 @@ class RequiredPermissionsTest {
   }
 
   private List<Call> calls() {
-    List<Call> calls = new ArrayList<>();
-    calls.add(Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), "")));
-    areas.forEach(area -> calls.addAll(area.calls()));
-    return calls;
+    return AllAreas.calls(areas);
   }
 
   private Call call(String name) {

@@ -24,10 +24,8 @@ class ArchitecturePageTest {
   /** {@code Segment}, or {@code LogAddresses.LOG_APPEND} for something in a class. */
   private static final Pattern NAME = Pattern.compile("([A-Z][A-Za-z]+)(?:\\.([A-Za-z_]+))?");
 
-  private static final Pattern PARTICIPANT = Pattern.compile("participant \\w+ as (\\w+)");
-
-  /** Those in the diagram that are no classes. */
-  private static final List<String> OUTSIDE = List.of("Client", "Followers");
+  /** A class in the diagram, after its arrow. */
+  private static final Pattern PARTICIPANT = Pattern.compile("[⇄→] ([A-Z]\\w+)");
 
   @Test
   void everyClassThatIsNamedExists() throws IOException {
@@ -38,7 +36,6 @@ class ArchitecturePageTest {
     while (participant.find()) {
       names.add(participant.group(1));
     }
-    names.removeAll(OUTSIDE);
     List<String> missing = new ArrayList<>();
     int found = 0;
     for (String name : names) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Links within the documentation lead to files and headings that exist. */
@@ -51,6 +52,24 @@ class LinksTest {
       }
     }
     assertEquals(List.of(), missing);
+  }
+
+  @Test
+  void everyLinkOfTheDashboardToTheManualResolves() throws IOException {
+    Pattern call = Pattern.compile("(?:\\bm|withM)anual\\(\\s*['\"]([^'\"#]+)([^'\"]*)");
+    List<String> links = new ArrayList<>();
+    for (String folder : List.of("webroot/js", "src/main/java/io/gofka/dashboard")) {
+      try (Stream<Path> files = Files.walk(Path.of(folder))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          call.matcher(Files.readString(file))
+              .results()
+              .forEach(link -> links.add(link.group(1) + ".md" + link.group(2)));
+        }
+      }
+    }
+    assertTrue(links.size() > 15, "only " + links);
+    links.removeIf(link -> resolves(Path.of("docs/dashboard.md"), link));
+    assertEquals(List.of(), links);
   }
 
   private static boolean resolves(Path page, String link) {

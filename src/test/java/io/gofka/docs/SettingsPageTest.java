@@ -28,10 +28,7 @@ class SettingsPageTest {
 
   @Test
   void pageExplainsEverySettingAsItsDefinitionDoes() throws IOException {
-    if (Boolean.getBoolean("gofka.rewrite")) {
-      Files.writeString(PAGE, SettingsPage.render());
-    }
-    assertEquals(SettingsPage.render(), Files.readString(PAGE));
+    GeneratedPage.assertCurrent(PAGE, SettingsPage.render());
   }
 
   @Test

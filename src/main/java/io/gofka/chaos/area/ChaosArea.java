@@ -83,7 +83,7 @@ public final class ChaosArea implements Area {
             "/faults/{id}",
             Access.COMMAND,
             Permission.FAULTS,
-            "Ends a fault. One that has ended already is no error.",
+            "Ends a fault. It is no error if the fault has already ended.",
             List.of(
                 Field.required("id", Field.Type.TEXT, "As POST /faults has answered."),
                 Field.optional("told", Field.Type.TRUTH, "Set by a node that passes this on.")),

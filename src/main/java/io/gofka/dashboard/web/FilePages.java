@@ -23,16 +23,22 @@ final class FilePages {
   private static final String PAGE = "/index.html";
   private static final String LOGIN_FORM = "/login.html";
 
-  /** Files are at the top, or below one of two folders; topics may have names like files. */
+  /** Files are at the top, or below one of three folders; topics may have names like files. */
   private static final Pattern FILE =
-      Pattern.compile("/(?:(?:js|lib)/(?:[a-z][a-z0-9.@-]*/)*)?[a-z][a-z.-]*\\.([a-z]+)");
+      Pattern.compile("/(?:(?:js|lib|manual)/(?:[a-z][a-z0-9.@-]*/)*)?[a-z][a-z.-]*\\.([a-z]+)");
 
   private static final Map<String, String> TYPES =
       Map.of(
-          "html", "text/html; charset=utf-8",
-          "css", "text/css; charset=utf-8",
-          "js", "text/javascript; charset=utf-8",
-          "svg", "image/svg+xml");
+          "html",
+          "text/html; charset=utf-8",
+          "css",
+          "text/css; charset=utf-8",
+          "js",
+          "text/javascript; charset=utf-8",
+          "md",
+          "text/markdown; charset=utf-8",
+          "svg",
+          "image/svg+xml");
 
   /** No page is so deep; the bound is for the variants that stay in memory. */
   private static final int MAX_DEPTH = 8;

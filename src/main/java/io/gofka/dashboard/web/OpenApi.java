@@ -78,7 +78,7 @@ final class OpenApi {
             .put("summary", call.summary())
             .put("description", needs(call.access()))
             .put("parameters", parameters)
-            .put("responses", responses());
+            .put("responses", responses(call.name()));
     if (!call.method().equals("GET")) {
       JsonObject schema =
           new JsonObject()
@@ -94,6 +94,7 @@ final class OpenApi {
   }
 
   private static JsonObject describe(ViewType view) {
+    String id = "view." + view.name();
     JsonObject query =
         new JsonObject()
             .put("name", "query")
@@ -107,11 +108,15 @@ final class OpenApi {
                     .put("type", "object")
                     .put("additionalProperties", new JsonObject().put("type", "string")));
     return new JsonObject()
-        .put("operationId", "view." + view.name())
-        .put("summary", "The current state of the view " + view.name() + ".")
+        .put("operationId", id)
+        .put(
+            "summary",
+            AnswerDescription.of(id)
+                .flatMap(AnswerDescription::summary)
+                .orElse("The current state of the view " + view.name() + "."))
         .put("description", needs(view.access()))
         .put("parameters", new JsonArray().add(query))
-        .put("responses", responses());
+        .put("responses", responses(id));
   }
 
   private static String needs(Access access) {
@@ -135,13 +140,30 @@ final class OpenApi {
     };
   }
 
-  private static JsonObject responses() {
+  private static JsonObject answerSchema(String operationId) {
+    JsonObject schema = JsonObject.of("type", "object");
+    AnswerDescription.of(operationId)
+        .ifPresent(answer -> schema.put("properties", properties(answer)));
+    return schema;
+  }
+
+  private static JsonObject properties(AnswerDescription answer) {
+    JsonObject properties = new JsonObject();
+    for (AnswerDescription.Property property : answer.properties()) {
+      properties.put(
+          property.name(),
+          JsonObject.of("type", property.type(), "description", property.meaning()));
+    }
+    return properties;
+  }
+
+  private static JsonObject responses(String operationId) {
     return new JsonObject()
         .put(
             "200",
             new JsonObject()
                 .put("description", "The answer")
-                .put("content", json(new JsonObject().put("type", "object"))))
+                .put("content", json(answerSchema(operationId))))
         .put("default", new JsonObject().put("$ref", "#/components/responses/Error"));
   }
 

@@ -2,11 +2,10 @@ package io.gofka.client.facade;
 
 import static io.gofka.docs.MarkdownTable.code;
 import static io.gofka.docs.MarkdownTable.prose;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.docs.GeneratedPage;
 import io.gofka.docs.MarkdownTable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -43,10 +42,7 @@ class ClientSettingsPageTest {
               }
               page.append("\n## ").append(heading).append("\n\n").append(table);
             });
-    if (Boolean.getBoolean("gofka.rewrite")) {
-      Files.writeString(PAGE, page);
-    }
-    assertEquals(page.toString(), Files.readString(PAGE));
+    GeneratedPage.assertCurrent(PAGE, page);
   }
 
   /** Any text, and any number that makes sense, need no explanation. */

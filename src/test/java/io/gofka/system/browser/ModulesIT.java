@@ -3,6 +3,7 @@ package io.gofka.system.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import java.io.IOException;
@@ -28,6 +29,16 @@ class ModulesIT {
     assertEquals(true, failures.size() > 5, "tests that have run: " + failures.keySet());
     failures.values().removeIf(""::equals);
     assertEquals(Map.of(), failures);
+  }
+
+  @Test
+  void emptyListLeadsToTheManualWhosePagesLinkToEachOther() {
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/transactions");
+    BROWSER.see("Read the manual");
+    BROWSER.open((String) BROWSER.run("return document.querySelector('.help').href"));
+    BROWSER.see("A transaction writes records to several partitions");
+    BROWSER.click(Kind.LINK, "can be ended");
+    BROWSER.see("Find and end a hanging transaction");
   }
 
   private static String script() throws IOException {

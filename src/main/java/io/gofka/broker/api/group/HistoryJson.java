@@ -17,7 +17,8 @@ import java.util.function.Function;
 
 /**
  * The history of a group as the command line, the page and the HTTP API get it. Fields may be
- * added, never changed: the command line of another release reads them. docs/groups.md lists them.
+ * added, never changed: the command line of another release reads them. docs/http-api.md lists
+ * them.
  */
 public final class HistoryJson {
   private static final int MAX_AWAITED = 10;

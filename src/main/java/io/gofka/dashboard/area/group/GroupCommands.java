@@ -31,7 +31,7 @@ final class GroupCommands {
             "/groups/{group}",
             Access.COMMAND,
             Permission.onGroup(Operation.DELETE),
-            "Deletes a group that has no members, with all its positions.",
+            "Deletes a group that has no members, with all its offsets.",
             List.of(GROUP),
             this::delete),
         new Call(
@@ -40,7 +40,7 @@ final class GroupCommands {
             "/groups/{group}/topics/{topic}",
             Access.COMMAND,
             Permission.onGroup(Operation.DELETE).and(Permission.onTopic(Operation.READ)),
-            "Deletes a group's positions in a topic that it no longer reads.",
+            "Deletes a group's offsets in a topic that it no longer reads.",
             List.of(GROUP, Field.required("topic", Field.Type.TEXT, "Name of the topic.")),
             this::forget),
         new Call(
@@ -49,7 +49,7 @@ final class GroupCommands {
             "/groups/{group}/members/{member}",
             Access.COMMAND,
             Permission.onGroup(Operation.READ),
-            "Removes a member from a classic or consumer group. One that still runs joins again.",
+            "Removes a member from a classic or consumer group. A member that still runs joins again.",
             List.of(
                 GROUP, Field.required("member", Field.Type.TEXT, "Its member id or instance id.")),
             this::remove),

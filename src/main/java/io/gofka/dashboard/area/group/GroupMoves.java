@@ -73,7 +73,7 @@ final class GroupMoves {
             "/groups/{group}/move",
             Access.FIGURES,
             Permission.onGroup(Operation.DESCRIBE),
-            "Tells what a group would read again or skip if it was moved. Changes nothing.",
+            "Tells what a group would read again or skip after a reset of its offsets. Changes nothing.",
             fields,
             this::plan),
         new Call(
@@ -82,7 +82,7 @@ final class GroupMoves {
             "/groups/{group}/move",
             Access.COMMAND,
             Permission.onGroup(Operation.READ),
-            "Moves a group that has no members.",
+            "Resets the offsets of a group that has no members.",
             fields,
             this::move));
   }

@@ -89,7 +89,7 @@ final class RecordCommands {
                 Field.optional(
                     "times", Field.Type.WHOLE, "Number of records, 1 if missing, up to 1000."),
                 Field.optional(
-                    "first", Field.Type.WHOLE, "Number of the first one, 1 if missing.")),
+                    "first", Field.Type.WHOLE, "Value of {n} in the first record, 1 if missing.")),
             this::send));
   }
 

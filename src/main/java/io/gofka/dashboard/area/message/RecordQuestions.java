@@ -95,7 +95,9 @@ final class RecordQuestions {
                     Stream.of(
                         Field.optional("of", Field.Type.TEXT, "key or value; value if missing."),
                         Field.optional(
-                            "json", Field.Type.TRUTH, "Those of the JSON that its schema reads."),
+                            "json",
+                            Field.Type.TRUTH,
+                            "Return the JSON that the schema decodes, instead of the stored bytes."),
                         Field.optional("from", Field.Type.WHOLE, "First byte; 0 if missing.")))
                 .toList(),
             asked ->

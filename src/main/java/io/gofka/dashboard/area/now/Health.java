@@ -18,8 +18,10 @@ import java.util.Optional;
  * @param said what counts
  * @param rest why, or what else is to be known
  * @param group named in one of them; empty for none
+ * @param manual the page and heading with the remedy; empty if all is well
  */
-record Health(Level level, String said, String rest, Optional<String> group) {
+record Health(
+    Level level, String said, String rest, Optional<String> group, Optional<String> manual) {
   /** A longer cause is only on the page of its topic. */
   private static final int MAX_CAUSE_CHARS = 160;
 
@@ -64,32 +66,36 @@ record Health(Level level, String said, String rest, Optional<String> group) {
   static Health of(Situation now) {
     Placement placement = now.placement();
     if (now.brokers() == 0) {
-      return new Health(Level.BAD, "No broker is up.", "Start one, and it appears here.");
+      return new Health(Level.BAD, "No broker is up.", "Start one, and it appears here.")
+          .withManual("troubleshooting#a-node-doesnt-start-or-ends");
     }
     if (placement.withoutLeader().all() > 0) {
       return new Health(
-          worse(now, Level.BAD),
-          partitions(placement.withoutLeader(), placement, "has no leader.", "have no leader."),
-          cause(now).map(Health::capital).orElse("No replica that is in sync can be reached")
-              + ".");
+              worse(now, Level.BAD),
+              partitions(placement.withoutLeader(), placement, "has no leader.", "have no leader."),
+              cause(now).map(Health::capital).orElse("No replica that is in sync can be reached")
+                  + ".")
+          .withManual("troubleshooting#records-arent-written");
     }
     if (!now.controllerKnown()) {
       return new Health(
-          worse(now, Level.BAD),
-          "No controller leads.",
-          "Records flow, but the cluster can't react to anything"
-              + cause(now).map(why -> ": " + why).orElse("")
-              + ".");
+              worse(now, Level.BAD),
+              "No controller leads.",
+              "Records flow, but the cluster can't react to anything"
+                  + cause(now).map(why -> ": " + why).orElse("")
+                  + ".")
+          .withManual("troubleshooting#nodes-dont-work-together");
     }
     if (placement.belowMinimum().all() > 0) {
       return new Health(
-          worse(now, Level.BAD),
-          partitions(placement.belowMinimum(), placement, "refuses", "refuse")
-              + " records with acks=all.",
-          "Too few replicas are in sync" + cause(now).map(why -> ": " + why).orElse("") + ".");
+              worse(now, Level.BAD),
+              partitions(placement.belowMinimum(), placement, "refuses", "refuse")
+                  + " records with acks=all.",
+              "Too few replicas are in sync" + cause(now).map(why -> ": " + why).orElse("") + ".")
+          .withManual("troubleshooting#records-arent-written");
     }
     if (placement.withFewerCopies().all() > 0) {
-      return fewerCopies(now);
+      return fewerCopies(now).withManual("cluster#when-nodes-fail");
     }
     return whole(now);
   }
@@ -113,13 +119,14 @@ record Health(Level level, String said, String rest, Optional<String> group) {
                 + " records unread.";
     Optional<String> named = Optional.of(worst.group());
     if (level != Level.OK) {
-      return new Health(level, said, rest + " " + first + others, named);
+      return new Health(level, said, rest + " " + first + others, named, manual);
     }
     String detail =
         trouble.kind() == GroupTrouble.Kind.LOST_MEMBERS
             ? number(worst.records()) + (worst.records() == 1 ? " record waits" : " records wait")
             : capital(trouble.detail());
-    return new Health(Level.WARN, first, detail + "." + others + " " + said, named);
+    return new Health(Level.WARN, first, detail + "." + others + " " + said, named, manual)
+        .withManual("dashboard#warnings-about-groups");
   }
 
   /**
@@ -139,7 +146,7 @@ record Health(Level level, String said, String rest, Optional<String> group) {
                     ? " more mirrored topic needs you. "
                     : " more mirrored topics need you. ");
     if (level != Level.OK) {
-      return new Health(level, said, (rest + " " + first + " " + others).strip(), group);
+      return new Health(level, said, (rest + " " + first + " " + others).strip(), group, manual);
     }
     String cause =
         worst.notes().stream()
@@ -147,7 +154,8 @@ record Health(Level level, String said, String rest, Optional<String> group) {
             .map(note -> note.split("(?<=\\.) ", 2)[0] + " ")
             .filter(sentence -> sentence.length() <= MAX_CAUSE_CHARS)
             .orElse("");
-    return new Health(isStopped ? Level.BAD : Level.WARN, first, cause + others + said);
+    return new Health(isStopped ? Level.BAD : Level.WARN, first, cause + others + said)
+        .withManual("mirror#when-a-topic-needs-you");
   }
 
   /** Tiered topics that have a problem come first, unless there is other trouble. */
@@ -160,7 +168,8 @@ record Health(Level level, String said, String rest, Optional<String> group) {
     String first = "Tiered storage fails for " + failing.get(0).name() + others + ".";
     return level == Level.OK
         ? new Health(Level.WARN, first, "Its page says why. " + said)
-        : new Health(level, said, rest + " " + first, group);
+            .withManual("tiered#when-something-fails")
+        : new Health(level, said, rest + " " + first, group, manual);
   }
 
   /** The same for a copy of the cluster that has used the bucket. */
@@ -172,11 +181,16 @@ record Health(Level level, String said, String rest, Optional<String> group) {
     String remedy = "Deletions there are paused until you run gofka tiered claim.";
     return level == Level.OK
         ? new Health(Level.WARN, first, remedy + " " + said)
-        : new Health(level, said, rest + " " + first + " " + remedy, group);
+            .withManual("tiered#if-a-copy-has-used-the-same-bucket-and-prefix")
+        : new Health(level, said, rest + " " + first + " " + remedy, group, manual);
   }
 
   private Health(Level level, String said, String rest) {
-    this(level, said, rest, Optional.empty());
+    this(level, said, rest, Optional.empty(), Optional.empty());
+  }
+
+  private Health withManual(String section) {
+    return new Health(level, said, rest, group, Optional.of(section));
   }
 
   private static Health fewerCopies(Situation now) {
@@ -221,7 +235,8 @@ record Health(Level level, String said, String rest, Optional<String> group) {
                 : "All " + number(placement.partitions()) + " partitions are healthy.";
     if (!now.troubles().isEmpty()) {
       return new Health(
-          worse(now, Level.WARN), said, capital(causeOf(now.troubles()).orElseThrow()) + ".");
+              worse(now, Level.WARN), said, capital(causeOf(now.troubles()).orElseThrow()) + ".")
+          .withManual("cluster#when-nodes-fail");
     }
     String answers = now.brokers() == 1 ? "The broker answers." : "Every broker answers.";
     return now.laggard()
@@ -237,7 +252,8 @@ record Health(Level level, String said, String rest, Optional<String> group) {
                         + behind.behind()
                         + " behind"
                         + (behind.losing() ? " and losing ground." : "."),
-                    Optional.of(behind.group())))
+                    Optional.of(behind.group()),
+                    Optional.empty()))
         .orElseGet(
             () ->
                 new Health(

@@ -212,6 +212,7 @@ final class NowView implements View {
             .put("said", health.said())
             .put("rest", health.rest());
     health.group().ifPresent(group -> shown.put("group", group));
+    health.manual().ifPresent(section -> shown.put("manual", section));
     return shown;
   }
 }

@@ -68,7 +68,10 @@ final class TopicCommands {
             Access.COMMAND,
             Permission.onTopic(Operation.ALTER),
             "Adds partitions to a topic.",
-            List.of(TOPIC, Field.required("partitions", Field.Type.WHOLE, "How many it has then.")),
+            List.of(
+                TOPIC,
+                Field.required(
+                    "partitions", Field.Type.WHOLE, "The new total number of partitions.")),
             this::addPartitions),
         new Call(
             "topic.empty",

@@ -50,7 +50,7 @@ final class TopicQuestions {
             "One page of the list of topics.",
             List.of(
                 Field.optional("q", Field.Type.TEXT, "Part of the name."),
-                Field.optional("own", Field.Type.TEXT, "1 to list the cluster's own topics, too."),
+                Field.optional("own", Field.Type.TEXT, "1 to list internal topics, too."),
                 SORT,
                 PAGE),
             asked ->
@@ -85,7 +85,7 @@ final class TopicQuestions {
             "topic.names",
             "/topic-names",
             Permission.NONE,
-            "Names of topics, for forms; not the cluster's own ones.",
+            "Names of topics, for forms; without internal topics.",
             List.of(Field.optional("q", Field.Type.TEXT, "Part of the name.")),
             asked ->
                 new JsonObject()

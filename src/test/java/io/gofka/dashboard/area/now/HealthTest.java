@@ -72,12 +72,14 @@ class HealthTest {
     assertSays(
         Level.BAD,
         "Bad. Why. " + lost + more,
-        new Health(Level.BAD, "Bad.", "Why.", Optional.empty()).with(lags.all()));
+        new Health(Level.BAD, "Bad.", "Why.", Optional.empty(), Optional.of("cluster"))
+            .with(lags.all()));
   }
 
   private static void assertSays(Level level, String sentences, Health health) {
     assertEquals(sentences, health.said() + " " + health.rest());
     assertEquals(level, health.level());
+    assertEquals(level != Level.OK, health.manual().isPresent(), "a link to the remedy");
   }
 
   @Test

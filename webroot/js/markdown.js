@@ -1,0 +1,94 @@
+// Draws the Markdown that the manual uses: headings, paragraphs, flat lists, tables and code.
+import { html, nothing } from '/lib/lit-html/lit-html.js';
+
+const ITEM = /^(?:-|\d+\.) /m;
+const BLOCK = /^```[^]*?^```$|^#.*|(?:^(?!```).+\n?)+/gm;
+const ENTITIES = { '&lt;': '<', '&gt;': '>', '&amp;': '&' };
+
+/** The forms within a line. The leftmost match is drawn first. */
+const SPANS = [
+  [/\\([^\w\s])/, ([, sign]) => sign],
+  [/`([^`]+)`/, ([, text]) => html`<code>${text}</code>`],
+  [/!\[[^\]]*\]\([^)]+\)/, () => nothing],
+  [/\[([^\]]+)\]\(([^)\s]+)\)/, ([, text, target]) => link(spans(text), target)],
+  [/\*\*(.+?)\*\*/s, ([, text]) => html`<b>${spans(text)}</b>`],
+  [/\*([^\s*][^*]*)\*/, ([, text]) => html`<em>${spans(text)}</em>`],
+  [/<kbd>(.+?)<\/kbd>/, ([, key]) => html`<kbd>${key}</kbd>`],
+  [/<(https?:[^>]+)>/, ([, target]) => link(target, target)],
+  [/<br>/, () => html`<br />`],
+  [/&(?:lt|gt|amp);/, ([entity]) => ENTITIES[entity]],
+];
+
+/** A node has only the manual's pages, so a link to another file of the repository becomes text. */
+function link(content, target) {
+  const page = /^([a-z-]+)\.md(#.*)?$/.exec(target);
+  if (page) return html`<a href=${`/manual/${page[1]}${page[2] ?? ''}`}>${content}</a>`;
+  return /^(#|https?:)/.test(target) ? html`<a href=${target}>${content}</a>` : content;
+}
+
+function spans(text) {
+  const [first] = SPANS.map(([pattern, draw]) => ({ match: pattern.exec(text), draw }))
+    .filter(({ match }) => match)
+    .sort((a, b) => a.match.index - b.match.index);
+  if (!first) return [text];
+  const { match, draw } = first;
+  return [text.slice(0, match.index), draw(match), ...spans(text.slice(match.index + match[0].length))];
+}
+
+function heading(line) {
+  const [, level, text] = /^(#+) *(.*)/.exec(line);
+  // The same anchor as on GitHub.
+  const id = text
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
+  if (level === '#') return html`<h1 id=${id}>${spans(text)}</h1>`;
+  return level === '##' ? html`<h2 id=${id}>${spans(text)}</h2>` : html`<h3 id=${id}>${spans(text)}</h3>`;
+}
+
+function table(lines) {
+  const cells = line =>
+    line
+      .split(/(?<!\\)\|/)
+      .slice(1, -1)
+      .map(cell => spans(cell.replaceAll('\\|', '|')));
+  const [head, , ...rows] = lines.map(cells);
+  const row = content =>
+    html`<tr>
+      ${content.map(cell => html`<td>${cell}</td>`)}
+    </tr>`;
+  return html`<div class="wide" tabindex="0">
+    <table>
+      <thead>
+        <tr>
+          ${head.map(cell => html`<th>${cell}</th>`)}
+        </tr>
+      </thead>
+      <tbody>
+        ${rows.map(row)}
+      </tbody>
+    </table>
+  </div>`;
+}
+
+function block(text) {
+  const lines = text.trimEnd().split('\n');
+  if (text.startsWith('```')) return html`<pre tabindex="0"><code>${lines.slice(1, -1).join('\n')}</code></pre>`;
+  if (text.startsWith('<!--')) return nothing;
+  if (text.startsWith('#')) return heading(text);
+  if (text.startsWith('|')) return table(lines);
+  if (!ITEM.test(lines[0])) return html`<p>${spans(text)}</p>`;
+  const items = text
+    .split(ITEM)
+    .slice(1)
+    .map(item => html`<li>${spans(item)}</li>`);
+  return text.startsWith('-')
+    ? html`<ul>
+        ${items}
+      </ul>`
+    : html`<ol start=${parseInt(text, 10)}>
+        ${items}
+      </ol>`;
+}
+
+export const markdown = text => (text.replaceAll('\r', '').match(BLOCK) ?? []).map(block);

@@ -22,7 +22,7 @@ class ArchitecturePageTest {
   private static final Path TESTING = Path.of("docs/testing.md");
 
   /** {@code Segment}, or {@code LogAddresses.LOG_APPEND} for something in a class. */
-  private static final Pattern NAME = Pattern.compile("([A-Z][A-Za-z]+)(?:\\.([A-Za-z_]+))?");
+  private static final Pattern NAME = Pattern.compile("([A-Z]+[a-z][A-Za-z]*)(?:\\.([A-Za-z_]+))?");
 
   /** A class in the diagram, after its arrow. */
   private static final Pattern PARTICIPANT = Pattern.compile("[⇄→] ([A-Z]\\w+)");

@@ -80,7 +80,7 @@ final class BatchAnswers {
         batch,
         new GofkaException.Refused(
             batch.queue().partition()
-                + " takes no record of "
+                + " refuses a record of "
                 + batch.sizeInBytes()
                 + " bytes: see max.message.bytes of the topic",
             error.toString()),

@@ -24,8 +24,8 @@ public record Listener(String name, String host, int port) {
   private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 
   static final String TEXT =
-      "of NAME://host:port, each name once, and each port once unless it is that of one IPv4 and"
-          + " one IPv6 address, neither of them for all interfaces";
+      "of NAME://host:port, as in PLAINTEXT://localhost:9092; names and ports must be unique,"
+          + " but a specific IPv4 address and a specific IPv6 address may share a port";
 
   static final String ADVERTISED_TEXT =
       "of NAME://host:port, each name once, with a host and a port";

@@ -30,6 +30,9 @@ final class BacklogChecks {
   private long checkedAtMs = Long.MIN_VALUE;
   private boolean isChecking;
 
+  /** The rows of a fill are backlog that no offset shows. */
+  private boolean areFillsComplete;
+
   BacklogChecks(Scope scope, ClusterAccess access, Topics topics) {
     this.scope = scope;
     this.access = access;
@@ -46,8 +49,17 @@ final class BacklogChecks {
     }
   }
 
+  private void onFillsComplete() {
+    areFillsComplete = true;
+    check();
+  }
+
   private void check() {
     isChecking = true;
+    if (!areFillsComplete) {
+      new FillWatch(scope, access, this::onFillsComplete).await(topics.layout(), backlog.topics());
+      return;
+    }
     Layout layout = topics.layout();
     List<TopicPartition> partitions = topics.partitionsOf(backlog.topics());
     scope.ask(

@@ -1,9 +1,11 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.Codec;
+import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.Bytes;
+import io.gofka.streams.topology.Feed;
 import io.gofka.streams.topology.Fill;
 import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.TaskId;
@@ -50,6 +52,12 @@ public final class FillOffsets {
       }
     }
     return again;
+  }
+
+  /** Whether a record of a fill's topic says that a feed has passed on its last row. */
+  public static boolean completes(StoredRecord record, Feed<?, ?> feed) {
+    return Arrays.equals(record.key(), new byte[] {(byte) feed.port()})
+        && Arrays.equals(record.value(), new byte[] {Filling.COMPLETE});
   }
 
   private static boolean hasMissed(Source<?, ?> source, InputOffset committed, byte[] seen) {

@@ -27,7 +27,7 @@ import java.util.Map;
 final class Filling implements Step {
   private static final int PAGE_ROWS = 32;
   private static final byte BEGUN = 0;
-  private static final byte COMPLETE = 1;
+  static final byte COMPLETE = 1;
 
   private final Feed<?, ?> feed;
   private final Stage storing;

@@ -91,6 +91,9 @@ final class TaskContext {
 
   /** Of a result of the current step. Results of a lookup table go first, like its rows. */
   Lane.Place placeOf(long timestampMs) {
+    if (step instanceof Filling) {
+      return Lane.Place.of(Times.NONE, now); // Stored rows come before all new records.
+    }
     if (!step.equals(chosen)) {
       return Lane.Place.of(timestampMs, now);
     }

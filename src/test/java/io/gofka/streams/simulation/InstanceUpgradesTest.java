@@ -21,8 +21,11 @@ import io.gofka.streams.instance.InstanceOptions;
 import io.gofka.streams.instance.StoreOpener;
 import io.gofka.streams.state.HeapStore;
 import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Partitioning;
 import io.gofka.streams.topology.Topology;
+import io.gofka.support.InCi;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,11 +39,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Versions of an application that follow each other, or run side by side. */
+@InCi
 @ExtendWith(QuietLogs.class)
 class InstanceUpgradesTest {
   private static final Codec<String> TEXT = Codec.string();
   private static final Topic<String, String> IN = Topic.ofStrings("in");
   private static final Topic<String, String> OUT = Topic.ofStrings("out");
+
+  private static final Topic<String, String> RIGHT = Topic.ofStrings("right");
+  private static final Topic<String, String> ASKED = Topic.ofStrings("asked");
 
   private final World world = new World(0, false, 10_000_000);
   private final Map<String, String> output = new TreeMap<>();
@@ -52,7 +59,7 @@ class InstanceUpgradesTest {
 
   @BeforeEach
   void createTopics() {
-    Stream.of(IN, OUT).forEach(topic -> cluster.create(topic.name(), 2, Map.of()));
+    Stream.of(IN, OUT, RIGHT, ASKED).forEach(topic -> cluster.create(topic.name(), 2, Map.of()));
   }
 
   private static Consumer<Streams> summing(String name) {
@@ -85,8 +92,8 @@ class InstanceUpgradesTest {
   void fillGoesOnAfterACrashAndBeforeNewRecords() {
     send(600, "1");
     stop(start(app -> app.table(IN)));
-    var rows = new AtomicInteger();
-    start(summing("x", row -> "all".repeat(rows.incrementAndGet() > 250 ? -1 : 1)));
+    var callsLeft = new AtomicInteger(250);
+    start(summing("x", row -> unlessUsedUp(callsLeft, "all")));
     assertEquals(Map.of("all", "250"), output);
     latest.kill();
     send(400, "2");
@@ -160,6 +167,56 @@ class InstanceUpgradesTest {
         start(app -> app.stream(IN).keyBy("by", Long::valueOf, Codec.int64())), "were int32");
   }
 
+  @Test
+  void streamWaitsForTheFillOfTheTableThatItJoins() {
+    send(100, "1");
+    stop(start(app -> app.table(IN)));
+    send(ASKED, 1, "?");
+    var callsLeft = new AtomicInteger(30);
+    start(
+        app ->
+            app.stream(ASKED)
+                .leftJoin(
+                    app.table(IN)
+                        .aggregateBy(
+                            "x", row -> unlessUsedUp(callsLeft, "0"), TEXT, Aggregate.count()),
+                    (asked, count) -> "" + count)
+                .to(OUT));
+
+    callsLeft.set(Integer.MAX_VALUE);
+    settle();
+    settle();
+
+    assertEquals(Map.of("0", "100"), output);
+  }
+
+  @Test
+  void streamWaitsForTheLastPageOfAForeignKey() {
+    var callsLeft = new AtomicInteger(1);
+    send(30, "0");
+    start(
+        app -> {
+          var right = app.table(RIGHT).map(row -> unlessUsedUp(callsLeft, row), TEXT);
+          var joined = app.table(IN).join("x", right, row -> row, (row, other) -> "found", TEXT);
+          app.stream(ASKED).leftJoin(joined, (asked, row) -> "" + row).to(OUT);
+        });
+    send(RIGHT, 1, "x".repeat(10_000));
+    send(ASKED, 30, "?");
+
+    callsLeft.set(Integer.MAX_VALUE);
+    settle();
+    settle();
+
+    assertEquals(Collections.nCopies(30, "found"), List.copyOf(output.values()));
+  }
+
+  private static String unlessUsedUp(AtomicInteger callsLeft, String result) {
+    if (callsLeft.decrementAndGet() < 0) {
+      throw new IllegalStateException("test");
+    }
+    return result;
+  }
+
   private RunningStreams start(Consumer<Streams> version) {
     Streams app = Streams.named(Shop.NAME);
     version.accept(app);
@@ -184,9 +241,16 @@ class InstanceUpgradesTest {
   }
 
   private void send(int keys, String value) {
+    send(IN, keys, value);
+  }
+
+  private void send(Topic<String, String> topic, int keys, String value) {
     for (int key = 0; key < keys; key++) {
+      int partition =
+          Partitioning.of(RecordToSend.of(topic.record("" + key, value)).encode(0), 2)
+              .orElseThrow();
       EncodedRecord record =
-          RecordToSend.of(IN.record("" + key, value).partition(key % 2))
+          RecordToSend.of(topic.record("" + key, value).partition(partition))
               .encode(SimulatedCluster.timestampMs(world.nowMicros()));
       cluster.logOf(record).append(record, null);
     }

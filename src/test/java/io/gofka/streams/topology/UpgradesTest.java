@@ -22,6 +22,7 @@ import io.gofka.streams.Table;
 import io.gofka.streams.TestDriver;
 import io.gofka.streams.Window;
 import io.gofka.streams.Windows;
+import io.gofka.streams.state.StoreException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -306,6 +307,50 @@ class UpgradesTest {
     assertThrows(
         GofkaException.Refused.class,
         () -> new Upgrades(List.of(topology.graph()), "app.a.changelog"::equals, topology));
+  }
+
+  @Test
+  void tableIsNotAddedBesideAStreamThatHasReadItsTopic() {
+    assertRefused(
+        version(app -> app.stream(A)),
+        version(
+            app -> {
+              app.stream(A);
+              app.table(A);
+            }),
+        "the table a is new, and would miss the rows");
+  }
+
+  @Test
+  void filledRowsLeaveTheirGroupWhenTheyExpire() {
+    var driver = TestDriver.start(version(app -> app.table(A, ofHours(1))), NOW);
+    driver.send(A.record("first", "all"));
+    driver.advance(ofMinutes(40));
+    driver.send(A.record("second", "all"));
+    driver.restart(version(app -> counted(app.table(A, ofHours(1)), "x").to(OUT)));
+    driver.advance(ofMinutes(40));
+    assertEquals(List.of("1", "2", "1"), values(driver));
+  }
+
+  @Test
+  void stateThatCannotBeDecodedStopsWhateverThePolicyIs() {
+    Streams counting =
+        version(
+            app ->
+                app.stream(A).aggregate("x", Aggregate.count()).map(String::valueOf, TEXT).to(OUT));
+    var driver = TestDriver.start(counting, NOW);
+    driver.send(A.record("k", "1"));
+    driver.restart(
+        version(
+            app ->
+                app.onFailure(FailurePolicy.skip().retries(0)).stream(A)
+                    .withCodec(Codec.json(String.class))
+                    .aggregate("x", Aggregate.last())));
+
+    assertThrows(StoreException.class, () -> driver.send(A.record("k", "2")));
+
+    driver.restart(counting);
+    assertEquals(List.of("1", "2"), values(driver));
   }
 
   /** It would keep what the rows of the old table have added. */

@@ -1374,6 +1374,11 @@
                   <excludes>
                     <exclude>io/netty/handler/codec/http/cookie/**</exclude>
                     <exclude>io/netty/handler/codec/http/multipart/**</exclude>
+                    <exclude>%regex[io.netty.channel.unix.(IovArray|NativeInetAddress|Socket|.+UnixChannelOption).*]</exclude>
+                    <exclude>%regex[io.netty.handler.codec.ReplayingDecoder.*]</exclude>
+                    <exclude>%regex[io.netty.handler.codec.http.Http(ContentCompressor|ContentEncoder|RequestDecoder|ResponseEncoder|Server).*]</exclude>
+                    <exclude>%regex[io.netty.handler.ssl.OpenSsl.*(KeyMaterial|Manager|SessionCache).*]</exclude>
+                    <exclude>%regex[io.netty.util.collection.(Char|Long).*]</exclude>
                     <exclude>%regex[io.netty.handler.codec.http.websocketx.(?!WebSocket(ClientHandshaker[0-9]*|HandshakeException|Version)[.]).+]</exclude>
                     <exclude>%regex[io.netty.handler.codec.http2.(?!Http2(Error|Headers)[.$]).+]</exclude>
                     <exclude>%regex[io.netty.handler.codec.quic.(?!QuicChannel[.]).+]</exclude>
@@ -1383,6 +1388,9 @@
                   <artifact>io.vertx:vertx-core</artifact>
                   <excludes>
                     <exclude>io/vertx/core/http/impl/http3/**</exclude>
+                    <exclude>io/vertx/core/http/impl/observability/**</exclude>
+                    <exclude>io/vertx/core/internal/digest/**</exclude>
+                    <exclude>%regex[io.vertx.core..*(CookieJar|HAProxyMessage|MimeMapping|NettyFileUpload|QueryParamDecoder[.$]|RequestWrapper|ServerChannel).*]</exclude>
                     <exclude>io/vertx/core/net/impl/quic/**</exclude>
                     <exclude>%regex[io.vertx.core.http.impl.http2.(?!Http2ClientChannelInitializer).+]</exclude>
                     <exclude>%regex[io.vertx.core.(http|net).impl..*(Http.*Server|NetServer|ServerWebSocket).*]</exclude>

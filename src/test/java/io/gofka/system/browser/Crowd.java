@@ -1,5 +1,6 @@
 package io.gofka.system.browser;
 
+import static io.gofka.support.Hang.LIMIT_MS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.system.process.Await;
@@ -44,7 +45,8 @@ final class Crowd implements AutoCloseable {
   Crowd(Map<String, Object> connection, int topics, int groups)
       throws ExecutionException, InterruptedException {
     this.connection = connection;
-    try (Admin admin = Admin.create(connection)) {
+    try (Admin admin =
+        Admin.create(with("request.timeout.ms", LIMIT_MS, "default.api.timeout.ms", LIMIT_MS))) {
       createTopics(admin, topics);
       producer =
           new KafkaProducer<>(
@@ -105,6 +107,9 @@ final class Crowd implements AutoCloseable {
     commits.add(admin.alterConsumerGroupOffsets(STOPPED_GROUP, offsets).all());
     for (int i = 0; i < count; i++) {
       commits.add(admin.alterConsumerGroupOffsets("group-%04d".formatted(i), offsets).all());
+      if (i % 100 == 0) { // A call's timeout also runs while the call waits in the client.
+        commits.get(commits.size() - 1).get();
+      }
     }
     KafkaFuture.allOf(commits.toArray(KafkaFuture<?>[]::new)).get();
   }

@@ -46,7 +46,7 @@ public record CommandError(String code, String message) {
     String remedy =
         switch (refusal.code()) {
           case RegistryException.UNREACHABLE ->
-              " Check that it runs, or give its URL with --registry.";
+              " Check that the registry runs, or give its URL with --registry.";
           case RegistryException.NOT_LOGGED_IN, 40101 ->
               " Give --registry-user, or --registry-login to send it the cluster's login, which"
                   + " needs HTTPS unless it is on this machine.";

@@ -123,7 +123,8 @@ class GofkaCommandTest {
           consume t --csv --format=%s | --csv and --format don't go together: leave one out
           consume t -f %s   | '%s' is no topic; write --format before it
           consume t --pattern=t | Name topics or give --pattern, not both
-          consume t -g g --last=1 | A group reads committed records from its own offsets: leave out --group, or --last
+          consume t -g g --last=1 | A group begins at its committed offsets: leave out --group, or --last
+          consume t -g g --isolation-level=read_uncommitted | --group always reads with read_committed: leave out --group, or --isolation-level
           consume t --follow --to=5 | --follow has no end: leave out --to
           configs orders x  | 'orders' has no settings; write for instance 'gofka configs topic orders'
           cluster blance    | There is no command 'gofka cluster blance'; did you mean 'gofka cluster balance'?

@@ -172,7 +172,7 @@ class CommandLineIT {
     assertEquals(2, errors.size(), produced.err());
     assertEquals("Line 2: no ':' between key and value", errors.get(0));
     assertTrue(errors.get(1).startsWith("Line 3: "), produced.err());
-    assertEquals("2 records sent to " + topic + ", 2 lines not.\n", produced.out());
+    assertEquals("2 records sent to " + topic + ", 2 lines not sent.\n", produced.out());
     assertEquals("ann=größe\nbob=5 €\n", shell.out("gofka consume " + topic + " -K ="));
   }
 

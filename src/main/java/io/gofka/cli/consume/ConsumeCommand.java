@@ -282,8 +282,9 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
     if (group != null && (last != null || READ_UNCOMMITTED.equals(isolationLevel))) {
       throw connection.mistake(
-          "A group reads committed records from its own offsets: leave out --group, or "
-              + (last == null ? "--isolation-level" : "--last"));
+          last == null
+              ? "--group always reads with read_committed: leave out --group, or --isolation-level"
+              : "A group begins at its committed offsets: leave out --group, or --last");
     }
     if (isolationLevel != null
         && !List.of("read_committed", READ_UNCOMMITTED).contains(isolationLevel)) {

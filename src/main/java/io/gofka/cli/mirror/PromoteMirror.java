@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
     name = "promote",
     description = {
       "Wait until writes to the source have stopped and everything is copied. Then stop mirroring, and let the topics accept writes.",
-      "Without --timeout, it waits for up to 90 seconds."
+      "This wait ends after 90 seconds. If you give --timeout, that limits both this wait and each wait for an answer."
     },
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n")

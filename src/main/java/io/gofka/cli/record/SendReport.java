@@ -101,7 +101,7 @@ final class SendReport implements SendRun.Complaints {
         Counts.of(run.sent(), "record")
             + " sent to "
             + topic
-            + (run.failed() == 0 ? "" : ", " + Counts.of(run.failed(), "line") + " not")
+            + (run.failed() == 0 ? "" : ", " + Counts.of(run.failed(), "line") + " not sent")
             + (run.open() == 0 ? "" : ", of " + Counts.text(run.open()) + " it isn't known")
             + ".");
   }

@@ -85,7 +85,7 @@ public final class RegistryOptions {
   private static RegistryException none() {
     return new RegistryException(
         RegistryException.UNREACHABLE,
-        "The broker names no schema registry that this machine can reach.");
+        "The broker advertises no schema registry that this machine can reach.");
   }
 
   /** Why a registry can't be used, with the options that help. */

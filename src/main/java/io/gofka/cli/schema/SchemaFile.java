@@ -43,7 +43,7 @@ abstract class SchemaFile extends SchemaAction {
       names = "--reference",
       paramLabel = "NAME=SUBJECT:VERSION",
       description =
-          "A type, import or $ref that the schema uses. Default: the subject NAME, latest version.")
+          "A type, import or $ref that the schema uses. Without =SUBJECT, the subject is NAME. Without :VERSION, the latest version is used.")
   private List<String> references = List.of();
 
   final Draft draft() {

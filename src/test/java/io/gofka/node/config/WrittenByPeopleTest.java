@@ -123,10 +123,10 @@ class WrittenByPeopleTest {
       quoteCharacter = '`',
       textBlock =
           """
-          server:/  port: 1/   id: 2                 | a.yaml:3: id is indented by 3 spaces instead of 2 like port in line 2
-          server:/  port: 1/ id: 2                   | a.yaml:3: id is indented by 1 spaces instead of 2 like port in line 2
+          server:/  port: 1/   id: 2                 | a.yaml:3: id has an indentation of 3, but needs 2 to line up with 'port' in line 2
+          server:/  port: 1/ id: 2                   | a.yaml:3: id has an indentation of 1, but needs 2 to line up with 'port' in line 2
           server:/  port: 1/kafka:/\tnode.id: 2      | a.yaml:4: node.id is indented by a tab; use spaces
-          `  server.port: 1/kafka.node.id: 2`        | a.yaml:2: kafka.node.id is indented by 0 spaces instead of 2 like server.port in line 1
+          `  server.port: 1/kafka.node.id: 2`        | a.yaml:2: kafka.node.id has an indentation of 0, but needs 2 to line up with 'server.port' in line 1
           server.port: 1/kafka.listeners: @here:9092 | a.yaml:2: kafka.listeners needs quotation marks around its value, which begins with @
           kafka:/  broker.rack: "a/  node.id: "2"    | a.yaml:2: broker.rack lacks the " at the end of its value
           kafka.broker.rack: 'a/                     | a.yaml:1: kafka.broker.rack lacks the ' at the end of its value

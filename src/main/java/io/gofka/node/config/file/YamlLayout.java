@@ -151,7 +151,7 @@ final class YamlLayout {
   private static String columns(Entry entry, Entry neighbour) {
     return String.format(
         Locale.ROOT,
-        "is indented by %d spaces instead of %d like %s in line %d",
+        "has an indentation of %d, but needs %d to line up with '%s' in line %d",
         entry.indent,
         neighbour.indent,
         neighbour.name,

@@ -31,6 +31,7 @@ final class Marks {
   private final BitSet written = new BitSet();
   private long sentToAllMs = Times.NONE;
   private long sentToAllAtMs;
+  private boolean sentByClock;
 
   Marks(Node writer, TaskContext task) {
     this.task = task;
@@ -56,7 +57,8 @@ final class Marks {
   }
 
   private long pauseMs(long timeMs, boolean byClock) {
-    if (!byClock || !task.setup.hasPauses()) {
+    // Readers learn promptly that the time follows a clock, to say when their windows close.
+    if (!byClock || !sentByClock || !task.setup.hasPauses()) {
       return timeMs > sentToAllMs ? toAllMs : REPEAT_MS;
     }
     long allClosedForMs = sentToAllMs - task.lastRecordMs - deadlines.reachMs();
@@ -83,6 +85,7 @@ final class Marks {
     if (toAll) {
       sentToAllMs = timeMs;
       sentToAllAtMs = nowMs;
+      sentByClock = byClock;
     }
     return partitions.isEmpty()
         ? Optional.empty()

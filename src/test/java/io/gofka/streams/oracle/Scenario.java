@@ -80,7 +80,7 @@ record Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster clu
   }
 
   long graceMs(Step source) {
-    return source.kind() == Step.Kind.LINK ? source.sizeMs() : timing.graceMs();
+    return switch (source.kind()) { case LINK -> source.sizeMs(); case EXPIRING_TABLE -> 0; default -> timing.graceMs(); };
   }
 
   /** Leaves out the writes to topics that these steps don't read. */

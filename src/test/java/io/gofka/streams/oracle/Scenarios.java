@@ -71,7 +71,7 @@ final class Scenarios {
     for (int left = random.nextInt(1, 6); left > 0; left--) {
       addOperator(oneIn(4) ? Kind.KEY_BY : pick(BEFORE_JOINS));
     }
-    addOperator(Kind.JOIN_TABLE);
+    addOperator(oneIn(5) ? Kind.JOIN_IN_PROCESS : Kind.JOIN_TABLE);
     if (oneIn(6)) {
       addOperator(Kind.TUMBLING);
     }
@@ -144,8 +144,8 @@ final class Scenarios {
   private int addSource(Shape shape) {
     Kind kind =
         switch (shape) {
-          case STREAM -> Kind.STREAM;
-          case TABLE -> oneIn(5) ? Kind.LOOKUP_TABLE : Kind.TABLE;
+          case STREAM -> oneIn(8) ? Kind.STREAM_AND_TABLE : Kind.STREAM;
+          case TABLE -> oneIn(5) ? Kind.LOOKUP_TABLE : oneIn(8) ? Kind.EXPIRING_TABLE : Kind.TABLE;
           case GLOBAL -> Kind.GLOBAL_TABLE;
         };
     int source = add(kind, List.of());

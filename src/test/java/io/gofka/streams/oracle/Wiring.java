@@ -23,7 +23,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -82,7 +84,9 @@ final class Wiring {
     boolean isInner = step.type() == JoinType.INNER;
     return switch (step.kind()) {
       case STREAM, LINK -> app.stream(Topic.ofStrings(name)).grace(grace);
-      case FILTER -> stream(step, 0).filter(Functions::isGood);
+      case STREAM_AND_TABLE -> app.streamWithTombstones(Topic.ofStrings(name)).grace(grace).leftJoin(app.table(Topic.ofStrings(name)), (value, row) -> Functions.pair(value.orElse(null), row));
+case JOIN_IN_PROCESS -> joinInProcess(step, table(step, 1));
+case FILTER -> stream(step, 0).filter(Functions::isGood);
       case MAP -> stream(step, 0).mapWithKey(Functions::pair);
       case FLAT_MAP -> stream(step, 0).flatMap(Functions::copies);
       case MAP_ASYNC -> stream(step, 0).mapAsync(3, service);
@@ -126,7 +130,9 @@ final class Wiring {
       case TABLE -> app.table(Topic.ofStrings(name));
       case LOOKUP_TABLE -> app.lookupTable(Topic.ofStrings(name));
       case SUM -> stream(step, 0).aggregate(name, sum(value -> value));
-      case LAST -> stream(step, 0).aggregate(name, Aggregate.last());
+      case EXPIRING_TABLE -> app.table(Topic.ofStrings(name), ofMillis(step.sizeMs()));
+case EXPIRING_SUM -> stream(step, 0).aggregate(name, sum(value -> value), ofMillis(step.sizeMs()));
+case LAST -> stream(step, 0).aggregate(name, Aggregate.last());
       case PROCESS_STATE ->
           stream(step, 0)
               .<String, String>process(
@@ -154,7 +160,10 @@ final class Wiring {
     };
   }
 
-  private void skipFailures() {
+  private KeyedStream<String, String> joinInProcess(Step step, Table<String, String> table) {
+return stream(step, 0).<String, String>process(step.name(), TEXT, List.of(table), (value, key) -> Optional.ofNullable(step.type().join(value, key.row(table))).ifPresent(key::emit)); }
+
+private void skipFailures() {
     app.onFailure(FailurePolicy.skip().retries(0));
   }
 

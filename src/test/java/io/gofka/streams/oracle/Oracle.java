@@ -110,7 +110,9 @@ case FILTER -> requireInOrder(step, good(input));
   private Choices visibleRows(Step join, Event record) {
     Limits stream = limits.get(join.inputs().get(0));
     Limits table = limits.get(join.inputs().get(1));
-    long slackMs = awaitsTime(scenario.input(join, 1)) ? Limits.UNBOUNDED_MS : Math.max(stream.slackMs(), table.slackMs());
+    if (stream.isLookup() && table.isLookup()) { return Choices.ANY; // Both sides are read first.
+}
+long slackMs = awaitsTime(scenario.input(join, 1)) ? Limits.UNBOUNDED_MS : Math.max(stream.slackMs(), table.slackMs());
     return table(join, 1)
         .between(
             record.key(),

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,20 +63,19 @@ record Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster clu
 
   /** Whether a topic that brings the join's records also feeds its table by an internal topic. */
   boolean joinsOwnResults(Step join) {
-    List<Step> ofStream = upstream(input(join, 0), step -> !step.passesInternalTopic()).toList();
-    return upstream(input(join, 1), step -> true)
+    List<Step> ofStream = upstream(input(join, 0), Step::inputsOfRecordsInTask).toList();
+    return upstream(input(join, 1), step -> step.inputs().size())
         .filter(Step::passesInternalTopic)
-        .flatMap(hop -> upstream(hop, step -> true).skip(1))
-        .filter(step -> step.kind().output == Step.Shape.STREAM)
+        .flatMap(hop -> upstream(hop, step -> step.inputs().size()).skip(1))
+        
         .anyMatch(ofStream::contains);
   }
 
   /** This step, then the steps before it in its application. */
-  private Stream<Step> upstream(Step step, Predicate<Step> goesOn) {
-    int inputs = step.readsTopic() || !goesOn.test(step) ? 0 : step.inputs().size();
+  private Stream<Step> upstream(Step step, ToIntFunction<Step> followedInputs) { int inputs = step.readsTopic() ? 0 : followedInputs.applyAsInt(step);
     return Stream.concat(
         Stream.of(step),
-        IntStream.range(0, inputs).boxed().flatMap(index -> upstream(input(step, index), goesOn)));
+        IntStream.range(0, inputs).boxed().flatMap(index -> upstream(input(step, index), followedInputs)));
   }
 
   long graceMs(Step source) {

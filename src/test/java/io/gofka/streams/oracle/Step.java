@@ -123,7 +123,10 @@ STREAM_AND_TABLE(Shape.STREAM),
     };
   }
 
-  boolean waitsForTime() {
+  /** How many of the first inputs cause records here without an internal topic in between. */
+int inputsOfRecordsInTask() { return switch (kind) { case JOIN_TABLE, JOIN_IN_PROCESS, JOIN_GLOBAL, JOIN_FOREIGN_KEY -> 1; default -> passesInternalTopic() ? 0 : inputs.size(); }; }
+
+boolean waitsForTime() {
     return switch (kind) {
       case SORTED, TIMERS, TUMBLING, HOPPING, DAILY, SLIDING, SESSION -> true;
       case JOIN_STREAMS -> type != JoinType.INNER; default -> expires(); }; }

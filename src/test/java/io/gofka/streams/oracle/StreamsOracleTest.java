@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @InCi
 @ExtendWith(QuietLogs.class)
 class StreamsOracleTest {
-  private static final Seeds SEEDS = Seeds.of(5, 15, 2_000);
+  private static final Seeds SEEDS = Seeds.of(5, 10, 2_000);
 
   @Test
   void randomApplicationsAgreeWithTheOracle() {

@@ -58,13 +58,17 @@ record Limits(boolean isPunctual, long slackMs, boolean isHeld, boolean isLookup
         slackMs = Math.max(slackMs, write.delayMs() + LIVE_SLACK_MS);
       }
     }
-    return new Limits(isPunctual, slackMs, source.expires(), source.kind() == Step.Kind.LOOKUP_TABLE);
+    return new Limits(
+        isPunctual, slackMs, source.expires(), source.kind() == Step.Kind.LOOKUP_TABLE);
   }
 
   static Limits behind(Step step, List<Limits> inputs) {
     Limits first = inputs.get(0);
     Limits last =
-        switch (step.kind()) { case JOIN_GLOBAL, JOIN_TABLE, JOIN_IN_PROCESS -> first; default -> inputs.get(inputs.size() - 1); };
+        switch (step.kind()) {
+          case JOIN_GLOBAL, JOIN_TABLE, JOIN_IN_PROCESS -> first;
+          default -> inputs.get(inputs.size() - 1);
+        };
     return new Limits(
         first.isPunctual && last.isPunctual,
         step.kind() == Step.Kind.CHANGES && first.isLookup

@@ -73,8 +73,12 @@ final class Oracle {
     switch (step.kind()) {
       case STREAM -> requireInOrder(step, input.stream().filter(record -> record.value() != null));
       case LINK, MAP_ASYNC, REPARTITION -> requireInOrder(step, input.stream());
-      case STREAM_AND_TABLE -> requireInOrder(step, input.stream().map(record -> record.result(Functions.pair(record.value(), record.value()))));
-case FILTER -> requireInOrder(step, good(input));
+      case STREAM_AND_TABLE ->
+          requireInOrder(
+              step,
+              input.stream()
+                  .map(record -> record.result(Functions.pair(record.value(), record.value()))));
+      case FILTER -> requireInOrder(step, good(input));
       case MAP ->
           requireInOrder(
               step,
@@ -110,9 +114,13 @@ case FILTER -> requireInOrder(step, good(input));
   private Choices visibleRows(Step join, Event record) {
     Limits stream = limits.get(join.inputs().get(0));
     Limits table = limits.get(join.inputs().get(1));
-    if (stream.isLookup() && table.isLookup()) { return Choices.ANY; // Both sides are read first.
-}
-long slackMs = awaitsTime(scenario.input(join, 1)) ? Limits.UNBOUNDED_MS : Math.max(stream.slackMs(), table.slackMs());
+    if (stream.isLookup() && table.isLookup()) {
+      return Choices.ANY; // Both sides are read first.
+    }
+    long slackMs =
+        awaitsTime(scenario.input(join, 1))
+            ? Limits.UNBOUNDED_MS
+            : Math.max(stream.slackMs(), table.slackMs());
     return table(join, 1)
         .between(
             record.key(),
@@ -121,10 +129,13 @@ long slackMs = awaitsTime(scenario.input(join, 1)) ? Limits.UNBOUNDED_MS : Math.
   }
 
   /** A join never sees an expired row, but tables that follow the row wait for its deletion. */
-private boolean awaitsTime(Step table) {
-return table.expires() ? table.inputs().stream().map(limits::get).anyMatch(Limits::isHeld) : limits.get(table.id()).isHeld(); }
+  private boolean awaitsTime(Step table) {
+    return table.expires()
+        ? table.inputs().stream().map(limits::get).anyMatch(Limits::isHeld)
+        : limits.get(table.id()).isHeld();
+  }
 
-/** Each record has one result with a visible row, or none where an inner join may find no row. */
+  /** Each record has one result with a visible row, or none where an inner join may find no row. */
   private void checkLookups(Step step, Function<Event, Choices> visible) {
     Map<Event, Choices> results = new HashMap<>();
     List<Event> permitted = new ArrayList<>();
@@ -156,8 +167,13 @@ return table.expires() ? table.inputs().stream().map(limits::get).anyMatch(Limit
       case LOOKUP_TABLE, GLOBAL_TABLE -> Rows.latest(input(step, 0)).readFirst();
       case SUM, PROCESS_STATE -> Rows.sums(input(step, 0));
       case LAST -> Rows.latest(input(step, 0));
-      case EXPIRING_TABLE, EXPIRING_SUM -> expiringChanges(step).map(Oracle::rowsAfter).orElse((key, fromMs, toMs) -> fromMs == Rows.END_MS ? Choices.of((String) null) : Choices.ANY);
-case VIEW -> table(step, 0).map(Oracle::view);
+      case EXPIRING_TABLE, EXPIRING_SUM ->
+          expiringChanges(step)
+              .map(Oracle::rowsAfter)
+              .orElse(
+                  (key, fromMs, toMs) ->
+                      fromMs == Rows.END_MS ? Choices.of((String) null) : Choices.ANY);
+      case VIEW -> table(step, 0).map(Oracle::view);
       case REPARTITION_TABLE -> table(step, 0);
       case AGGREGATE_BY -> table(step, 0).sumsByGroup(row -> true);
       case FAILING_AGGREGATE_BY -> table(step, 0).sumsByGroup(Functions::isGood);
@@ -181,31 +197,46 @@ case VIEW -> table(step, 0).map(Oracle::view);
           case SUM, PROCESS_STATE -> changes(input, Functions::plus);
           case VIEW -> changes(input, (row, change) -> view(Functions.after(change)));
           case REPARTITION_TABLE -> input.stream();
-case EXPIRING_TABLE, EXPIRING_SUM -> expiringChanges(step).map(List::stream).orElseGet(() -> chained(step));
+          case EXPIRING_TABLE, EXPIRING_SUM ->
+              expiringChanges(step).map(List::stream).orElseGet(() -> chained(step));
           default -> chained(step);
         });
   }
 
   /** Inputs interleave in any order, but each change must begin where the last has ended. */
-private Stream<Event> chained(Step table) { return changes(output(table), (row, change) -> Functions.after(change)); }
+  private Stream<Event> chained(Step table) {
+    return changes(output(table), (row, change) -> Functions.after(change));
+  }
 
-/** Empty when the records of a key are out of order, or may be late. */
-private Optional<List<Event>> expiringChanges(Step table) {
-List<Event> records = new ArrayList<>();
-Map<String, Event> deletions = new TreeMap<>();
-for (Event record : input(table, 0)) {
-var next = new Event(Event.OUT, record.key(), null, record.timestampMs() + table.sizeMs());
-Event planned = Objects.requireNonNullElse(deletions.put(record.key(), next), next);
-if (!limits.get(table.id()).isPunctual() || next.timestampMs() < planned.timestampMs()) { return Optional.empty(); }
-if (planned.timestampMs() <= record.timestampMs()) { records.add(planned); }
-records.add(record); }
-records.addAll(deletions.values());
-boolean isSum = table.kind() == Kind.EXPIRING_SUM;
-return Optional.of(changes(records, (row, value) -> isSum && value != null ? Functions.plus(row, value) : value).toList()); }
+  /** Empty when the records of a key are out of order, or may be late. */
+  private Optional<List<Event>> expiringChanges(Step table) {
+    List<Event> records = new ArrayList<>();
+    Map<String, Event> deletions = new TreeMap<>();
+    for (Event record : input(table, 0)) {
+      var next = new Event(Event.OUT, record.key(), null, record.timestampMs() + table.sizeMs());
+      Event planned = Objects.requireNonNullElse(deletions.put(record.key(), next), next);
+      if (!limits.get(table.id()).isPunctual() || next.timestampMs() < planned.timestampMs()) {
+        return Optional.empty();
+      }
+      if (planned.timestampMs() <= record.timestampMs()) {
+        records.add(planned);
+      }
+      records.add(record);
+    }
+    records.addAll(deletions.values());
+    boolean isSum = table.kind() == Kind.EXPIRING_SUM;
+    return Optional.of(
+        changes(
+                records,
+                (row, value) -> isSum && value != null ? Functions.plus(row, value) : value)
+            .toList());
+  }
 
-private static Rows rowsAfter(List<Event> changes) { return Rows.latest(changes).map(change -> change == null ? null : Functions.after(change)); }
+  private static Rows rowsAfter(List<Event> changes) {
+    return Rows.latest(changes).map(change -> change == null ? null : Functions.after(change));
+  }
 
-private static Stream<Event> changes(List<Event> records, BinaryOperator<String> update) {
+  private static Stream<Event> changes(List<Event> records, BinaryOperator<String> update) {
     Map<String, String> rows = new HashMap<>();
     List<Event> changes = new ArrayList<>();
     for (Event record : records) {
@@ -220,8 +251,7 @@ private static Stream<Event> changes(List<Event> records, BinaryOperator<String>
 
   private void checkLastRows(Step step) {
     Rows written = Rows.latest(topic(step.topic(Output.ROWS)));
-    Rows changed =
-        rowsAfter(output(step));
+    Rows changed = rowsAfter(output(step));
     for (String key : Event.KEYS) {
       Choices expected = tables.get(step.id()).atEnd(key);
       for (Rows actual : List.of(written, changed)) {

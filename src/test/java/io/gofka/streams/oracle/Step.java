@@ -38,9 +38,10 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
   enum Kind {
     STREAM(Shape.STREAM),
     TABLE(Shape.TABLE),
-    LOOKUP_TABLE(Shape.TABLE), EXPIRING_TABLE(Shape.TABLE),
-/** A topic as a stream with tombstones, joined with the same topic as a table. */
-STREAM_AND_TABLE(Shape.STREAM),
+    LOOKUP_TABLE(Shape.TABLE),
+    EXPIRING_TABLE(Shape.TABLE),
+    /** A topic as a stream with tombstones, joined with the same topic as a table. */
+    STREAM_AND_TABLE(Shape.STREAM),
     GLOBAL_TABLE(Shape.GLOBAL),
     /** The first application writes a topic, and the second application reads it. */
     LINK(Shape.STREAM, Shape.STREAM),
@@ -62,10 +63,12 @@ STREAM_AND_TABLE(Shape.STREAM),
     SESSION(Shape.STREAM, Shape.STREAM),
     JOIN_STREAMS(Shape.STREAM, Shape.STREAM, Shape.STREAM),
     JOIN_TABLE(Shape.STREAM, Shape.STREAM, Shape.TABLE),
-    JOIN_IN_PROCESS(Shape.STREAM, Shape.STREAM, Shape.TABLE), JOIN_GLOBAL(Shape.STREAM, Shape.STREAM, Shape.GLOBAL),
+    JOIN_IN_PROCESS(Shape.STREAM, Shape.STREAM, Shape.TABLE),
+    JOIN_GLOBAL(Shape.STREAM, Shape.STREAM, Shape.GLOBAL),
     CHANGES(Shape.STREAM, Shape.TABLE),
     SUM(Shape.TABLE, Shape.STREAM),
-    EXPIRING_SUM(Shape.TABLE, Shape.STREAM), LAST(Shape.TABLE, Shape.STREAM),
+    EXPIRING_SUM(Shape.TABLE, Shape.STREAM),
+    LAST(Shape.TABLE, Shape.STREAM),
     PROCESS_STATE(Shape.TABLE, Shape.STREAM),
     VIEW(Shape.TABLE, Shape.TABLE),
     REPARTITION_TABLE(Shape.TABLE, Shape.TABLE),
@@ -124,14 +127,24 @@ STREAM_AND_TABLE(Shape.STREAM),
   }
 
   /** How many of the first inputs cause records here without an internal topic in between. */
-int inputsOfRecordsInTask() { return switch (kind) { case JOIN_TABLE, JOIN_IN_PROCESS, JOIN_GLOBAL, JOIN_FOREIGN_KEY -> 1; default -> passesInternalTopic() ? 0 : inputs.size(); }; }
+  int inputsOfRecordsInTask() {
+    return switch (kind) {
+      case JOIN_TABLE, JOIN_IN_PROCESS, JOIN_GLOBAL, JOIN_FOREIGN_KEY -> 1;
+      default -> passesInternalTopic() ? 0 : inputs.size();
+    };
+  }
 
-boolean waitsForTime() {
+  boolean waitsForTime() {
     return switch (kind) {
       case SORTED, TIMERS, TUMBLING, HOPPING, DAILY, SLIDING, SESSION -> true;
-      case JOIN_STREAMS -> type != JoinType.INNER; default -> expires(); }; }
+      case JOIN_STREAMS -> type != JoinType.INNER;
+      default -> expires();
+    };
+  }
 
-boolean expires() { return kind == Kind.EXPIRING_TABLE || kind == Kind.EXPIRING_SUM; }
+  boolean expires() {
+    return kind == Kind.EXPIRING_TABLE || kind == Kind.EXPIRING_SUM;
+  }
 
   /** The hop of a hopping window, and how far a join of streams looks back. */
   long shortSizeMs() {

@@ -84,9 +84,14 @@ final class Wiring {
     boolean isInner = step.type() == JoinType.INNER;
     return switch (step.kind()) {
       case STREAM, LINK -> app.stream(Topic.ofStrings(name)).grace(grace);
-      case STREAM_AND_TABLE -> app.streamWithTombstones(Topic.ofStrings(name)).grace(grace).leftJoin(app.table(Topic.ofStrings(name)), (value, row) -> Functions.pair(value.orElse(null), row));
-case JOIN_IN_PROCESS -> joinInProcess(step, table(step, 1));
-case FILTER -> stream(step, 0).filter(Functions::isGood);
+      case STREAM_AND_TABLE ->
+          app.streamWithTombstones(Topic.ofStrings(name))
+              .grace(grace)
+              .leftJoin(
+                  app.table(Topic.ofStrings(name)),
+                  (value, row) -> Functions.pair(value.orElse(null), row));
+      case JOIN_IN_PROCESS -> joinInProcess(step, table(step, 1));
+      case FILTER -> stream(step, 0).filter(Functions::isGood);
       case MAP -> stream(step, 0).mapWithKey(Functions::pair);
       case FLAT_MAP -> stream(step, 0).flatMap(Functions::copies);
       case MAP_ASYNC -> stream(step, 0).mapAsync(3, service);
@@ -131,8 +136,9 @@ case FILTER -> stream(step, 0).filter(Functions::isGood);
       case LOOKUP_TABLE -> app.lookupTable(Topic.ofStrings(name));
       case SUM -> stream(step, 0).aggregate(name, sum(value -> value));
       case EXPIRING_TABLE -> app.table(Topic.ofStrings(name), ofMillis(step.sizeMs()));
-case EXPIRING_SUM -> stream(step, 0).aggregate(name, sum(value -> value), ofMillis(step.sizeMs()));
-case LAST -> stream(step, 0).aggregate(name, Aggregate.last());
+      case EXPIRING_SUM ->
+          stream(step, 0).aggregate(name, sum(value -> value), ofMillis(step.sizeMs()));
+      case LAST -> stream(step, 0).aggregate(name, Aggregate.last());
       case PROCESS_STATE ->
           stream(step, 0)
               .<String, String>process(
@@ -161,9 +167,16 @@ case LAST -> stream(step, 0).aggregate(name, Aggregate.last());
   }
 
   private KeyedStream<String, String> joinInProcess(Step step, Table<String, String> table) {
-return stream(step, 0).<String, String>process(step.name(), TEXT, List.of(table), (value, key) -> Optional.ofNullable(step.type().join(value, key.row(table))).ifPresent(key::emit)); }
+    return stream(step, 0)
+        .<String, String>process(
+            step.name(),
+            TEXT,
+            List.of(table),
+            (value, key) ->
+                Optional.ofNullable(step.type().join(value, key.row(table))).ifPresent(key::emit));
+  }
 
-private void skipFailures() {
+  private void skipFailures() {
     app.onFailure(FailurePolicy.skip().retries(0));
   }
 

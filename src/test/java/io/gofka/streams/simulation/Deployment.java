@@ -5,8 +5,8 @@ import static io.gofka.simulation.World.SECONDS;
 
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
-import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.simulation.World;
 import io.gofka.streams.Streams;

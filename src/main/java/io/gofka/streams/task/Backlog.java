@@ -7,6 +7,7 @@ import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.Topology;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,10 +23,14 @@ import java.util.stream.IntStream;
  * up. Nothing is written for that, so a silent sender stays silent. Pure; times are monotonic.
  *
  * <p>A sender has caught up at a time when its offsets have passed all that its inputs had then,
- * and no record waits in its state. For an input that is a repartition topic, that includes what
- * the senders before it had yet to write.
+ * and no such record waits in its state. For an input that is a repartition topic, that includes
+ * what the senders before it had yet to write.
  */
 public final class Backlog {
+  private static final Comparator<JoinPlan.Lane> UPSTREAM_FIRST =
+      Comparator.comparingInt(
+          lane -> lane instanceof JoinPlan.Delayed table ? table.node().id() : -1);
+
   /** The results of all input that existed at {@code caughtUpAtMs} are below {@code endOffset}. */
   record Report(long caughtUpAtMs, long endOffset) {}
 
@@ -50,14 +55,15 @@ public final class Backlog {
     }
   }
 
-  /** How far the task that reads a partition is. */
-  private static final class Progress {
+  /** How far the reader of a partition or a queue is. */
+  static final class Progress {
     long caughtUpAtMs = Long.MIN_VALUE;
 
     /** Kept until it is reached, since a busy task is never at the latest end. */
     Report goal;
 
-    void onCheck(long offset, Report latest) {
+    /** Returns {@link #caughtUpAtMs}. */
+    long onCheck(long offset, Report latest) {
       if (goal != null && offset >= goal.endOffset()) {
         caughtUpAtMs = Math.max(caughtUpAtMs, goal.caughtUpAtMs());
         goal = null;
@@ -67,11 +73,16 @@ public final class Backlog {
       } else if (goal == null) {
         goal = latest;
       }
+      return caughtUpAtMs;
     }
   }
 
-  /** A lane of a sender: the input whose offset tells of it, and its name there. */
-  private record Watched(String topic, String name, boolean isRead) {}
+  /**
+   * A lane of a sender: the input whose offset tells of it, its name there, and each sender's
+   * progress in its queue.
+   */
+  private record Watched(
+      String topic, String name, boolean isRead, Map<Integer, Progress> queues) {}
 
   private final Map<Source<?, ?>, List<Watched>> lanesBefore = new LinkedHashMap<>();
   private final Set<String> topics = new TreeSet<>();
@@ -88,7 +99,10 @@ public final class Backlog {
             .collect(Collectors.toSet());
     for (Node reader : plan.watchedReaders()) {
       List<Watched> lanes =
-          plan.lanesOfSender(reader).stream().map(lane -> watch(plan, lane)).toList();
+          plan.lanesOfSender(reader).stream()
+              .sorted(UPSTREAM_FIRST)
+              .map(lane -> watch(plan, lane))
+              .toList();
       lanesBefore.put(reader.source().orElseThrow(), lanes);
       topics.add(topicOf(reader));
       lanes.forEach(lane -> topics.add(lane.topic()));
@@ -97,8 +111,13 @@ public final class Backlog {
 
   private static Watched watch(JoinPlan plan, JoinPlan.Lane lane) {
     return lane instanceof JoinPlan.Delayed table
-        ? new Watched(topicOf(plan.keeperOf(table.node()).orElseThrow()), plan.nameOf(table), false)
-        : new Watched(topicOf(((JoinPlan.Read) lane).reader()), MergingLane.WAITING, true);
+        ? new Watched(
+            topicOf(plan.keeperOf(table.node()).orElseThrow()),
+            plan.nameOf(table),
+            false,
+            new HashMap<>())
+        : new Watched(
+            topicOf(((JoinPlan.Read) lane).reader()), MergingLane.WAITING, true, new HashMap<>());
   }
 
   private static String topicOf(Node reader) {
@@ -162,17 +181,30 @@ public final class Backlog {
     Sender before =
         number < known.size() ? known.get(number) : new Sender(Long.MIN_VALUE, List.of(), ends);
     long caughtUpAtMs = Long.MAX_VALUE;
+    boolean isHolding = false;
     List<Long> reached = new ArrayList<>();
     for (Watched lane : lanesBefore.get(source)) {
       var input = new TopicPartition(lane.topic(), number);
       InputOffset at = offsets.getOrDefault(input, InputOffset.at(0));
-      if (at.waiting().contains(lane.name()) || at.waiting().contains(JoinOrder.PAGES)) {
+      if (at.waitingIn(JoinOrder.PAGES).isPresent()) {
         return new Sender(before.caughtUpAtMs(), List.of(), ends);
       }
       if (lane.isRead() && number < layout.partitions(lane.topic())) {
         caughtUpAtMs = Math.min(caughtUpAtMs, progress.get(input).caughtUpAtMs);
         reached.add(at.offset());
       }
+      // The queue of a busy sender is never empty.
+      var queue = at.waitingIn(lane.name());
+      isHolding |= queue.isPresent();
+      caughtUpAtMs =
+          lane.queues()
+              .computeIfAbsent(number, any -> new Progress())
+              .onCheck(
+                  queue.map(InputOffset.Waiting::first).orElse(Long.MAX_VALUE),
+                  new Report(caughtUpAtMs, queue.map(InputOffset.Waiting::next).orElse(0L)));
+    }
+    if (isHolding) {
+      return new Sender(caughtUpAtMs, List.of(), ends);
     }
     boolean hasRested = !reached.isEmpty() && reached.equals(before.offsets());
     return new Sender(caughtUpAtMs, reached, hasRested ? before.ends() : ends);

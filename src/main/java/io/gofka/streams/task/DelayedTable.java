@@ -84,6 +84,7 @@ final class DelayedTable<K, V> extends Lane {
   private final StoredQueue queue;
   private final long openedAtNumber;
   private final long openedAtMs;
+  private final Backlog.Progress progress = new Backlog.Progress();
   private Change first;
   private long firstNumber = NO_CHANGE;
 
@@ -267,6 +268,16 @@ final class DelayedTable<K, V> extends Lane {
   @Override
   boolean mayGetEarlier(Lane waiting) {
     return next == null && origins.stream().anyMatch(origin -> origin.holdsBack(waiting));
+  }
+
+  InputOffset.Waiting waiting() {
+    return new InputOffset.Waiting(name, queue.firstNumber(), queue.nextNumber());
+  }
+
+  @Override
+  long doneAtMs() {
+    long addedAtMs = origins.stream().mapToLong(Lane::doneAtMs).min().orElse(Long.MIN_VALUE);
+    return progress.onCheck(queue.firstNumber(), new Backlog.Report(addedAtMs, queue.nextNumber()));
   }
 
   @Override

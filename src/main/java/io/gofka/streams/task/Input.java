@@ -42,6 +42,7 @@ final class Input<K, V> {
   private long offset;
   private long lastStableOffset = Long.MAX_VALUE;
   private long fetchedOffset;
+  private long askedAtMs = Long.MIN_VALUE;
 
   private long timeMs;
   private boolean byClock;
@@ -93,6 +94,7 @@ final class Input<K, V> {
       waitingBytes += Fetched.sizeOf(record);
     }
     fetchedOffset = answer.position();
+    askedAtMs = answer.asked().nowMs();
     lastStableOffset = answer.lastStableOffset();
     if (waiting.isEmpty()) {
       offset = fetchedOffset;
@@ -186,6 +188,11 @@ final class Input<K, V> {
   /** No unread record is below this offset. */
   long position() {
     return waiting.isEmpty() ? fetchedOffset : waiting.peekFirst().offset();
+  }
+
+  /** Where the partition ended at the last fetch. */
+  Backlog.Report lastFetch() {
+    return new Backlog.Report(askedAtMs, knownEndOffset());
   }
 
   long knownEndOffset() {

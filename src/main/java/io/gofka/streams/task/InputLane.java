@@ -6,6 +6,7 @@ import io.gofka.streams.topology.JoinPlan;
 import io.gofka.streams.topology.Node;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.stream.IntStream;
 
 /** The records of an input, in the order of their offsets. */
 class InputLane extends Lane {
@@ -22,6 +23,7 @@ class InputLane extends Lane {
   final Senders senders;
 
   private final boolean isLookup;
+  private final Backlog.Progress progress = new Backlog.Progress();
   private final Deque<Sighting> sightings = new ArrayDeque<>();
 
   InputLane(Input<?, ?> input, Node reader, TaskContext task, StepRunner steps) {
@@ -80,6 +82,18 @@ class InputLane extends Lane {
       }
     }
     return false;
+  }
+
+  @Override
+  long doneAtMs() {
+    if (senders == null) {
+      return progress.onCheck(input.position(), input.lastFetch());
+    }
+    return IntStream.range(0, senders.count()).mapToLong(this::doneAtMs).min().orElseThrow();
+  }
+
+  long doneAtMs(int sender) {
+    return senders.caughtUpAtMs(sender, input.position());
   }
 
   boolean mayGetEarlierFrom(int sender, Lane waiting) {

@@ -2,7 +2,9 @@ package io.gofka.streams.task;
 
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.UnknownFormatException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -14,7 +16,25 @@ import java.util.regex.Pattern;
  * @param waiting of a repartition topic: names what the task has read, and keeps in its state for a
  *     join. A release that doesn't know that state stops at the metadata.
  */
-public record InputOffset(long offset, long timeMs, boolean byClock, List<String> waiting) {
+public record InputOffset(long offset, long timeMs, boolean byClock, List<Waiting> waiting) {
+  /** A queue. Its items have numbers from {@code first} on, and below {@code next}. */
+  public record Waiting(String name, long first, long next) {
+    private static final Pattern FORMAT = Pattern.compile("([^@]+)@(\\d{1,18})-(\\d{1,18})");
+
+    private static Waiting parse(String text) {
+      var parts = FORMAT.matcher(text);
+      if (!parts.matches()) {
+        throw new UnknownFormatException("a committed offset names the queue '" + text + "'");
+      }
+      return new Waiting(
+          parts.group(1), Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));
+    }
+
+    private String text() {
+      return name + "@" + first + "-" + next;
+    }
+  }
+
   private static final String PREFIX = "gofka-streams/";
   private static final Pattern FORMAT_1 =
       Pattern.compile(PREFIX + "1(?: (-?\\d{1,18})( clock)?)?(?: waiting (\\S+))?");
@@ -23,8 +43,12 @@ public record InputOffset(long offset, long timeMs, boolean byClock, List<String
     this(offset, timeMs, byClock, List.of());
   }
 
-  InputOffset withWaiting(List<String> names) {
-    return new InputOffset(offset, timeMs, byClock, List.copyOf(names));
+  InputOffset withWaiting(List<Waiting> queues) {
+    return new InputOffset(offset, timeMs, byClock, List.copyOf(queues));
+  }
+
+  Optional<Waiting> waitingIn(String name) {
+    return waiting.stream().filter(queue -> queue.name().equals(name)).findFirst();
   }
 
   /** Without a time yet. */
@@ -49,7 +73,9 @@ public record InputOffset(long offset, long timeMs, boolean byClock, List<String
         offset,
         parts.group(1) == null ? Times.NONE : Long.parseLong(parts.group(1)),
         parts.group(2) != null,
-        parts.group(3) == null ? List.of() : List.of(parts.group(3).split(",")));
+        parts.group(3) == null
+            ? List.of()
+            : Arrays.stream(parts.group(3).split(",")).map(Waiting::parse).toList());
   }
 
   /** What is committed with the offset: the number of the format, and the time. */
@@ -57,7 +83,9 @@ public record InputOffset(long offset, long timeMs, boolean byClock, List<String
     return PREFIX
         + "1"
         + (hasTime() ? " " + timeMs + (byClock ? " clock" : "") : "")
-        + (waiting.isEmpty() ? "" : " waiting " + String.join(",", waiting));
+        + (waiting.isEmpty()
+            ? ""
+            : " waiting " + String.join(",", waiting.stream().map(Waiting::text).toList()));
   }
 
   public boolean hasTime() {

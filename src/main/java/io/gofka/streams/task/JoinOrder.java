@@ -16,7 +16,8 @@ import java.util.Set;
 
 /**
  * Chooses the next record of a task by the {@link JoinPlan}: the earliest record that no lane holds
- * back. A sender holds a record back until it has sent a later timestamp, or has caught up.
+ * back. A sender holds a record back until it has sent a later timestamp, or has caught up. A
+ * record overtakes earlier records whose input was written long after it.
  */
 final class JoinOrder {
   private static final Comparator<Lane> EARLIEST =
@@ -164,6 +165,16 @@ final class JoinOrder {
         return reading;
       }
     }
+    return overtake();
+  }
+
+  /** In a steady flow of older timestamps, some earlier record waits at all times. */
+  private Step overtake() {
+    for (Lane lane : candidates) {
+      if (lane.lookForOvertaker(task.now().nowMs())) {
+        return choose(lane);
+      }
+    }
     return null;
   }
 
@@ -229,25 +240,27 @@ final class JoinOrder {
   }
 
   /** See {@link InputOffset#waiting}. */
-  List<String> waitingAt(TopicPartition input) {
-    List<String> names = new ArrayList<>();
+  List<InputOffset.Waiting> waitingAt(TopicPartition input) {
+    List<InputOffset.Waiting> queues = new ArrayList<>();
     if (inputs.get(input) instanceof MergingLane lane && lane.isHolding()) {
-      names.add(MergingLane.WAITING);
+      queues.add(lane.waiting());
     }
     delayed.getOrDefault(input, List.of()).stream()
         .filter(Lane::hasBacklog)
-        .forEach(table -> names.add(table.name));
+        .forEach(table -> queues.add(table.waiting()));
     Stage answering = paged.get(input.topic());
     if (answering != null && answering.paged().orElseThrow().nextPage().isPresent()) {
-      names.add(PAGES);
+      queues.add(new InputOffset.Waiting(PAGES, 0, 0));
     }
-    return names;
+    return queues;
   }
 
   /** A version without the join would never process the records that wait for it. */
   void requireWaiting(TopicPartition input, InputOffset committed) {
+    InputOffset found = committed.withWaiting(waitingAt(input));
     if (committed.waiting().stream()
-        .anyMatch(name -> !name.equals(PAGES) && !waitingAt(input).contains(name))) {
+        .map(InputOffset.Waiting::name)
+        .anyMatch(name -> !name.equals(PAGES) && found.waitingIn(name).isEmpty())) {
       throw new GofkaException.Refused(
           "Records at %s wait for a join that this version of %s doesn't have, and would be lost. Run the previous version until it has caught up, or compute everything again after: gofka streams reset %2$s"
               .formatted(input, task.layout().topology().name()),

@@ -11,6 +11,9 @@ abstract class Lane {
   /** A change that is written within this time of a live record may be seen or not. */
   private static final long LIVE_MS = 1_000;
 
+  /** A record doesn't wait for input that is written this much later, whatever its timestamp. */
+  private static final long OVERTAKE_AFTER_MS = 5_000;
+
   /**
    * What decides when a record goes.
    *
@@ -63,6 +66,23 @@ abstract class Lane {
   /** A step that brings such a record closer, or {@code null}. */
   Step readOn(Lane waiting) {
     return null;
+  }
+
+  /** Monotonic: the records from all input that existed then have left this lane. */
+  long doneAtMs() {
+    return Long.MIN_VALUE;
+  }
+
+  /** Returns whether {@link #next} is now a record that only much newer input holds back. */
+  boolean lookForOvertaker(long nowMs) {
+    long writtenByMs = next.sinceMs() + OVERTAKE_AFTER_MS;
+    return nowMs >= writtenByMs
+        && awaited.stream().noneMatch(lane -> lane.holdsBack(this, writtenByMs));
+  }
+
+  /** Counts only the records from input that existed at a monotonic time. */
+  boolean holdsBack(Lane waiting, long writtenByMs) {
+    return holdsBack(waiting) && doneAtMs() < writtenByMs;
   }
 
   final boolean holdsBack(Lane waiting) {

@@ -76,6 +76,15 @@ final class MergingLane extends InputLane {
     return !filled.isEmpty() || marks.first != null;
   }
 
+  /** Only while it {@link #isHolding}. The items' numbers are their offsets. */
+  InputOffset.Waiting waiting() {
+    long leastOffset = marks.position();
+    for (SenderQueue queue : filled) {
+      leastOffset = Math.min(leastOffset, queue.position());
+    }
+    return new InputOffset.Waiting(WAITING, leastOffset, input.position());
+  }
+
   @Override
   boolean hasBacklog() {
     return isHolding() || super.hasBacklog();
@@ -139,6 +148,38 @@ final class MergingLane extends InputLane {
   }
 
   @Override
+  long doneAtMs(int sender) {
+    return senders.caughtUpAtMs(sender, queueOf(sender).position());
+  }
+
+  @Override
+  boolean holdsBack(Lane waiting, long writtenByMs) {
+    for (int sender = 0; sender < senders.count(); sender++) {
+      SenderQueue queue = queueOf(sender);
+      long orderMs = queue.first == null ? queue.lastMs : queue.first.place().orderMs();
+      if ((isBeforeUnstamped || isBefore(orderMs, waiting)) && doneAtMs(sender) < writtenByMs) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The first record of each sender may overtake. */
+  @Override
+  boolean lookForOvertaker(long nowMs) {
+    Place earliest = next;
+    for (SenderQueue queue : filled) {
+      next = queue.first.place();
+      if (super.lookForOvertaker(nowMs)) {
+        nextQueue = queue;
+        return true;
+      }
+    }
+    next = earliest;
+    return nextQueue == null && super.lookForOvertaker(nowMs);
+  }
+
+  @Override
   Step readOn(Lane waiting) {
     if (input.firstUnread() == null || input.hasHead()) {
       return null;
@@ -163,6 +204,11 @@ final class MergingLane extends InputLane {
     SenderQueue(int sender) {
       stored = new StoredQueue(state, task.journal, String.valueOf(sender));
       first = readFirst();
+    }
+
+    /** Its records below this offset have been processed. */
+    long position() {
+      return first == null ? input.position() : first.record().offset();
     }
 
     Step step() {

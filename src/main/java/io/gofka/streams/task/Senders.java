@@ -51,14 +51,20 @@ final class Senders {
 
   /** Whether the results of all input that existed at a time are below a position. */
   boolean hasCaughtUp(int number, long sinceMs, long position) {
+    boolean hasCaughtUp = caughtUpAtMs(number, position) >= sinceMs;
+    isMissed |= !hasCaughtUp;
+    return hasCaughtUp;
+  }
+
+  /** The latest time for which {@link #hasCaughtUp} holds. A sender's position never goes back. */
+  long caughtUpAtMs(int number, long position) {
     Sender sender = senders.get(number);
     while (sender.pending != null && sender.pending.endOffset() <= position) {
       sender.caughtUpAtMs = Math.max(sender.caughtUpAtMs, sender.pending.caughtUpAtMs());
       sender.pending = sender.pending.equals(sender.latest) ? null : sender.latest;
     }
     isConsulted = true;
-    isMissed |= sender.caughtUpAtMs < sinceMs;
-    return sender.caughtUpAtMs >= sinceMs;
+    return sender.caughtUpAtMs;
   }
 
   /** False for a sender that is stuck or away, so that the others' records stay in the topic. */

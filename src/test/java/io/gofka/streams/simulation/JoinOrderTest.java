@@ -283,6 +283,47 @@ class JoinOrderTest {
   }
 
   @Test
+  void steadyFlowOfOlderOrdersDoesNotStarveAnOrder() {
+    expectOrderAmidSteadyFlow(
+        ORDERS, app -> join(moved(app.stream(ORDERS), "by"), app.table(PRICES)));
+  }
+
+  @Test
+  void steadyFlowOfOlderRowsBehindTwoTopicsDoesNotStarveAnOrder() {
+    expectOrderAmidSteadyFlow(
+        PRICES,
+        app ->
+            join(
+                app.stream(ORDERS),
+                app.table(PRICES)
+                    .aggregateBy("n", JoinOrderTest::named, TEXT, Aggregate.count())
+                    .repartition("fitted")));
+  }
+
+  @Test
+  void steadyFlowOfOlderRowsWithAForeignKeyDoesNotStarveAnOrder() {
+    expectOrderAmidSteadyFlow(
+        PRICES, app -> join(app.stream(ORDERS), withMakers(app.table(PRICES), app.table(MAKERS))));
+  }
+
+  /** The flow is a day behind the order, and so dense that no task is ever at its input's end. */
+  private static void expectOrderAmidSteadyFlow(
+      Topic<String, String> busy, Function<Streams, KeyedStream<String, String>> program) {
+    var trial =
+        new Trial(1, app -> program.apply(app).filter(value -> value.startsWith("1today")).to(OUT));
+    trial.start();
+    trial.pass(20 * SECONDS);
+    for (int i = 0; i < 4_000 && trial.output.isEmpty(); i++) {
+      trial.send(busy, trial.anyKey(), i % 2 + "r" + i, YESTERDAY_MS + i);
+      if (i == 500) {
+        trial.send(ORDERS, "1", "1today", trial.wallClockMs());
+      }
+      trial.pass(4 * MILLIS);
+    }
+    assertEquals(1, trial.output.size());
+  }
+
+  @Test
   void idleApplicationClosesItsWindowOnTimeAndWritesNextToNothing() {
     var trial =
         new Trial(

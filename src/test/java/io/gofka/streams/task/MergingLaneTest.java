@@ -83,7 +83,7 @@ class MergingLaneTest {
     send(0, "x".repeat(2_500), 60);
     check(1);
     InputOffset committed = owner.runAndCommit().offsets().get(MOVED);
-    assertEquals("gofka-streams/1 waiting records", committed.metadata());
+    assertEquals("gofka-streams/1 waiting records@0-1", committed.metadata());
     assertEquals(2, owner.status().lag());
 
     owner.openAgain();
@@ -116,6 +116,20 @@ class MergingLaneTest {
     check(10);
 
     assertEquals(list("k=1:new@60"), owner.output());
+  }
+
+  @Test
+  void recordNeverOvertakesABacklogThatExistedBeforeIt() {
+    send(0, "x", 60);
+    send(1, "x", 30);
+    check(1);
+    assertEquals(list("k=1:null@30"), owner.output());
+
+    owner.pass(60_000);
+    owner.fetch("rows");
+    check(9);
+
+    assertEquals(List.of(), owner.output());
   }
 
   @Test
@@ -166,7 +180,8 @@ class MergingLaneTest {
     answering.run(3_001, Task.Mode.ALL);
 
     assertEquals(
-        list("pages"), answering.commit(answering.seal()).offsets().get(requests).waiting());
+        List.of(new InputOffset.Waiting("pages", 0, 0)),
+        answering.commit(answering.seal()).offsets().get(requests).waiting());
     answering.openAgain();
     assertEquals(List.of(), answering.runAndCommit().offsets().get(requests).waiting());
   }

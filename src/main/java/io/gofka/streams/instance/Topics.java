@@ -119,10 +119,9 @@ final class Topics {
     Layout planned = layOut();
     Map<String, Integer> own = new LinkedHashMap<>();
     topology.graph().internalTopics().forEach(topic -> own.put(topic, planned.partitions(topic)));
-    for (Fill fill : fills) {
-      LOG.info(
-          "{}: {} is new, and first gets the rows that are there", topology.name(), fill.name());
-      own.put(fill.changelog(), planned.tasksWith(fill.node()));
+    fills.forEach(fill -> own.put(fill.changelog(), planned.tasksWith(fill.node())));
+    for (String name : fills.stream().map(Fill::name).distinct().toList()) {
+      LOG.info("{}: {} is new, and first gets the rows that are there", topology.name(), name);
     }
     List<String> ofFills = Fill.possibleIn(topology).stream().map(Fill::changelog).toList();
     Runnable onAllThere =
@@ -151,29 +150,37 @@ final class Topics {
   }
 
   /**
-   * The progress of a table whose topics were deleted would keep a new table of that name empty.
+   * Refuses what is left from a table whose topics were deleted. Its progress would keep a new
+   * table of that name empty, and an aggregate behind it would count the rows twice.
    */
   private void checkFills(Upgrades upgrade, Runnable next) {
-    List<String> ofNewNames =
-        existingFills().filter(fill -> upgrade.isNew(fill.name())).map(Fill::changelog).toList();
-    if (ofNewNames.isEmpty()) {
+    Map<String, GofkaException> unlessEmpty = new TreeMap<>(upgrade.behindFills());
+    unlessEmpty.keySet().retainAll(shapes.keySet());
+    existingFills()
+        .filter(fill -> upgrade.isNew(fill.name()))
+        .forEach(fill -> unlessEmpty.put(fill.changelog(), leftOver(fill)));
+    if (unlessEmpty.isEmpty()) {
       next.run();
       return;
     }
     scope.ask(
-        () -> access.ends(partitionsOf(ofNewNames)),
+        () -> access.ends(partitionsOf(unlessEmpty.keySet())),
         ends -> {
           ends.forEach(
               (partition, log) -> {
                 if (log.highWatermark() > 0) {
-                  throw new GofkaException.Refused(
-                      "%1$s is left from a table whose other topics are gone. Delete %1$s too, and start again"
-                          .formatted(partition.topic()),
-                      null);
+                  throw unlessEmpty.get(partition.topic());
                 }
               });
           next.run();
         });
+  }
+
+  private static GofkaException leftOver(Fill fill) {
+    return new GofkaException.Refused(
+        "%1$s is left from a table whose other topics are gone. Delete %1$s too, and start again"
+            .formatted(fill.changelog()),
+        null);
   }
 
   /** Somebody else may have created it, or a tool that copies topics without their settings. */

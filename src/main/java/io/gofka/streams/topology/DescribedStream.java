@@ -398,6 +398,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   private <T, R> KeyedStream<K, R> lookUp(Table<K, T> table, Joiner<V, T, R> joiner) {
     DescribedTable<K, T> rows = DescribedTable.of(table, app);
+    app.requireNoExpiringSource(rows.name());
     return newValues(
         app.add(
             joiner.type().method() + " " + rows.name(),

@@ -90,7 +90,7 @@ public record DescribedTable<K, V>(
 
   /** Notes that an input of a node needs all rows of this table. */
   private void feed(String follower, Node node, int port) {
-    node.feeds.add(new Feed<>(follower, this, node, port));
+    node.feeds.add(new Feed<>(InternalTopics.fill(app.name(), follower), this, node, port));
   }
 
   private Codec<K> keyCodec() {
@@ -255,6 +255,8 @@ public record DescribedTable<K, V>(
             app.inState(as, rows),
             hasGrace && other.hasGrace,
             join::results);
+    // No row has subscribers yet. The fill's offsets show if the right table goes on without them.
+    answering.feeds.add(new Feed<>(InternalTopics.rightFill(app.name(), as), other, answering, 1));
     feed(as, app.writerFor(asked), 0);
     feed(as, of(joined).output.node(), 1);
     return joined;

@@ -321,6 +321,25 @@ public final class Description implements Streams {
     names.put(ofName, names.get(ofName).withCodecs(KnownCodecs.namesOf(key, values)));
   }
 
+  /**
+   * Checks that a stream can read a table. A computed table loses an expired row only when the time
+   * of the expiring table has passed, and no join waits for time.
+   */
+  void requireNoExpiringSource(String table) {
+    requireNoExpiringSource(table, table);
+  }
+
+  private void requireNoExpiringSource(String table, String computed) {
+    for (String source : names.get(computed).follows()) {
+      if (names.get(source).windows().equals(TimeToLive.TRAIT)) {
+        throw new IllegalArgumentException(
+            "a stream can't read the table %s: it is computed from %s, which has a time to live, so the stream would see expired rows. Join %2$s itself, or give the time to live to the last aggregate before the join"
+                .formatted(table, source));
+      }
+      requireNoExpiringSource(table, source);
+    }
+  }
+
   /** The node that writes the repartition topic which {@code reader} reads. */
   Node writerFor(Node reader) {
     return nodes.stream()

@@ -11,10 +11,10 @@ import java.util.Optional;
 /**
  * The way of a table's rows into a join of tables, an {@code aggregateBy} or a repartitioned table.
  *
- * @param follower the name of that join, aggregate or table
+ * @param changelog of the {@link Fill} that passes the stored rows this way
  * @param port which input of {@code node} gets the rows
  */
-public record Feed<K, V>(String follower, DescribedTable<K, V> table, Node node, int port) {
+public record Feed<K, V>(String changelog, DescribedTable<K, V> table, Node node, int port) {
   /** The node that stores the rows, before all views. */
   public Node storing() {
     Node before = table.output().node();

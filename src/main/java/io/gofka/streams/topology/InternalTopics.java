@@ -54,16 +54,24 @@ public final class InternalTopics {
     return application + "." + name + ".subscriptions";
   }
 
-  /** See {@link Fill}. */
+  /** See {@link Fill}. The topic's existence starts a fill, so its name ends in no common word. */
   public static String fill(String application, String name) {
-    return ofState(application, name, "fill");
+    return ofState(application, name, "fillstate");
   }
 
-  /** The topics of a name, with the topic that only an upgrade creates. */
+  /** For the tasks of the right table in a join by a foreign key. */
+  static String rightFill(String application, String name) {
+    return ofState(application, name, "rightfillstate");
+  }
+
+  /** The topics of a name, with the topics that only an upgrade creates. */
   public static List<String> withFill(String application, Graph.Name name) {
     List<String> topics = new ArrayList<>(of(application, name));
     if (name.kind().canBeFilled()) {
       topics.add(fill(application, name.name()));
+    }
+    if (name.kind() == NameKind.FOREIGN_KEY_JOIN) {
+      topics.add(rightFill(application, name.name()));
     }
     return topics;
   }
@@ -72,7 +80,7 @@ public final class InternalTopics {
   public static boolean isChangelog(String topic) {
     return topic.endsWith("changelog")
         || topic.endsWith(".subscriptions")
-        || topic.endsWith("fill");
+        || topic.endsWith("fillstate");
   }
 
   /** All that belong to a name. */

@@ -21,6 +21,7 @@ record ProcessTables<K>(Description app, String name, List<DescribedTable<K, ?>>
     for (Table<K, ?> table : Objects.requireNonNull(tables, "tables")) {
       own.add(DescribedTable.of(table, app));
     }
+    own.forEach(table -> app.requireNoExpiringSource(table.name()));
     return new ProcessTables<>(app, name, List.copyOf(own));
   }
 

@@ -130,6 +130,28 @@ public final class Upgrades {
         .toList();
   }
 
+  /**
+   * The topics of old names that would get the rows of a fill, with the refusal for each. They may
+   * exist only while they are empty, since topics are created from the last.
+   */
+  public Map<String, GofkaException> behindFills() {
+    Map<String, GofkaException> refusals = new TreeMap<>();
+    Set<String> filled = new HashSet<>(fills().stream().map(Fill::name).toList());
+    for (Graph.Name name : next.names()) {
+      Optional<String> table = name.follows().stream().filter(filled::contains).findFirst();
+      if (table.isPresent() && isNew(name.name())) {
+        filled.add(name.name());
+      } else if (table.isPresent()) {
+        GofkaException refusal =
+            refused(
+                "%s has rows of %s, whose topics are gone, and would get these rows again. Give %1$s another name"
+                    .formatted(name.name(), table.get()));
+        InternalTopics.of(topology.name(), name).forEach(topic -> refusals.put(topic, refusal));
+      }
+    }
+    return refusals;
+  }
+
   private boolean hasEarlierRows(Fill fill) {
     // A very large version is read without its vertices, and may have had any input.
     return fill.readsTopicAgain()

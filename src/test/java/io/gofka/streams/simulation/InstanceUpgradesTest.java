@@ -21,6 +21,7 @@ import io.gofka.streams.instance.InstanceOptions;
 import io.gofka.streams.instance.StoreOpener;
 import io.gofka.streams.state.HeapStore;
 import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.InternalTopics;
 import io.gofka.streams.topology.Partitioning;
 import io.gofka.streams.topology.Topology;
 import io.gofka.support.InCi;
@@ -117,13 +118,59 @@ class InstanceUpgradesTest {
   }
 
   @Test
+  void foreignKeyJoinThatHasMissedChangesOfItsRightTableNeedsANewName() {
+    Consumer<Streams> joining =
+        app -> app.table(IN).join("x", app.table(RIGHT), row -> row, String::concat, TEXT).to(OUT);
+    start(app -> Stream.of(IN, RIGHT).forEach(app::table));
+    send(1, "0");
+    send(RIGHT, 1, "old");
+    stop(start(joining));
+    assertEquals(Map.of("0", "0old"), output);
+    send(RIGHT, 1, "new");
+
+    assertStops(start(joining), "x was gone for a version");
+  }
+
+  @Test
+  void tableIsNotFilledAgainBeforeAnAggregateThatHasItsRows() {
+    Runnable expectRewind =
+        () ->
+            Stream.of(0, 1)
+                .forEach(
+                    number -> cluster.offsets().expectRewind(new TopicPartition("in", number)));
+    send(10, "1");
+    stop(start(app -> app.stream(IN)));
+    expectRewind.run();
+    stop(start(summing("x")));
+    cluster.delete(Shop.NAME + ".in.changelog");
+    cluster.delete(InternalTopics.fill(Shop.NAME, "in"));
+    expectRewind.run();
+
+    RunningStreams again = start(summing("x"));
+
+    assertEquals(Map.of("all", "10"), output);
+    assertStops(again, "Give x another name");
+    start(summing("y"));
+    send(1, "2");
+    assertEquals(Map.of("all", "11"), output);
+  }
+
+  @Test
+  void usersTopicThatEndsInFillIsNoState() {
+    cluster.create(Shop.NAME + ".in.fill", 1, Map.of());
+    start(summing("x"));
+    send(10, "1");
+    assertEquals(Map.of("all", "10"), output);
+  }
+
+  @Test
   void leftoverOfAnEarlierFillIsRefused() {
     send(10, "1");
     stop(start(app -> app.table(IN)));
     stop(start(summing("x")));
     cluster.delete(Shop.NAME + ".x.changelog");
     cluster.delete(Shop.NAME + ".x.repartition");
-    assertStops(start(summing("x")), "Delete " + Shop.NAME + ".x.fill");
+    assertStops(start(summing("x")), "Delete " + Shop.NAME + ".x.fillstate");
   }
 
   @Test

@@ -153,7 +153,7 @@ class StatusReaderTest {
     var table = new Graph.Name("db.addresses", NameKind.TABLE, "", List.of());
     List<String> topics = Reset.topicsOf(with(List.of(), List.of(table)));
     assertTrue(
-        topics.containsAll(List.of("shop.db.addresses.changelog", "shop.db.addresses.fill")),
+        topics.containsAll(List.of("shop.db.addresses.changelog", "shop.db.addresses.fillstate")),
         topics::toString);
   }
 }

@@ -5,7 +5,9 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
@@ -81,6 +83,26 @@ class TimeToLiveTest {
     task.fetch("in", "a=v@9", "a=v@10");
 
     assertEquals(list("a=row@9 a=none@10"), task.output());
+  }
+
+  @Test
+  void streamCannotReadATableThatIsComputedFromExpiringRows() {
+    var in = app.stream(IN);
+    var rows = app.table(ROWS, ofMillis(10)).filter(row -> !row.isEmpty());
+    var joined = app.table(OUT).join("joined", rows, String::concat, Codec.string());
+    var counts = joined.aggregateBy("counts", row -> row, Codec.string(), Aggregate.count());
+    in.join(rows, String::concat);
+
+    for (Table<String, ?> table : List.of(joined, counts, rows.repartition("moved"))) {
+      var refused =
+          assertThrows(IllegalArgumentException.class, () -> in.join(table, (value, row) -> value));
+      assertTrue(
+          refused.getMessage().contains("from rows, which has a time to live"),
+          refused.getMessage());
+    }
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> in.process("x", Codec.string(), List.of(counts), (value, key) -> {}));
   }
 
   @Test

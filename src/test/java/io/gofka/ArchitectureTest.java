@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -24,7 +25,6 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.gofka.common.Clock;
 import io.gofka.protocol.ApiKey;
-import io.gofka.support.InCi;
 import io.gofka.support.PackageOrder;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * with this test.
  */
 @AnalyzeClasses(packages = "io.gofka", importOptions = DoNotIncludeTests.class)
-@InCi
+@ArchTag("ci") // ArchUnit's engine doesn't read @InCi.
 class ArchitectureTest {
   private static final String[] FEATURES = {
     "io.gofka.protocol.record..",

@@ -122,7 +122,29 @@ final class Scenarios {
       int input = input(shape, kind.inputs.size() == 1 ? 8 : 5);
       inputs.add(inputs.contains(input) && !oneIn(4) ? addSource(shape) : input);
     }
+    if (kind == Kind.JOIN_TABLE || kind == Kind.JOIN_IN_PROCESS) {
+      while (isComputedFromExpiringTable(steps.get(inputs.get(1)))) {
+        inputs.set(1, addSource(Shape.TABLE));
+      }
+    }
     return add(kind, inputs);
+  }
+
+  /** A program in which a stream reads such a table is refused. */
+  private boolean isComputedFromExpiringTable(Step table) {
+    return table.inputs().stream()
+        .map(steps::get)
+        .filter(input -> input.kind().output == Shape.TABLE)
+        .anyMatch(
+            input ->
+                table.kind() == Kind.VIEW ? isComputedFromExpiringTable(input) : losesRows(input));
+  }
+
+  private boolean losesRows(Step table) {
+    return table.expires()
+        || table.inputs().stream()
+            .map(steps::get)
+            .anyMatch(input -> input.kind().output == Shape.TABLE && losesRows(input));
   }
 
   /** Prefers the latest step of this shape, so that programs get deep. */

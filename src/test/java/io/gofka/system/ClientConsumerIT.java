@@ -38,6 +38,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
@@ -167,13 +168,40 @@ class ClientConsumerIT {
   }
 
   @Test
+  void memberThatLeavesFinishesAndCommitsItsConcurrentHandlers() throws Exception {
+    String group = fresh("billing");
+    var running = new CountDownLatch(4);
+    var mayFinish = new CountDownLatch(1);
+    var member =
+        kafka
+            .consume(topicWith(4))
+            .group(group, Position.earliest())
+            .concurrency(4)
+            .startBlocking(
+                record -> {
+                  running.countDown();
+                  mayFinish.await();
+                });
+    Await.until("all handlers run", () -> running.getCount() == 0);
+
+    var closing = new Thread(member::close);
+    closing.start();
+    Await.until("close() waits", () -> closing.getState() != Thread.State.RUNNABLE);
+    mayFinish.countDown();
+    closing.join();
+
+    assertEquals(4, committed(group).values().stream().mapToLong(offset -> offset).sum());
+  }
+
+  /** Without concurrency, where no record is done before an earlier record of its partition. */
+  @Test
   void memberThatLeavesFinishesItsRecordsSoThatNoneComesTwice() throws Exception {
     var records = new AtomicInteger(3_000);
     Topic<String, String> topic = topicWith(records.get());
     String group = fresh("billing");
     Collection<String> first = new ConcurrentLinkedQueue<>();
     Collection<String> second = new ConcurrentLinkedQueue<>();
-    var consumer = kafka.consume(topic).group(group, Position.earliest()).concurrency(4);
+    var consumer = kafka.consume(topic).group(group, Position.earliest());
     var leaving = consumer.startBlocking(record -> handleSlowly(record, first));
     Await.until("the first member works", () -> first.size() > 100);
     var staying = consumer.startBlocking(record -> handleSlowly(record, second));

@@ -263,7 +263,7 @@ public final class JoinPlan {
 
   /** Whether all its records come from lookup tables, and so go first. */
   public boolean isLookup(Lane lane) {
-    return lane instanceof Read read && !isInternal(lane)
+    return (lane instanceof Read read && !isInternal(lane))
         ? read.reader().source.kind() == Source.Kind.LOOKUP_TABLE
         : origins(lane).stream().allMatch(this::isLookup);
   }

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.UUID;
 
 /**
  * A schema registry, with the rules of Confluent's REST API. No method blocks; any thread may call
@@ -24,6 +25,13 @@ public interface Registry {
   Future<List<Version>> all(String prefix, boolean deleted, boolean latestOnly);
 
   Future<Schema> schema(int id);
+
+  default Future<Schema> schema(UUID guid) {
+    return idsOf(guid).compose(ids -> schema(ids.get(0)));
+  }
+
+  /** At least one id, in ascending order. An import can give several ids to one schema. */
+  Future<List<Integer>> idsOf(UUID guid);
 
   Future<List<SubjectVersion>> usesOf(int id, boolean deleted);
 

@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Parsed schemas of a registry, with all that they refer to. Bounded, and thread-safe; no method
@@ -39,7 +40,8 @@ public final class SchemaCache {
 
   private final Vertx vertx;
   private final Registry registry;
-  private final Lookups<Integer, Sized> ids;
+  private final Lookups<SchemaId, Sized> ids;
+  private final Lookups<UUID, List<Integer>> guids;
   private final Lookups<SubjectVersion, Named> versions;
   private final Lookups<Integer, List<SubjectVersion>> uses;
 
@@ -47,6 +49,7 @@ public final class SchemaCache {
     this.vertx = vertx;
     this.registry = registry;
     ids = new Lookups<>(clock, Lookups.FOREVER, MAX_BYTES, Sized::bytes);
+    guids = new Lookups<>(clock, SUBJECT_MS, MAX_SUBJECT_VERSIONS, List::size);
     versions = new Lookups<>(clock, SUBJECT_MS, MAX_SUBJECT_VERSIONS, named -> 1);
     uses = new Lookups<>(clock, SUBJECT_MS, MAX_SUBJECT_VERSIONS, all -> all.size() + 1L);
   }
@@ -57,12 +60,35 @@ public final class SchemaCache {
 
   /** Asks nobody. */
   public Optional<Entry> known(int id) {
+    return known(new SchemaId.Id(id));
+  }
+
+  /** Asks nobody. */
+  public Optional<Entry> known(SchemaId id) {
     return ids.known(id).map(Sized::entry);
   }
 
   public Future<Entry> byId(int id) {
-    return here(ids.get(id, () -> registry.schema(id).compose(schema -> sized(id, schema))))
-        .map(Sized::entry);
+    return byId(new SchemaId.Id(id));
+  }
+
+  public Future<Entry> byId(SchemaId id) {
+    return here(ids.get(id, () -> fetch(id))).map(Sized::entry);
+  }
+
+  /** See {@link Registry#idsOf}. */
+  public Future<List<Integer>> idsOf(UUID guid) {
+    return here(guids.get(guid, () -> registry.idsOf(guid)));
+  }
+
+  private Future<Sized> fetch(SchemaId named) {
+    if (named instanceof SchemaId.Guid guid) {
+      return registry
+          .schema(guid.guid())
+          .compose(schema -> registry.idsOf(guid.guid()).compose(all -> sized(all.get(0), schema)));
+    }
+    int id = ((SchemaId.Id) named).id();
+    return registry.schema(id).compose(schema -> sized(id, schema));
   }
 
   /**
@@ -88,7 +114,7 @@ public final class SchemaCache {
         .version(subject, version, false)
         .compose(
             found ->
-                ids.get(found.id(), () -> sized(found.id(), found.schema()))
+                ids.get(new SchemaId.Id(found.id()), () -> sized(found.id(), found.schema()))
                     .map(new Named(new SubjectVersion(subject, found.version()), found.id())));
   }
 

@@ -33,7 +33,9 @@ public final class SchemasInMemory {
 
   private Object answer(String method, Object key) {
     return switch (method) {
-      case "schema" -> find(one -> key.equals(one.id())).schema();
+      case "schema" ->
+          find(one -> key.equals(one.id()) || key.equals(one.schema().guid())).schema();
+      case "idsOf" -> List.of(find(one -> key.equals(one.schema().guid())).id());
       case "version" -> find(one -> key.equals(one.subject()));
       case "usesOf" -> List.of(new SubjectVersion(find(one -> key.equals(one.id())).subject(), 1));
       default -> throw new UnsupportedOperationException(method);

@@ -15,6 +15,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -88,6 +89,11 @@ public final class NodeRegistry implements Registry {
       verticle.submit(topic -> Decision.unchanged(null), Promise.promise());
     }
     return Future.succeededFuture(loaded.get());
+  }
+
+  @Override
+  public Future<List<Integer>> idsOf(UUID guid) {
+    return query(queries -> queries.idsOf(guid));
   }
 
   @Override

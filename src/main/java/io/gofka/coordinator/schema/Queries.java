@@ -18,6 +18,7 @@ import io.gofka.schema.Version;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The calls of a {@link Registry} that neither change nor parse anything. */
 final class Queries {
@@ -77,6 +78,14 @@ final class Queries {
     return subjects
         .schema(id)
         .orElseThrow(() -> refusal(SCHEMA_NOT_FOUND, "Schema %d not found.", id));
+  }
+
+  List<Integer> idsOf(UUID guid) {
+    List<Integer> ids = subjects.idsOf(guid);
+    if (ids.isEmpty()) {
+      throw refusal(SCHEMA_NOT_FOUND, "Schema %s not found.", guid);
+    }
+    return ids;
   }
 
   List<SubjectVersion> usesOf(int id, boolean deleted) {

@@ -23,7 +23,6 @@ import io.gofka.schema.language.SchemaSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -37,7 +36,7 @@ final class Registrations {
   private final Subjects subjects;
   private final Queries queries;
   private final Changes changes;
-  private final Function<SchemaSource, ParsedSchema> parser;
+  private final Sources sources;
   private final String subject;
   private final Config config;
   private final boolean normalize;
@@ -53,7 +52,7 @@ final class Registrations {
     this.subjects = topic.subjects();
     this.queries = new Queries(topic);
     this.changes = new Changes(topic);
-    this.parser = parser;
+    this.sources = new Sources(subjects, parser);
     this.subject = subject;
     this.config = queries.config(Optional.of(subject), true);
     this.normalize = normalize || config.normalize().orElse(false);
@@ -63,11 +62,11 @@ final class Registrations {
   /** With numbers in place of "latest", and its JSON as it is stored. */
   private Schema checked(Schema schema) {
     if (schema.references().size() > SchemaLimits.MAX_REFERENCES) {
-      throw tooManyReferences();
+      throw Sources.tooManyReferences();
     }
     List<Reference> references = new ArrayList<>();
     for (Reference each : schema.references()) {
-      references.add(new Reference(each.name(), each.subject(), target(each).version()));
+      references.add(new Reference(each.name(), each.subject(), sources.target(each).version()));
     }
     if (normalize) {
       references.sort(Comparator.comparing(Reference::name));
@@ -129,7 +128,7 @@ final class Registrations {
 
   private Version evolved(List<Version> live, int number) {
     for (Reference each : given.references()) {
-      if (target(each).deleted()) {
+      if (sources.target(each).deleted()) {
         throw refusal(
             INVALID_SCHEMA,
             "The schema refers to version %d of '%s', which is deleted.",
@@ -244,7 +243,7 @@ final class Registrations {
     }
     ParsedSchema old;
     try {
-      old = parse(version.schema());
+      old = sources.parse(version.schema());
     } catch (RegistryException invalid) {
       return List.of("It can't be compared with %s: %s".formatted(name, invalid.getMessage()));
     }
@@ -305,7 +304,7 @@ final class Registrations {
 
   private String text(Schema stored) {
     try {
-      return text(parse(stored));
+      return text(sources.parse(stored));
     } catch (RegistryException invalid) {
       return stored.text();
     }
@@ -322,7 +321,7 @@ final class Registrations {
 
   private ParsedSchema parsed() {
     if (parsed.isEmpty()) {
-      parsed = Optional.of(parse(checkSize(given)));
+      parsed = Optional.of(sources.parse(checkSize(given)));
     }
     return parsed.get();
   }
@@ -344,52 +343,5 @@ final class Registrations {
           INVALID_SCHEMA, "The schema has half of a surrogate pair, which is no Unicode.");
     }
     return schema;
-  }
-
-  private ParsedSchema parse(Schema schema) {
-    List<SchemaSource.Named> referenced = new ArrayList<>();
-    collect(schema, new HashSet<>(), referenced);
-    long chars = referenced.stream().mapToLong(each -> each.text().length()).sum();
-    if (chars + schema.text().length() > SchemaLimits.MAX_BYTES_WITH_REFERENCES) {
-      throw refusal(
-          INVALID_SCHEMA,
-          "With all that it refers to, the schema has more than %,d bytes.",
-          SchemaLimits.MAX_BYTES_WITH_REFERENCES);
-    }
-    return parser.apply(new SchemaSource(schema.type(), schema.text(), referenced));
-  }
-
-  /** Of two references with one name, the first counts. */
-  private void collect(Schema schema, Set<String> names, List<SchemaSource.Named> referenced) {
-    for (Reference each : schema.references()) {
-      if (names.add(each.name())) {
-        if (names.size() > SchemaLimits.MAX_REFERENCES) {
-          throw tooManyReferences();
-        }
-        Schema target = target(each).schema();
-        collect(target, names, referenced);
-        referenced.add(new SchemaSource.Named(each.name(), target.text()));
-      }
-    }
-  }
-
-  private Version target(Reference reference) {
-    return (reference.version() == Version.LATEST
-            ? subjects.latest(reference.subject(), false)
-            : subjects.find(Subjects.name(reference)))
-        .orElseThrow(
-            () ->
-                refusal(
-                    INVALID_SCHEMA,
-                    "The schema refers to version %d of '%s', which doesn't exist. Register that first.",
-                    reference.version(),
-                    reference.subject()));
-  }
-
-  private static RegistryException tooManyReferences() {
-    return refusal(
-        INVALID_SCHEMA,
-        "The schema refers to more than %d others, directly or not.",
-        SchemaLimits.MAX_REFERENCES);
   }
 }

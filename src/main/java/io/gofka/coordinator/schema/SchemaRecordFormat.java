@@ -17,13 +17,16 @@ import io.gofka.coordinator.schema.SchemaRecord.VersionSet;
 import io.gofka.coordinator.schema.SchemaRecord.Written;
 import io.gofka.schema.Compatibility;
 import io.gofka.schema.Config;
+import io.gofka.schema.Guids;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Reference;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,6 +110,7 @@ final class SchemaRecordFormat {
   }
 
   private static void put(ObjectNode value, Schema schema) {
+    schema.storedGuid().ifPresent(guid -> value.put("md5", Guids.bytes(guid)));
     if (schema.type() != SchemaType.AVRO) {
       value.put("schemaType", schema.type().name());
     }
@@ -221,9 +225,18 @@ final class SchemaRecordFormat {
             references,
             field(value, "metadata").map(json -> sorted(json).toString()),
             field(value, "ruleSet").map(json -> sorted(json).toString()));
+    schema =
+        field(value, "md5").flatMap(SchemaRecordFormat::guid).map(schema::withGuid).orElse(schema);
     boolean deleted = value.path("deleted").asBoolean();
     return new VersionSet(
         new Version(name.subject(), name.version(), number(value, "id"), schema, deleted));
+  }
+
+  /** A malformed hash doesn't make its schema unreadable. */
+  private static Optional<UUID> guid(JsonNode md5) {
+    return Optional.of(md5.asText())
+        .filter(text -> text.matches("[A-Za-z0-9+/]{22}(==)?"))
+        .map(text -> Guids.read(ByteBuffer.wrap(Base64.getDecoder().decode(text))));
   }
 
   private static Config config(ObjectNode value) {

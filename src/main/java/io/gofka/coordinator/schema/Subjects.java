@@ -9,6 +9,7 @@ import io.gofka.coordinator.schema.SchemaRecord.VersionRemoved;
 import io.gofka.coordinator.schema.SchemaRecord.VersionSet;
 import io.gofka.coordinator.schema.SchemaRecord.Written;
 import io.gofka.schema.Config;
+import io.gofka.schema.Guids;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Reference;
 import io.gofka.schema.Schema;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -36,10 +38,13 @@ final class Subjects {
   /** Estimate for the objects of a version, a reference or a setting, without their texts. */
   static final int ITEM_BYTES = 400;
 
+  private static final long GUID_BYTES = 250;
+
   private final KnownIds known;
   private final NavigableMap<String, NavigableMap<Integer, Version>> subjects = new TreeMap<>();
   private final Map<Integer, Held> byId = new ConcurrentHashMap<>();
   private final Map<Long, Integer> byFingerprint = new HashMap<>();
+  private final Map<UUID, Set<Integer>> byGuid = new HashMap<>();
   private final Map<SubjectVersion, Set<Integer>> referrers = new HashMap<>();
   private final Map<Optional<String>, Config> configs = new HashMap<>();
   private final Map<Optional<String>, Mode> modes = new HashMap<>();
@@ -50,6 +55,7 @@ final class Subjects {
       Schema schema,
       long fingerprint,
       Set<SubjectVersion> uses,
+      Set<UUID> guids,
       Map<Boolean, Integer> textHashes) {}
 
   Subjects(KnownIds known) {
@@ -106,6 +112,9 @@ final class Subjects {
       byId.computeIfAbsent(id, first -> hold(id, version.schema())).uses.add(name(version));
       heapBytes += ITEM_BYTES + version.subject().length();
     }
+    // Each layout of an id's text has a GUID of its own.
+    addGuid(id, Guids.compute(version.schema()));
+    version.schema().storedGuid().ifPresent(guid -> addGuid(id, guid));
     Schema shared = byId.get(id).schema;
     subjects
         .computeIfAbsent(version.subject(), subject -> new TreeMap<>())
@@ -113,6 +122,13 @@ final class Subjects {
             version.version(),
             new Version(version.subject(), version.version(), id, shared, version.deleted()));
     return true;
+  }
+
+  private void addGuid(int id, UUID guid) {
+    if (byId.get(id).guids.add(guid)) {
+      byGuid.computeIfAbsent(guid, first -> new TreeSet<>()).add(id);
+      heapBytes += GUID_BYTES;
+    }
   }
 
   private Held hold(int id, Schema schema) {
@@ -123,7 +139,7 @@ final class Subjects {
       referrers.computeIfAbsent(name(each), target -> new TreeSet<>()).add(id);
     }
     heapBytes += bytes(schema);
-    return new Held(schema, fingerprint, new HashSet<>(2), new HashMap<>(2));
+    return new Held(schema, fingerprint, new HashSet<>(2), new HashSet<>(2), new HashMap<>(2));
   }
 
   /**
@@ -162,7 +178,11 @@ final class Subjects {
         referrers.computeIfPresent(
             name(each), (target, ids) -> ids.remove(version.id()) && ids.isEmpty() ? null : ids);
       }
-      heapBytes -= bytes(held.schema);
+      for (UUID each : held.guids) {
+        byGuid.computeIfPresent(
+            each, (guid, ids) -> ids.remove(version.id()) && ids.isEmpty() ? null : ids);
+      }
+      heapBytes -= bytes(held.schema) + GUID_BYTES * held.guids.size();
     }
   }
 
@@ -203,6 +223,10 @@ final class Subjects {
 
   Optional<Schema> schema(int id) {
     return Optional.ofNullable(byId.get(id)).map(Held::schema);
+  }
+
+  List<Integer> idsOf(UUID guid) {
+    return List.copyOf(byGuid.getOrDefault(guid, Set.of()));
   }
 
   Optional<Integer> idOf(Schema schema) {

@@ -20,6 +20,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -69,6 +70,25 @@ final class PermittedRegistry implements Registry {
   @Override
   public Future<Schema> schema(int id) {
     return readable(id).compose(allowed -> ask(all -> all.schema(id)));
+  }
+
+  /** Only the ids that the caller may read. */
+  @Override
+  public Future<List<Integer>> idsOf(UUID guid) {
+    return ask(all -> all.idsOf(guid))
+        .compose(
+            ids -> {
+              List<Future<Integer>> checks = ids.stream().map(id -> readable(id).map(id)).toList();
+              return Future.join(checks)
+                  .transform(
+                      done -> {
+                        List<Integer> allowed =
+                            checks.stream().filter(Future::succeeded).map(Future::result).toList();
+                        return allowed.isEmpty()
+                            ? Future.failedFuture(done.cause())
+                            : Future.succeededFuture(allowed);
+                      });
+            });
   }
 
   @Override

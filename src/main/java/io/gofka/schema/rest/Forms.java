@@ -18,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -65,6 +66,31 @@ final class Forms {
         field(json, "ruleSet", JsonObject.class).map(JsonObject::encode));
   }
 
+  /** A schema in a registry's answer. The GUID in a request is ignored. */
+  static Schema storedSchema(JsonObject json) {
+    Schema schema = schema(json);
+    return field(json, "guid", String.class)
+        .flatMap(Forms::guid)
+        .map(schema::withGuid)
+        .orElse(schema);
+  }
+
+  static Optional<UUID> guid(String text) {
+    try {
+      return Optional.of(UUID.fromString(text));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  static List<Integer> idsInDefaultContext(Object json) {
+    return list(as(JsonArray.class, "The list", json), Forms::object).stream()
+        .filter(each -> ".".equals(each.getValue("context")))
+        .map(each -> required(each, "id", Integer.class))
+        .sorted()
+        .toList();
+  }
+
   private static JsonObject json(Reference reference) {
     return JsonObject.of(
         "name", reference.name(), "subject", reference.subject(), "version", reference.version());
@@ -96,7 +122,7 @@ final class Forms {
         named.subject(),
         named.version(),
         required(json, "id", Integer.class),
-        schema(json),
+        storedSchema(json),
         field(json, "deleted", Boolean.class).orElse(false));
   }
 

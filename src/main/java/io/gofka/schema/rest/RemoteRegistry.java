@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -121,7 +122,26 @@ public final class RemoteRegistry implements Registry {
 
   @Override
   public Future<Schema> schema(int id) {
-    return get("/schemas/ids/" + id, object(Forms::schema));
+    return get("/schemas/ids/" + id, object(Forms::storedSchema));
+  }
+
+  @Override
+  public Future<Schema> schema(UUID guid) {
+    return get("/schemas/guids/" + guid, object(Forms::storedSchema));
+  }
+
+  @Override
+  public Future<List<Integer>> idsOf(UUID guid) {
+    return get("/schemas/guids/" + guid + "/ids", Forms::idsInDefaultContext)
+        .map(
+            ids -> {
+              if (ids.isEmpty()) {
+                throw new RegistryException(
+                    RegistryException.SCHEMA_NOT_FOUND,
+                    "Schema " + guid + " not found in the default context.");
+              }
+              return ids;
+            });
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,6 +58,8 @@ public final class RestApi {
           route("GET /schemas/ids/*/schema", api -> api.schema().map(RestApi::textOnly)),
           route("GET /schemas/ids/*/subjects", RestApi::subjectsOfId),
           route("GET /schemas/ids/*/versions", RestApi::versionsOfId),
+          route("GET /schemas/guids/*", RestApi::schemaOfGuid),
+          route("GET /schemas/guids/*/ids", RestApi::idsOfGuid),
           route("GET /subjects", RestApi::subjects),
           route("POST /subjects/*", RestApi::lookup),
           route("DELETE /subjects/*", RestApi::deleteSubject),
@@ -85,7 +88,7 @@ public final class RestApi {
 
   /** With the status 404, on which clients that ask for associations use the topic's name. */
   private static final List<String> LEFT_OUT =
-      List.of("exporters", "contexts", "dek-registry", "associations", "guids", "tags");
+      List.of("exporters", "contexts", "dek-registry", "associations", "tags");
 
   private static final Set<String> CONFIG_FIELDS =
       Set.of(
@@ -182,7 +185,9 @@ public final class RestApi {
 
   private Future<JsonObject> schema() {
     Future<JsonObject> found =
-        registry.schema(asked.id()).compose(schema -> formatted(schema, Forms.json(schema)));
+        registry
+            .schema(asked.id())
+            .compose(schema -> formatted(schema, withGuid(schema, Forms.json(schema))));
     if (!asked.flag("fetchMaxId")) {
       return found;
     }
@@ -190,6 +195,22 @@ public final class RestApi {
         .compose(json -> registry.all("", true, false))
         .map(all -> all.stream().mapToInt(Version::id).max().orElse(0))
         .map(maxId -> found.result().put("maxId", maxId));
+  }
+
+  private Future<?> schemaOfGuid() {
+    UUID guid = asked.guid();
+    return registry
+        .schema(guid)
+        .compose(schema -> formatted(schema, Forms.json(schema).put("guid", guid.toString())));
+  }
+
+  private Future<?> idsOfGuid() {
+    return RemoteRegistry.orIfMissing(registry.idsOf(asked.guid()), List.of())
+        .map(ids -> ids.stream().map(id -> JsonObject.of("context", ".", "id", id)));
+  }
+
+  private JsonObject withGuid(Schema schema, JsonObject json) {
+    return allFields ? json.put("guid", schema.guid().toString()) : json;
   }
 
   private static String textOnly(JsonObject json) {
@@ -342,7 +363,7 @@ public final class RestApi {
   }
 
   private JsonObject json(Version version) {
-    JsonObject json = Forms.json(version);
+    JsonObject json = withGuid(version.schema(), Forms.json(version));
     return allFields && asked.flag("deleted") ? json.put("deleted", version.deleted()) : json;
   }
 

@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The parts of a request to the REST API. What can't be read is a {@link RegistryException}. */
@@ -104,6 +105,14 @@ final class RestRequest {
     return number(path.get(2))
         .orElseThrow(
             () -> new RegistryException(RegistryException.SCHEMA_NOT_FOUND, "An id is a number."));
+  }
+
+  UUID guid() {
+    return Forms.guid(path.get(2))
+        .orElseThrow(
+            () ->
+                new RegistryException(
+                    RegistryException.SCHEMA_NOT_FOUND, "A GUID has the form of a UUID."));
   }
 
   private static Optional<Integer> number(String text) {

@@ -1,0 +1,75 @@
+package io.gofka.coordinator.schema;
+
+import static io.gofka.coordinator.schema.Queries.refusal;
+import static io.gofka.schema.RegistryException.INVALID_SCHEMA;
+
+import io.gofka.schema.Reference;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.Schema;
+import io.gofka.schema.Version;
+import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.language.SchemaLimits;
+import io.gofka.schema.language.SchemaSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Parses a schema together with the stored versions that it refers to. */
+final class Sources {
+  private final Subjects subjects;
+  private final Function<SchemaSource, ParsedSchema> parser;
+
+  Sources(Subjects subjects, Function<SchemaSource, ParsedSchema> parser) {
+    this.subjects = subjects;
+    this.parser = parser;
+  }
+
+  ParsedSchema parse(Schema schema) {
+    List<SchemaSource.Named> referenced = new ArrayList<>();
+    collect(schema, new HashSet<>(), referenced);
+    long chars = referenced.stream().mapToLong(each -> each.text().length()).sum();
+    if (chars + schema.text().length() > SchemaLimits.MAX_BYTES_WITH_REFERENCES) {
+      throw refusal(
+          INVALID_SCHEMA,
+          "With all that it refers to, the schema has more than %,d bytes.",
+          SchemaLimits.MAX_BYTES_WITH_REFERENCES);
+    }
+    return parser.apply(new SchemaSource(schema.type(), schema.text(), referenced));
+  }
+
+  /** Of two references with one name, the first counts. */
+  private void collect(Schema schema, Set<String> names, List<SchemaSource.Named> referenced) {
+    for (Reference each : schema.references()) {
+      if (names.add(each.name())) {
+        if (names.size() > SchemaLimits.MAX_REFERENCES) {
+          throw tooManyReferences();
+        }
+        Schema target = target(each).schema();
+        collect(target, names, referenced);
+        referenced.add(new SchemaSource.Named(each.name(), target.text()));
+      }
+    }
+  }
+
+  Version target(Reference reference) {
+    return (reference.version() == Version.LATEST
+            ? subjects.latest(reference.subject(), false)
+            : subjects.find(Subjects.name(reference)))
+        .orElseThrow(
+            () ->
+                refusal(
+                    INVALID_SCHEMA,
+                    "The schema refers to version %d of '%s', which doesn't exist. Register that first.",
+                    reference.version(),
+                    reference.subject()));
+  }
+
+  static RegistryException tooManyReferences() {
+    return refusal(
+        INVALID_SCHEMA,
+        "The schema refers to more than %d others, directly or not.",
+        SchemaLimits.MAX_REFERENCES);
+  }
+}

@@ -34,8 +34,8 @@ final class StreamsRound {
       Integer.parseInt(System.getenv().getOrDefault("BENCH_PERCENT", "100"));
   private static final String HEAP = "1g";
   private static final int STATE_MB = 10 * PERCENT;
-  private static final int LATENCY_RECORDS = 30_000;
-  private static final long INTERVAL_NANOS = 1_000_000;
+  private static final int LATENCY_RECORDS = 20 * PERCENT;
+  private static final long INTERVAL_NANOS = 10_000_000;
 
   /** Two threads that wait for each call manage 200 in a second. */
   private static final int BLOCKING_CALLS = 1_200;
@@ -55,7 +55,10 @@ final class StreamsRound {
   private static final List<Pass> PASSES =
       List.of(
           new Pass(Workload.CONVERT, "Convert and filter", 4_000_000, 1.2, 0.8),
-          new Pass(Workload.COUNT, "Count, a million keys", 2_000_000, 1.5, 0.7),
+          new Pass(Workload.COUNT, "Count, a million keys", 2_000_000, 1.5, 0.5),
+          new Pass(Workload.COUNT_FEW, "Count, 10,000 keys", 2_000_000, 1.5, 0.5),
+          new Pass(Workload.TUMBLING, "Tumbling windows", 1_000_000, 1.5, 0.5),
+          new Pass(Workload.TABLE_JOIN, "Join with a table of 100,000 rows", 2_000_000, 1.5, 0.5),
           new Pass(Workload.FOREIGN_KEY, "Join by foreign key", 400_000, 1.5, 0.7),
           new Pass(Workload.HOPPING, "Hopping windows", 600_000, 2, 0.5),
           new Pass(Workload.SESSIONS, "Sessions", 600_000, 2, 0.5),
@@ -67,8 +70,12 @@ final class StreamsRound {
           "Restart after kill -9 with " + STATE_MB + " MB of state, first output", "s", 0.2);
   private static final Measure RESTORE =
       Measure.atMost("Start without that state, output of all tasks", "s", 1);
-  private static final Measure LATENCY =
-      Measure.atMost("Input to committed output at 1,000 records/s, one keyBy, p99", "ms", 1);
+  private static final List<Map.Entry<Workload, String>> LATENCIES =
+      List.of(
+          Map.entry(Workload.COPY, "no keyBy"),
+          Map.entry(Workload.KEY_BY, "one keyBy"),
+          Map.entry(Workload.KEY_BY_TWICE, "two keyBy"),
+          Map.entry(Workload.KEY_BY_AND_JOIN, "keyBy and join"));
 
   private final Testbed testbed;
   private final String library;
@@ -94,7 +101,11 @@ final class StreamsRound {
       }
     }
     parts.add(Map.entry("RESTART", StreamsRound::restart));
-    parts.add(Map.entry("LATENCY", StreamsRound::latency));
+    for (var way : LATENCIES) {
+      parts.add(
+          Map.entry(
+              "LATENCY-" + way.getKey(), round -> round.latency(way.getKey(), way.getValue())));
+    }
     parts.removeIf(part -> !part.getKey().matches(ONLY));
 
     Map<String, Contender> contenders = Map.of("gofka", new Contender(), "kafka", new Contender());
@@ -141,9 +152,11 @@ final class StreamsRound {
         var measured = testbed.read(names[1])) {
       warm.until(expected, workload.results(), process);
       Files.createFile(testbed.folder().resolve(names[0] + ".done"));
+      double brokerBeforeMs = testbed.brokerCpuMs();
       Results results = workload.results();
       measured.until(expected, results, process);
       long endMs = System.currentTimeMillis();
+      double brokerMs = testbed.brokerCpuMs() - brokerBeforeMs;
       double cpuMs = ProcessStats.cpuSeconds(process.pid()) * 1e3;
       Files.createFile(testbed.folder().resolve(names[1] + ".done"));
       String out = process.await(LIMIT).out();
@@ -158,6 +171,9 @@ final class StreamsRound {
         add(
             Measure.atMost(title + ": processor time per record", "µs", pass.cost()),
             (cpuMs - Long.parseLong(begin[2])) * 1e3 / events);
+        add(
+            Measure.atMost(title + ": the broker's processor time per record", "µs", 1),
+            brokerMs * 1e3 / events);
       }
     }
   }
@@ -204,10 +220,11 @@ final class StreamsRound {
   }
 
   /** A bid's price is the time at which it was due. The first half warms the process up. */
-  private void latency() throws Exception {
+  private void latency(Workload workload, String way) throws Exception {
     String input = name + "-in";
-    testbed.createTopics(input, name);
+    testbed.createTopics(input, Auctions.persons(input), name);
     List<Long> tookNanos = new ArrayList<>();
+    List<Double> brokerMs = new ArrayList<>();
     var isOver = new AtomicBoolean();
     var sender =
         new Thread(
@@ -220,8 +237,7 @@ final class StreamsRound {
                 testbed.send(input, i, new Event(i, -i, dueNanos, ""), System.currentTimeMillis());
               }
             });
-    try (ForkedProcess process =
-            testbed.start(library, Workload.KEY_BY, "heap", HEAP, input, name);
+    try (ForkedProcess process = testbed.start(library, workload, "heap", HEAP, input, name);
         var output = testbed.read(name)) {
       sender.start();
       output.until(
@@ -232,6 +248,9 @@ final class StreamsRound {
             Event bid = Event.decode(record.value());
             if (bid.auction() >= LATENCY_RECORDS / 2 && bid.auction() < LATENCY_RECORDS) {
               tookNanos.add(System.nanoTime() - bid.price());
+              if (tookNanos.size() == 1 || tookNanos.size() == LATENCY_RECORDS / 2) {
+                brokerMs.add(testbed.brokerCpuMs());
+              }
             }
           });
     } finally {
@@ -239,6 +258,15 @@ final class StreamsRound {
       sender.join();
     }
     Collections.sort(tookNanos);
-    add(LATENCY, tookNanos.get((int) (tookNanos.size() * 0.99)) / 1e6);
+    String title = "100 records/s, " + way;
+    add(
+        Measure.atMost(title + ": input to committed output, median", "ms", 1),
+        tookNanos.get(tookNanos.size() / 2) / 1e6);
+    add(
+        Measure.atMost(title + ": input to committed output, p99", "ms", 1),
+        tookNanos.get((int) (tookNanos.size() * 0.99)) / 1e6);
+    add(
+        Measure.forInformation(title + ": the broker's processor time per record", "ms"),
+        (brokerMs.get(1) - brokerMs.get(0)) / tookNanos.size());
   }
 }

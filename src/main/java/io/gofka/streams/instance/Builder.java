@@ -18,12 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** {@link InstanceBuilder}. */
 public final class Builder implements InstanceBuilder {
-  private static final long DEFAULT_COMMIT_EVERY_MS = 100;
 
   /** What Kafka takes as a {@code group.instance.id}. */
   private static final Pattern INSTANCE_ID = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
@@ -43,7 +43,7 @@ public final class Builder implements InstanceBuilder {
             0,
             Optional.empty(),
             Position.earliest(),
-            DEFAULT_COMMIT_EVERY_MS,
+            OptionalLong.empty(),
             Runtime.getRuntime().availableProcessors()),
         Optional.empty());
   }

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -32,6 +33,15 @@ final class CommitCycle {
   static final long HALVED_FOR_MS = 300_000;
   private static final int MAX_HALVINGS = 6;
 
+  /** The longest pause between two commits, unless the program sets an interval. */
+  static final long DEFAULT_INTERVAL_MS = 100;
+
+  /**
+   * Results wait this long for each input record of the last transaction. So below 500 records per
+   * second the pause shrinks, and above that rate it grows to the default interval.
+   */
+  static final long PAUSE_PER_RECORD_MS = 2;
+
   sealed interface Effect {}
 
   /** The task takes no more input until it has sealed its batch. */
@@ -52,7 +62,7 @@ final class CommitCycle {
 
   private record Sealed(SealedBatch batch, long bytes) {}
 
-  private final long commitEveryMs;
+  private final OptionalLong commitEveryMs;
   private final Backoff pauses = Backoff.withoutJitter(20, 2_000);
 
   /** The bytes of the open batches that have something. */
@@ -70,11 +80,21 @@ final class CommitCycle {
   private long bytes;
   private long beganAtMs;
   private long nextAtMs = Long.MIN_VALUE;
+  private long nextResultsAtMs = Long.MIN_VALUE;
+  private long inputRecords;
   private int halvings;
   private long halvedAtMs;
 
-  CommitCycle(long commitEveryMs) {
+  /**
+   * @param commitEveryMs empty when the pause between commits follows the load
+   */
+  CommitCycle(OptionalLong commitEveryMs) {
     this.commitEveryMs = commitEveryMs;
+  }
+
+  /** A task has taken so many input records since its last turn. */
+  void onProcessed(long records) {
+    inputRecords += records;
   }
 
   /** Tells what the open batch of a task has. */
@@ -126,6 +146,7 @@ final class CommitCycle {
   void onFailed(long nowMs) {
     endTransaction(Phase.UNSETTLED);
     nextAtMs = nowMs + pauses.nextMs();
+    nextResultsAtMs = nextAtMs;
     if (nowMs - beganAtMs >= SLOW_MS) {
       halvings = Math.min(halvings + 1, MAX_HALVINGS);
       halvedAtMs = nowMs;
@@ -169,13 +190,20 @@ final class CommitCycle {
       awaited.clear();
       phase = sealed.isEmpty() ? Phase.IDLE : Phase.COMMITTING;
       if (phase == Phase.COMMITTING) {
-        nextAtMs = beganAtMs + commitEveryMs;
+        planNextCommit();
         committing.putAll(sealed);
         sealed.clear();
         effects.add(new Commit(committing.values().stream().map(Sealed::batch).toList()));
       }
     }
     return effects;
+  }
+
+  private void planNextCommit() {
+    long byLoadMs = Math.min(Math.max(inputRecords, 1) * PAUSE_PER_RECORD_MS, DEFAULT_INTERVAL_MS);
+    nextAtMs = beganAtMs + commitEveryMs.orElse(DEFAULT_INTERVAL_MS);
+    nextResultsAtMs = beganAtMs + commitEveryMs.orElse(byLoadMs);
+    inputRecords = 0;
   }
 
   /** {@link Long#MAX_VALUE} when only an event can bring something to do. */
@@ -202,8 +230,10 @@ final class CommitCycle {
   }
 
   private long dueAtMs(TaskId task, long batchBytes) {
-    return roomBytes() <= 0 || batchBytes >= TASK_BYTES >> halvings || leaving.contains(task)
-        ? Long.MIN_VALUE
-        : nextAtMs;
+    if (roomBytes() <= 0 || batchBytes >= TASK_BYTES >> halvings || leaving.contains(task)) {
+      return Long.MIN_VALUE;
+    }
+    // A batch of only offsets and marks is in no hurry.
+    return batchBytes > 0 ? nextResultsAtMs : nextAtMs;
   }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Carries out what the {@link CommitCycle} decides. */
@@ -30,7 +31,7 @@ final class Committer {
   private final Set<RunningTask> withoutRoom = new LinkedHashSet<>();
   private final List<Waiter> waiters = new ArrayList<>();
 
-  Committer(Scope scope, Commits commits, long commitEveryMs, Warnings warnings) {
+  Committer(Scope scope, Commits commits, OptionalLong commitEveryMs, Warnings warnings) {
     this.scope = scope;
     this.commits = commits;
     this.cycle = new CommitCycle(commitEveryMs);
@@ -75,7 +76,8 @@ final class Committer {
     cycle.onLeaving(task);
   }
 
-  void onTurn(TaskId task, Turn turn, Turn.Outcome outcome) {
+  void onTurn(TaskId task, Turn turn, Turn.Outcome outcome, long inputRecords) {
+    cycle.onProcessed(inputRecords);
     cycle.onTurn(task, outcome.hasSomething(), outcome.batchBytes());
     if (outcome.sealed().isPresent()) {
       cycle.onSealed(outcome.sealed().get().batch(), outcome.sealed().get().bytes());

@@ -3,13 +3,14 @@ package io.gofka.streams.instance;
 import io.gofka.client.Position;
 import io.gofka.streams.InstanceBuilder;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What an {@link InstanceBuilder} has been told, but for the place of the state. */
 public record InstanceOptions(
     int standbys,
     Optional<String> instanceId,
     Position startAt,
-    long commitEveryMs,
+    OptionalLong commitEveryMs,
     int parallelism) {
   InstanceOptions withStandbys(int changed) {
     return new InstanceOptions(changed, instanceId, startAt, commitEveryMs, parallelism);
@@ -24,7 +25,8 @@ public record InstanceOptions(
   }
 
   InstanceOptions withCommitEveryMs(long changed) {
-    return new InstanceOptions(standbys, instanceId, startAt, changed, parallelism);
+    return new InstanceOptions(
+        standbys, instanceId, startAt, OptionalLong.of(changed), parallelism);
   }
 
   InstanceOptions withParallelism(int changed) {

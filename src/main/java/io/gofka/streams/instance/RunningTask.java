@@ -68,6 +68,7 @@ final class RunningTask {
   private Turn.Sealed sealed;
 
   private long sealedAtMs;
+  private long processed;
 
   /** From the sealing of a batch until a worker has written it to the store. */
   private volatile boolean isStoreBehind;
@@ -229,7 +230,9 @@ final class RunningTask {
     }
     owner.onStatus(outcome.status());
     outcome.status().timeWait().ifPresent(this::logOnce);
-    parts.committer().onTurn(id, turn, outcome);
+    long processedBefore = processed;
+    processed = outcome.status().processed();
+    parts.committer().onTurn(id, turn, outcome, processed - processedBefore);
     scope.run(() -> carryOut(outcome.effects()));
     answer(outcome.answerable());
     hasTurn = false;

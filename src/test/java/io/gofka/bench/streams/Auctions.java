@@ -49,12 +49,16 @@ public final class Auctions {
     var site = new Auctions(input, sink, workload.results());
     switch (workload) {
       case CONVERT, CALLS -> site.convert(events, workload == Workload.CONVERT);
-      case COUNT -> site.count(events);
+      case COUNT -> site.count(events, 1_000_000);
+      case COUNT_FEW -> site.count(events, 10_000);
+      case TABLE_JOIN -> site.lookUp(events, 100_000);
       case FOREIGN_KEY, JOIN -> site.sell(events, workload == Workload.JOIN);
-      case HOPPING -> site.hop(events);
+      case HOPPING -> site.hop(events, HOP_MS);
+      case TUMBLING -> site.hop(events, WINDOW_MS);
       case SESSIONS -> site.sessions(events);
       case LAST_VALUE -> site.keep(events);
-      case KEY_BY -> throw new IllegalArgumentException("its input is sent while it runs");
+      case COPY, KEY_BY, KEY_BY_TWICE, KEY_BY_AND_JOIN ->
+          throw new IllegalArgumentException("its input is sent while it runs");
     }
     return site.expected.sum();
   }
@@ -101,8 +105,22 @@ public final class Auctions {
     }
   }
 
-  private void count(int events) {
-    long[] counts = new long[1_000_000];
+  private void lookUp(int events, int rows) {
+    List<Event> persons = new ArrayList<>();
+    for (int i = 0; i < rows; i++) {
+      persons.add(event(0, i, TEXT_BYTES));
+      sink.send(persons(input), i, persons.get(i), beginMs - 1);
+    }
+    for (int i = 0; i < events; i++) {
+      int bidder = random.nextInt(rows);
+      Event bid = event(i, bidder, TEXT_BYTES);
+      sink.send(input, bidder, bid, timeOf(i));
+      expected.add(bidder, bid.soldBy(persons.get(bidder)).encode());
+    }
+  }
+
+  private void count(int events, int auctions) {
+    long[] counts = new long[auctions];
     for (int i = 0; i < events; i++) {
       int auction = random.nextInt(counts.length);
       sink.send(input, auction, event(auction, i, TEXT_BYTES), timeOf(i));
@@ -129,13 +147,13 @@ public final class Auctions {
     }
   }
 
-  private void hop(int events) {
+  private void hop(int events, long hopMs) {
     Map<Pane, Long> counts = new HashMap<>();
     for (int i = 0; i < events; i++) {
       Event bid = bid(i);
       long atMs = timeOf(i);
       sink.send(input, bid.auction(), bid, atMs);
-      for (long startMs = atMs - atMs % HOP_MS; startMs > atMs - WINDOW_MS; startMs -= HOP_MS) {
+      for (long startMs = atMs - atMs % hopMs; startMs > atMs - WINDOW_MS; startMs -= hopMs) {
         counts.merge(new Pane(bid.auction(), startMs), 1L, Long::sum);
       }
     }

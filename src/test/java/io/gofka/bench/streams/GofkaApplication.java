@@ -48,8 +48,7 @@ final class GofkaApplication {
             .describe()
             .on(kafka)
             .instanceId("only")
-            .parallelism(Application.THREADS)
-            .commitEvery(Application.COMMIT_INTERVAL);
+            .parallelism(Application.THREADS);
     (run.isOnHeap ? instance : instance.stateIn(run.stateFolder))
         .start()
         .closed()
@@ -64,7 +63,9 @@ final class GofkaApplication {
     Topic<Long, Long> numbers = topic(run.name, Codec.int64());
     switch (run.workload) {
       case CONVERT -> input().filter(Event::isWatched).map(Event::inEuros).to(events);
-      case COUNT -> input().aggregate("counts", count()).to(numbers);
+      case TABLE_JOIN -> input().join(app.table(persons), Event::soldBy).to(events);
+      case TUMBLING -> countIn(Windows.tumbling(WINDOW));
+      case COUNT, COUNT_FEW -> input().aggregate("counts", count()).to(numbers);
       case FOREIGN_KEY ->
           app.table(topic(run.input, EVENTS))
               .join("sold", app.table(persons), this::sellerOf, Event::soldBy, EVENTS)
@@ -83,9 +84,17 @@ final class GofkaApplication {
               .to(events);
       case LAST_VALUE ->
           input().aggregate("last", last()).map(Event::price, Codec.int64()).to(numbers);
-      case KEY_BY -> input().keyBy("by-bidder", Event::person, Codec.int64()).to(events);
+      case COPY -> input().to(events);
+      case KEY_BY -> byBidder().to(events);
+      case KEY_BY_TWICE -> byBidder().keyBy("by-auction", Event::auction, Codec.int64()).to(events);
+      case KEY_BY_AND_JOIN ->
+          byBidder().leftJoin(app.table(persons), (bid, bidder) -> bid).to(events);
     }
     return app;
+  }
+
+  private KeyedStream<Long, Event> byBidder() {
+    return input().keyBy("by-bidder", Event::person, Codec.int64());
   }
 
   private long sellerOf(Event auction) {

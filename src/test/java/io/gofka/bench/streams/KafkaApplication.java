@@ -72,18 +72,23 @@ public final class KafkaApplication {
     switch (run.workload) {
       case CONVERT ->
           input().filter((key, bid) -> bid.isWatched()).mapValues(Event::inEuros).to(run.name);
-      case COUNT -> input().groupByKey().count().toStream().to(run.name, of(Serdes.Long()));
+      case TABLE_JOIN ->
+          input().join(builder.<Long, Event>table(persons), Event::soldBy).to(run.name);
+      case COUNT, COUNT_FEW ->
+          input().groupByKey().count().toStream().to(run.name, of(Serdes.Long()));
       case FOREIGN_KEY ->
           builder
               .<Long, Event>table(run.input)
               .join(builder.<Long, Event>table(persons), this::sellerOf, Event::soldBy)
               .toStream()
               .to(run.name);
-      case HOPPING ->
+      case HOPPING, TUMBLING ->
           results(
               input()
                   .groupByKey()
-                  .windowedBy(TimeWindows.ofSizeAndGrace(WINDOW, GRACE).advanceBy(HOP))
+                  .windowedBy(
+                      TimeWindows.ofSizeAndGrace(WINDOW, GRACE)
+                          .advanceBy(run.workload == Workload.HOPPING ? HOP : WINDOW))
                   .count(Materialized.with(Serdes.Long(), Serdes.Long())));
       case SESSIONS ->
           results(
@@ -106,9 +111,20 @@ public final class KafkaApplication {
               .toStream()
               .mapValues(Event::price)
               .to(run.name, of(Serdes.Long()));
-      case KEY_BY -> input().selectKey((key, bid) -> bid.person()).repartition().to(run.name);
+      case COPY -> input().to(run.name);
+      case KEY_BY -> byBidder().to(run.name);
+      case KEY_BY_TWICE ->
+          byBidder().selectKey((key, bid) -> bid.auction()).repartition().to(run.name);
+      case KEY_BY_AND_JOIN ->
+          byBidder()
+              .leftJoin(builder.<Long, Event>table(persons), (bid, bidder) -> bid)
+              .to(run.name);
     }
     return builder;
+  }
+
+  private KStream<Long, Event> byBidder() {
+    return input().selectKey((key, bid) -> bid.person()).repartition();
   }
 
   private Long sellerOf(Event auction) {

@@ -5,6 +5,7 @@ import static io.gofka.support.Hang.LONG_LIMIT;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
+import io.gofka.system.process.ProcessStats;
 import io.gofka.system.process.TestFolders;
 import java.io.File;
 import java.nio.file.Path;
@@ -37,17 +38,23 @@ public final class Testbed implements AutoCloseable {
   private final Path folder = TestFolders.create("streams");
   private final List<String> created = new ArrayList<>();
   private final String bootstrap;
+  private final long brokerPid;
   private final Admin admin;
   private final KafkaProducer<Long, byte[]> producer;
 
   public Testbed(Broker running) {
     bootstrap = running.bootstrap();
+    brokerPid = running.pid();
     admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
     producer =
         new KafkaProducer<>(
             Map.of("bootstrap.servers", bootstrap, "batch.size", 1 << 16, "linger.ms", 1),
             new LongSerializer(),
             new ByteArraySerializer());
+  }
+
+  public double brokerCpuMs() {
+    return ProcessStats.cpuSeconds(brokerPid) * 1e3;
   }
 
   /** For the state of applications, each in a folder with its name. */

@@ -8,6 +8,12 @@ public enum Workload {
   CONVERT,
   /** Bids per auction, of a million auctions. */
   COUNT,
+  /** The same, of 10,000 auctions. */
+  COUNT_FEW,
+  /** Each bid with its bidder, from a table of 100,000 persons (q13). */
+  TABLE_JOIN,
+  /** Bids per auction in tumbling windows, final results. */
+  TUMBLING,
   /** Each auction with its seller (q3). */
   FOREIGN_KEY,
   /** Bids per auction in hopping windows, final results (q5). */
@@ -21,7 +27,13 @@ public enum Workload {
   /** Keeps the last value of each key, and writes its price. */
   LAST_VALUE,
   /** Bids by bidder, through a repartition topic. */
-  KEY_BY;
+  KEY_BY,
+  /** Bids by bidder, and by auction again. */
+  KEY_BY_TWICE,
+  /** Bids by bidder, each looked up in a table that doesn't change. */
+  KEY_BY_AND_JOIN,
+  /** Bids as they are. */
+  COPY;
 
   public static final int PARTITIONS = 6;
 
@@ -34,6 +46,7 @@ public enum Workload {
 
   /** Empty ones. */
   public Results results() {
-    return new Results(this == COUNT || this == FOREIGN_KEY || this == LAST_VALUE);
+    return new Results(
+        this == COUNT || this == COUNT_FEW || this == FOREIGN_KEY || this == LAST_VALUE);
   }
 }

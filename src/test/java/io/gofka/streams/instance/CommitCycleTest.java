@@ -16,16 +16,19 @@ import io.gofka.streams.task.SealedBatch;
 import io.gofka.streams.topology.TaskId;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CommitCycleTest {
   private static final long EVERY_MS = 100;
   private static final TaskId A = new TaskId("in", 0);
   private static final TaskId B = new TaskId("in", 1);
 
-  private final CommitCycle cycle = new CommitCycle(EVERY_MS);
+  private CommitCycle cycle = new CommitCycle(OptionalLong.of(EVERY_MS));
 
   @BeforeEach
   void initialize() {
@@ -54,6 +57,28 @@ class CommitCycleTest {
     cycle.onCommitted(5);
     assertEquals(List.of(), cycle.decide(EVERY_MS - 1));
     assertEquals(List.of(new Seal(A)), cycle.decide(EVERY_MS));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 2", "1, 2", "20, 40", "50, 100", "100000, 100"})
+  void withoutAnIntervalThePauseFollowsTheRecordsOfTheLastTransaction(int records, long pauseMs) {
+    cycle = new CommitCycle(OptionalLong.empty());
+    initialize();
+    cycle.onProcessed(records);
+    beginTransaction(A, 0);
+    cycle.onCommitted(1);
+    cycle.onTurn(A, true, 10);
+    assertEquals(pauseMs, cycle.wakeAtMs());
+  }
+
+  @Test
+  void batchOfOnlyOffsetsWaitsForTheDefaultInterval() {
+    cycle = new CommitCycle(OptionalLong.empty());
+    initialize();
+    beginTransaction(A, 0);
+    cycle.onCommitted(1);
+    cycle.onTurn(A, true, 0);
+    assertEquals(CommitCycle.DEFAULT_INTERVAL_MS, cycle.wakeAtMs());
   }
 
   @Test

@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -430,7 +431,7 @@ class InstanceRulesTest {
     RunningStreams running =
         Instance.start(
             topology,
-            new InstanceOptions(0, Optional.empty(), startAt, 100, 2),
+            new InstanceOptions(0, Optional.empty(), startAt, OptionalLong.of(100), 2),
             new SimulatedAccess(process, cluster),
             process,
             application -> new StoreOpener.Opened(store, Optional.empty()));

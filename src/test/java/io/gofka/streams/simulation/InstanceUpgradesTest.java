@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -274,7 +275,7 @@ class InstanceUpgradesTest {
     RunningStreams running =
         Instance.start(
             topology,
-            new InstanceOptions(0, Optional.empty(), Position.earliest(), 100, 2),
+            new InstanceOptions(0, Optional.empty(), Position.earliest(), OptionalLong.of(100), 2),
             new SimulatedAccess(latest, cluster),
             latest,
             application -> new StoreOpener.Opened(new HeapStore(), Optional.empty()));

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The machines of an application, and whether its tasks have come to rest on them. */
 final class Instances {
@@ -39,7 +40,7 @@ final class Instances {
             standbys,
             Optional.of(name).filter(any -> isStatic),
             Position.earliest(),
-            100,
+            machines.size() % 2 == 0 ? OptionalLong.empty() : OptionalLong.of(100),
             parallelism);
     Machine machine =
         new Machine(

@@ -15,6 +15,7 @@ public final class Datum<T> {
   private boolean isKey;
   private T value;
   private byte[] bytes;
+  private RuntimeException failure;
 
   private Datum(Codec<T> codec, T value, byte[] bytes) {
     this.codec = codec;
@@ -40,6 +41,13 @@ public final class Datum<T> {
   /** As {@link #stored}, with messages that speak of a key. */
   public static <T> Datum<T> storedKey(byte[] bytes, Codec<T> codec) {
     return asKey(stored(bytes, codec));
+  }
+
+  /** A value that couldn't be computed. Reading it throws the failure. */
+  static <T> Datum<T> failed(RuntimeException failure) {
+    var datum = new Datum<T>(null, null, null);
+    datum.failure = failure;
+    return datum;
   }
 
   private static <T> Datum<T> asKey(Datum<T> datum) {
@@ -96,6 +104,9 @@ public final class Datum<T> {
 
   public T value() {
     if (value == null) {
+      if (failure != null) {
+        throw failure;
+      }
       value = decode(bytes, codec, isKey);
     }
     return value;
@@ -103,7 +114,7 @@ public final class Datum<T> {
 
   public byte[] bytes() {
     if (bytes == null) {
-      bytes = encode(value, codec, isKey);
+      bytes = encode(value(), codec, isKey);
     }
     return bytes;
   }

@@ -59,6 +59,7 @@ public record ForeignKeyJoin<K, V, F, T, R>(
     return new Operator.WithSecond<K, byte[], Update<V>>() {
       @Override
       public void onRecord(Element<K, byte[]> answer) {
+        context.ifGivenUp(() -> onRecord(answer), () -> rows.row(answer.key()).set(null, answer));
         ByteBuffer in = ByteBuffer.wrap(answer.value());
         V row = left.row(context, answer.key());
         if (Arrays.equals(Fields.bytes(in), Datum.bytesOf(foreignKeyOf(row)))) {

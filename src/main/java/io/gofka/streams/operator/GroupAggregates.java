@@ -1,14 +1,11 @@
 package io.gofka.streams.operator;
 
-import io.gofka.client.value.CodecFailures;
-
 /**
  * The second half of {@code aggregateBy}: removes a row's old value from its group, and adds the
  * new value.
  *
- * <p>The table has kept the row by now. So a policy may give up an addition only if it will give up
- * the removal of that value, too. That holds for a value which can't be added to the empty
- * aggregate: this test doesn't depend on the other rows.
+ * <p>The table has kept the row by now, and will remove its value later. So no policy may give up a
+ * change here: {@link Tables#regroup} finds bad rows while the table's change can be undone.
  */
 public final class GroupAggregates<G, V, A> implements Operator<G, Update<V>> {
   private final OperatorContext context;
@@ -24,41 +21,14 @@ public final class GroupAggregates<G, V, A> implements Operator<G, Update<V>> {
 
   @Override
   public void onRecord(Element<G, Update<V>> record) {
-    Datum<V> before = record.value().before();
-    Datum<V> after = record.value().after();
-    if (context.givesUp()) {
-      context.ifGivenUp(() -> apply(record, ifAddable(before), ifAddable(after)));
-      requireAddable(Datum.valueOf(before));
-      requireAddable(Datum.valueOf(after));
-    }
-    apply(record, Datum.valueOf(before), Datum.valueOf(after));
-  }
-
-  private void apply(Element<G, ?> cause, V removed, V added) {
-    var group = groups.row(cause.key());
+    context.ifGivenUp(() -> onRecord(record));
+    V removed = Datum.valueOf(record.value().before());
+    V added = Datum.valueOf(record.value().after());
+    var group = groups.row(record.key());
     A aggregate = group.value();
     if (aggregate != null && removed != null) {
       aggregate = aggregator.remove().orElseThrow().apply(aggregate, removed);
     }
-    group.set(added == null ? aggregate : aggregator.plus(aggregate, added), cause);
-  }
-
-  private void requireAddable(V value) {
-    if (value != null) {
-      aggregator.plus(null, value);
-    }
-  }
-
-  private V ifAddable(Datum<V> row) {
-    V value = Datum.valueOf(row);
-    try {
-      requireAddable(value);
-      return value;
-    } catch (Exception | AssertionError | StackOverflowError failure) {
-      if (CodecFailures.isOutage(failure)) {
-        throw failure;
-      }
-      return null;
-    }
+    group.set(added == null ? aggregate : aggregator.plus(aggregate, added), record);
   }
 }

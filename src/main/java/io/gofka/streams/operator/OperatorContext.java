@@ -64,9 +64,11 @@ public interface OperatorContext {
 
   /**
    * Names the part of the current step that no policy may give up. If the step is undone and given
-   * up, this part runs, and its changes reach only tables. If it fails too, the task stops.
+   * up, this part runs. Streams and outputs miss its changes only if they fail.
+   *
+   * @param alternatives for that part, the best first. If all fail, the task stops.
    */
-  void ifGivenUp(Runnable essentialPart);
+  void ifGivenUp(Runnable... alternatives);
 
   /** The input record that has caused the current step; {@code null} when there is none. */
   Origin origin();

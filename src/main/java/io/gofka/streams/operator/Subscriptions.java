@@ -58,7 +58,11 @@ final class Subscriptions<K, F, T>
       state.delete(subscription);
       return;
     }
-    context.ifGivenUp(() -> subscribe(subscription));
+    context.ifGivenUp(
+        () -> {
+          subscribe(subscription);
+          answer(request, subscription, null); // Or the left row would keep its former partner.
+        });
     subscribe(subscription);
     answer(request, subscription, rowOf(request.key()));
   }

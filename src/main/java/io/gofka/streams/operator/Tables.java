@@ -21,6 +21,18 @@ public final class Tables {
     };
   }
 
+  /** Stores the rows of a repartitioned table. A row whose change is given up is deleted. */
+  public static <K, V> Operator<K, Update<V>> copy(
+      OperatorContext context, TableView<K, V, V> table) {
+    Operator<K, Update<V>> storing = store(context, table);
+    return record -> {
+      context.ifGivenUp(
+          () -> storing.onRecord(record),
+          () -> storing.onRecord(record.with(new Update<>(null, null))));
+      storing.onRecord(record);
+    };
+  }
+
   public static <K, V, A> Operator<K, V> aggregate(
       OperatorContext context, TableView<K, A, A> table, Aggregator<V, A> aggregator) {
     var rows = new StoredTable<>(context, table, 0);
@@ -43,10 +55,19 @@ public final class Tables {
         return;
       }
       K key = record.keyValue();
-      var update =
-          new Update<>(
-              viewOf.apply(key, record.value().before()),
-              viewOf.apply(key, record.value().after()));
+      Datum<R> after = viewOf.apply(key, record.value().after());
+      Update<R> update;
+      try {
+        update = new Update<>(viewOf.apply(key, record.value().before()), after);
+      } catch (RuntimeException forOldRow) {
+        if (!context.givesUp() || UndecodableStateException.isCauseOf(forOldRow)) {
+          throw forOldRow;
+        }
+        // Outputs and joins need only the new row, and must not miss it.
+        context.emit(record.with(new Update<>(Datum.failed(forOldRow), after)));
+        return;
+      }
+
       if (!update.changesNothing()) {
         context.emit(record.with(update));
       }
@@ -55,13 +76,20 @@ public final class Tables {
 
   /** The first half of {@code aggregateBy}: tells the old group and the new one of each change. */
   public static <K, V, G> Operator<K, Update<V>> regroup(
-      OperatorContext context, Function<? super V, ? extends G> group, TypedTopic<G, V> topic) {
+      OperatorContext context,
+      Function<? super V, ? extends G> group,
+      TypedTopic<G, V> topic,
+      Aggregator<V, ?> aggregator) {
     Function<Datum<V>, Datum<G>> groupOf =
         row -> row == null ? null : Datum.key(group.apply(row.value()), topic.key());
     return record -> {
       Update<V> update = record.value();
       Datum<G> from = groupOf.apply(update.before());
       Datum<G> to = groupOf.apply(update.after());
+      if (to != null && context.givesUp()) {
+        // A bad row must fail here, where the policy can still keep it out of the table.
+        aggregator.plus(null, update.after().value());
+      }
       if (from != null && Arrays.equals(from.bytes(), Datum.bytesOf(to))) {
         Repartitioning.change(context, topic, record.with(to, update));
         return;

@@ -13,6 +13,9 @@ public record TopicReader<K, V>(
   @Override
   public void onRecord(Element<K, Update<V>> record) {
     context.emit(tableOutput, record);
+    if (context.isUsed(tableOutput)) {
+      context.ifGivenUp(() -> context.emit(tableOutput, record));
+    }
     V value = Datum.valueOf(record.value().after());
     if (keepsTombstones) {
       context.emit(streamOutput, record.with(Optional.ofNullable(value)));

@@ -45,7 +45,7 @@ public record TimedKey(EntryKind kind, byte[] key, long timeMs, byte[] rest) {
     return KeyRange.of(of(kind, key, fromMs).bytes(), of(kind, key, toMs).bytes().endOfPrefix());
   }
 
-  static KeyRange all(EntryKind kind) {
+  public static KeyRange all(EntryKind kind) {
     return KeyRange.beginningWith(new Bytes(new byte[] {kind.code}));
   }
 

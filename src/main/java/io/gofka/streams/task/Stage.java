@@ -84,6 +84,7 @@ final class Stage implements OperatorContext {
   /** Its time comes from a clock, and not from a record. */
   private boolean byClock;
 
+  private boolean hasCheckedKeyCodecs;
   private long records;
   private long late;
 
@@ -175,6 +176,10 @@ final class Stage implements OperatorContext {
     Stage caller = task.stage;
     task.stage = this;
     records++;
+    if (!hasCheckedKeyCodecs && record.key() != null) {
+      node.keyedStates().forEach(state -> new KeyCodecCheck<>(state, task).check(record.key()));
+      hasCheckedKeyCodecs = true;
+    }
     if (port == 1 && operator instanceof Operator.WithSecond<?, ?, ?> two) {
       ((Operator.WithSecond<Object, Object, Object>) two)
           .onSecond((Element<Object, Object>) record);
@@ -264,20 +269,22 @@ final class Stage implements OperatorContext {
   public void emit(int output, Element<?, ?> record) {
     for (Edge edge : edges) {
       if (edge.output() == output
-          && (!task.isForTablesOnly
-              || edge.to().leadsToTable()
+          && (task.receivers == Receivers.ALL
+              || edge.to().leadsTo(task.receivers)
               || edge.to().delayedAt(edge.port()) != null)) {
         edge.to().receive(edge.port(), record, passedOnMs);
       }
     }
   }
 
-  /** Whether the changes of a table that come here reach another table. */
-  private boolean leadsToTable() {
-    return !node.endsTable()
-        && (node.state().isPresent()
-            || node.writesTo().isPresent()
-            || Arrays.stream(edges).anyMatch(edge -> edge.to().leadsToTable()));
+  /** Whether the changes of a table that come here reach such receivers. */
+  private boolean leadsTo(Receivers receivers) {
+    if (node.endsTable()) {
+      return receivers.include(node);
+    }
+    return node.state().isPresent()
+        || node.writesTo().isPresent()
+        || Arrays.stream(edges).anyMatch(edge -> edge.to().leadsTo(receivers));
   }
 
   Optional<Operator.Paged> paged() {
@@ -296,8 +303,8 @@ final class Stage implements OperatorContext {
   }
 
   @Override
-  public void ifGivenUp(Runnable essentialPart) {
-    task.essentialPart = essentialPart;
+  public void ifGivenUp(Runnable... alternatives) {
+    task.essentialPart = alternatives;
   }
 
   @Override

@@ -186,14 +186,18 @@ final class StepRunner {
           .filter(source -> source.isInternal() && source.kind() == Source.Kind.TABLE)
           .isEmpty();
     }
-    Runnable part = task.essentialPart;
-    // Streams and outputs miss the change only if they fail, too.
-    return tryEssentialPart(part, /* isForTablesOnly= */ false)
-        || tryEssentialPart(part, /* isForTablesOnly= */ true);
+    for (Runnable alternative : task.essentialPart) {
+      for (Receivers receivers : Receivers.values()) {
+        if (tryEssentialPart(alternative, receivers)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
-  private boolean tryEssentialPart(Runnable part, boolean isForTablesOnly) {
-    task.isForTablesOnly = isForTablesOnly;
+  private boolean tryEssentialPart(Runnable part, Receivers receivers) {
+    task.receivers = receivers;
     try {
       part.run();
       return true;
@@ -201,12 +205,15 @@ final class StepRunner {
       throw fatal;
     } catch (Throwable again) {
       task.journal.undoStep();
+      if (UndecodableStateException.isCauseOf(again)) {
+        throw undecodableState(task.step, again);
+      }
       if (isTemporary(again)) {
         throw again;
       }
       return false;
     } finally {
-      task.isForTablesOnly = false;
+      task.receivers = Receivers.ALL;
     }
   }
 

@@ -51,10 +51,10 @@ final class TaskContext {
   Stage stage;
 
   /** Of the step that runs, or {@code null}: see {@link Stage#ifGivenUp}. */
-  Runnable essentialPart;
+  Runnable[] essentialPart;
 
-  /** While the essential part runs. */
-  boolean isForTablesOnly;
+  /** Narrower than all only while the essential part runs. */
+  Receivers receivers = Receivers.ALL;
 
   /** The step that the {@link JoinOrder} has chosen last, and its place. */
   Step chosen;

@@ -17,7 +17,6 @@ import io.gofka.streams.Table;
 import io.gofka.streams.WindowedTable;
 import io.gofka.streams.Windows;
 import io.gofka.streams.Within;
-import io.gofka.streams.operator.Aggregator;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.operator.Joiner;
@@ -25,16 +24,8 @@ import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
 import io.gofka.streams.operator.OwnCodecs;
 import io.gofka.streams.operator.PlacedCodec;
-import io.gofka.streams.operator.Processing;
 import io.gofka.streams.operator.Repartitioning;
-import io.gofka.streams.operator.Sorter;
-import io.gofka.streams.operator.StreamJoin;
-import io.gofka.streams.operator.TableView;
-import io.gofka.streams.operator.Tables;
 import io.gofka.streams.operator.Times;
-import io.gofka.streams.operator.WindowShape;
-import io.gofka.streams.operator.WindowState;
-import io.gofka.streams.state.StateFormat;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,11 +39,11 @@ import java.util.function.Predicate;
 
 /** A {@link KeyedStream}: one output of a node, with what is known about its records. */
 class DescribedStream<K, V> implements KeyedStream<K, V> {
-  private final Description app;
-  private final Node.Input output;
-  private final Codec<K> keyCodec;
-  private final Optional<Codec<V>> codec;
-  private final boolean hasGrace;
+  final Description app;
+  final Node.Input output;
+  final Codec<K> keyCodec;
+  final Optional<Codec<V>> codec;
+  final boolean hasGrace;
 
   DescribedStream(
       Description app,
@@ -75,21 +66,21 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     throw OwnTypes.refuse("KeyedStream", "Streams.stream");
   }
 
-  private Node add(String label, Function<OperatorContext, Operator<K, V>> operator) {
+  Node add(String label, Function<OperatorContext, Operator<K, V>> operator) {
     return app.add(label, List.of(output), operator::apply);
   }
 
   /** The stream behind a node that passes these values on. */
-  private KeyedStream<K, V> sameValues(Node node) {
+  KeyedStream<K, V> sameValues(Node node) {
     return new DescribedStream<>(app, node.output(0), keyCodec, codec, hasGrace);
   }
 
   /** The stream behind a node that makes new values. */
-  private <R> KeyedStream<K, R> newValues(Node node) {
+  <R> KeyedStream<K, R> newValues(Node node) {
     return new DescribedStream<>(app, node.output(0), keyCodec, Optional.empty(), hasGrace);
   }
 
-  private Codec<V> codecFor(String call) {
+  Codec<V> codecFor(String call) {
     return codec.orElseThrow(
         () ->
             new IllegalStateException(
@@ -97,7 +88,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                     .formatted(call, output.node())));
   }
 
-  private void requireGrace(String call) {
+  void requireGrace(String call) {
     if (!hasGrace) {
       throw new IllegalStateException(
           call
@@ -302,86 +293,29 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     return new DescribedStream<>(app, node.output(0), newKeyCodec, codec, hasGrace);
   }
 
+  private StatefulNodes<K, V> stateful() {
+    return new StatefulNodes<>(this);
+  }
+
   @Override
   public KeyedStream<K, V> sorted(String name) {
-    Codec<V> values = app.inState(name, codecFor("sorted " + name));
-    requireGrace("sorted " + name);
-    app.claim(name, NameKind.SORTED);
-    app.noteCodecs(name, keyCodec, values);
-    String changelog = InternalTopics.changelog(app.name(), name);
-    return sameValues(
-        timed(
-            name,
-            Deadlines.within(0),
-            add("sorted " + name, context -> new Sorter<>(context, changelog, keyCodec, values))));
-  }
-
-  private Node timed(String name, Deadlines deadlines, Node node) {
-    node.deadlines = deadlines;
-    node.state = app.state(name, StateFormat.TIMED);
-    node.isTimed = true;
-    return node;
-  }
-
-  private <A> Aggregator<V, A> aggregator(String name, Aggregate<V, A> aggregate) {
-    return Aggregator.of(aggregate)
-        .storedLike(() -> codecFor("aggregate " + name))
-        .withCodec(own -> app.inState(name, own));
+    return stateful().sorted(name);
   }
 
   @Override
   public <A> Table<K, A> aggregate(String name, Aggregate<V, A> aggregate) {
-    Aggregator<V, A> aggregator = aggregator(name, aggregate);
-    app.claim(name, NameKind.AGGREGATE);
-    return DescribedTable.stored(
-        app,
-        name,
-        "aggregate " + name,
-        List.of(output),
-        keyCodec,
-        aggregator.codec().orElseThrow(),
-        hasGrace,
-        (context, table) -> Tables.aggregate(context, table, aggregator));
+    return stateful().aggregate(name, aggregate);
   }
 
   @Override
   public <A> Table<K, A> aggregate(String name, Aggregate<V, A> aggregate, Duration timeToLive) {
-    TimeToLive expiring = TimeToLive.of(timeToLive);
-    Aggregator<V, A> aggregator = aggregator(name, aggregate);
-    app.claim(name, NameKind.AGGREGATE, TimeToLive.TRAIT, List.of());
-    return expiring.table(
-        app,
-        name,
-        "aggregate " + name,
-        output,
-        keyCodec,
-        aggregator.codec().orElseThrow(),
-        hasGrace,
-        (context, table) -> Tables.aggregate(context, table, aggregator));
+    return stateful().aggregate(name, aggregate, timeToLive);
   }
 
   @Override
   public <A> WindowedTable<K, V, A> aggregate(
       String name, Windows windows, Aggregate<V, A> aggregate) {
-    String call = "aggregate " + name;
-    WindowShape shape = WindowShape.of(windows);
-    Aggregator<V, A> aggregator = aggregator(name, aggregate);
-    requireGrace(call);
-    if (shape.followsRecords() && aggregator.merge().isEmpty()) {
-      throw new IllegalArgumentException(
-          "%s, %s, must merge aggregates: make its aggregate by Aggregate.mergeable"
-              .formatted(call, shape));
-    }
-    app.claim(name, NameKind.WINDOWS, shape.toString(), List.of());
-    app.noteCodecs(name, keyCodec, aggregator.codec().orElseThrow());
-    var state =
-        new WindowState<>(
-            app.state(name, StateFormat.TIMED).changelog(), shape, keyCodec, aggregator);
-    return new DescribedWindows<>(
-        app,
-        timed(name, Deadlines.of(shape), add(call + ", " + shape, state::operator)),
-        state,
-        codec);
+    return stateful().aggregate(name, windows, aggregate);
   }
 
   @Override
@@ -449,7 +383,8 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       KeyedStream<K, T> other,
       Within within,
       BiFunction<? super V, ? super T, ? extends R> joiner) {
-    return join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.INNER, joiner));
+    return stateful()
+        .join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.INNER, joiner));
   }
 
   @Override
@@ -458,7 +393,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       KeyedStream<K, T> other,
       Within within,
       BiFunction<? super V, ? super T, ? extends R> joiner) {
-    return join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.LEFT, joiner));
+    return stateful().join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.LEFT, joiner));
   }
 
   @Override
@@ -467,31 +402,8 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       KeyedStream<K, T> other,
       Within within,
       BiFunction<? super V, ? super T, ? extends R> joiner) {
-    return join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.OUTER, joiner));
-  }
-
-  private <T, R> KeyedStream<K, R> join(
-      String name, DescribedStream<K, T> other, Within within, Joiner<V, T, R> joiner) {
-    String call = joiner.type().method() + " " + name;
-    Objects.requireNonNull(within, "within");
-    long beforeMs = Times.of(within.before(), 0, "the time before a record");
-    long afterMs = Times.of(within.after(), 0, "the time after a record");
-    Codec<V> left = app.inState(name, codecFor(call));
-    Codec<T> right = app.inState(name, other.codecFor(call));
-    requireGrace(call);
-    other.requireGrace(call);
-    String distance = Times.text(beforeMs) + " before to " + Times.text(afterMs) + " after";
-    app.claim(name, NameKind.STREAM_JOIN, joiner.type().method() + ", " + distance, List.of());
-    app.noteCodecs(name, keyCodec, left, right);
-    return newValues(
-        timed(
-            name,
-            Deadlines.within(beforeMs + afterMs),
-            app.add(
-                call + ", " + distance,
-                List.of(output, other.output),
-                context ->
-                    new StreamJoin<>(context, keyCodec, left, right, beforeMs, afterMs, joiner))));
+    return stateful()
+        .join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.OUTER, joiner));
   }
 
   @Override
@@ -506,45 +418,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       Codec<S> state,
       List<? extends Table<K, ?>> tables,
       Processor<K, ? super V, S, R> processor) {
-    ProcessTables<K> lookups = ProcessTables.of(app, name, tables);
-    Objects.requireNonNull(state, "state");
-    Objects.requireNonNull(processor, "processor");
-    app.claim(name, NameKind.PROCESS);
-    app.noteCodecs(name, keyCodec, state);
-    var view =
-        TableView.of(
-            app.state(name, StateFormat.TIMED).changelog(),
-            StateFormat.TIMED,
-            keyCodec,
-            app.inState(name, state));
-    Node node =
-        timed(
-            name,
-            Deadlines.TIMERS,
-            app.add(
-                "process " + name,
-                lookups.after(output),
-                context -> new Processing<K, V, S, R>(context, view, processor, lookups)));
-    return new Processed<>(
-        this,
-        node,
-        new DescribedTable<>(
-            app, name, node.output(Processing.STATE_OUTPUT), view, view.storedCodec(), hasGrace));
-  }
-
-  private static final class Processed<K, S, R> extends DescribedStream<K, R>
-      implements ProcessedStream<K, S, R> {
-    private final Table<K, S> state;
-
-    Processed(DescribedStream<K, ?> input, Node node, Table<K, S> state) {
-      super(input.app, node.output(0), input.keyCodec, Optional.empty(), input.hasGrace);
-      this.state = state;
-    }
-
-    @Override
-    public Table<K, S> state() {
-      return state;
-    }
+    return stateful().process(name, state, tables, processor);
   }
 
   @Override

@@ -284,7 +284,7 @@ public record DescribedTable<K, V>(
             topic,
             "group " + as,
             List.of(output),
-            context -> Tables.<K, V, G>regroup(context, group, topic.topic()));
+            context -> Tables.<K, V, G>regroup(context, group, topic.topic(), aggregator));
     feed(as, app.writerFor(grouped), 0);
     return stored(
         app,
@@ -310,7 +310,15 @@ public record DescribedTable<K, V>(
                 (Operator<K, Update<V>>)
                     record -> Repartitioning.row(context, topic.topic(), record));
     feed(as, app.writerFor(moved), 0);
-    return storing(app, as, moved.output(0), keyCodec(), topic.topic().value(), hasGrace);
+    return stored(
+        app,
+        as,
+        "table " + as,
+        List.of(moved.output(0)),
+        keyCodec(),
+        topic.topic().value(),
+        hasGrace,
+        Tables::copy);
   }
 
   @Override

@@ -1,13 +1,16 @@
 package io.gofka.streams.topology;
 
+import io.gofka.client.Codec;
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** One operator of the graph. It comes after all of its inputs, also across repartition topics. */
 public final class Node {
@@ -28,6 +31,7 @@ public final class Node {
   // Set by the call that adds the node.
   Source<?, ?> source;
   StateSpec state;
+  Codec<?> keyCodec; // Of timed state; a table has its key codec in its view.
   String writesTo;
   boolean writesAnyTopic;
   boolean readsOrigin;
@@ -115,6 +119,25 @@ public final class Node {
   /** Whether its inputs must bring each key to one task. */
   boolean needsKeysTogether() {
     return state != null || inputs.stream().anyMatch(Input::isLookup);
+  }
+
+  /** Its own state, and the tables that it joins. */
+  public List<KeyedState<?>> keyedStates() {
+    if (!needsKeysTogether()) {
+      return List.of();
+    }
+    List<KeyedState<?>> states = new ArrayList<>();
+    if (keyCodec != null) {
+      states.add(new KeyedState<>(state.changelog(), state.format(), keyCodec));
+    }
+    Stream.concat(
+            tables.values().stream(),
+            inputs.stream().map(input -> input.node().tables.get(input.output())))
+        .filter(Objects::nonNull)
+        .map(DescribedTable::view)
+        .forEach(
+            view -> states.add(new KeyedState<>(view.changelog(), view.format(), view.keyCodec())));
+    return states;
   }
 
   Input output(int output) {

@@ -580,4 +580,33 @@ class FailuresTest {
 
     assertEquals(isRepartitioned ? 0 : 1, task.take(TaskEffect.Warning.class).size());
   }
+
+  @Test
+  void outageInThePartThatCannotBeGivenUpIsWaitedFor() {
+    Codec<Long> remote =
+        Codec.int64()
+            .map(
+                sum -> sum,
+                sum ->
+                    isMended
+                        ? sum
+                        : throwUnchecked(new UncheckedIOException(new ConnectException())));
+    app.onFailure(FailurePolicy.skip().retries(0));
+    var counts = app.table(IN).aggregateBy("n", row -> row, Codec.string(), Aggregate.count());
+    counts.changes().map(change -> "" + 1 / (change.after() - 1)).to(OUT);
+    counts.map(count -> count, remote).repartition("copy");
+    var task = new OwnedTask(app, 1, 1);
+    task.fetchValue("app.n.repartition", "g", new Envelope.Data(1, null, new byte[1]).encode());
+
+    SealedBatch duringOutage = task.runAndCommit();
+    assertEquals(List.of(), duringOutage.records());
+    assertEquals(0, offset("app.n.repartition", duringOutage));
+    assertEquals(StreamsStatus.Phase.STUCK, task.status().phase());
+
+    isMended = true;
+    task.pass(60_000);
+    assertEquals(1, recordsTo("app.copy.repartition", task.runAndCommit()).count());
+    assertEquals(1, task.status().skipped());
+    assertEquals(List.of(), task.take(TaskEffect.Stopped.class));
+  }
 }

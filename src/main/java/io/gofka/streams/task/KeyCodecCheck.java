@@ -1,0 +1,115 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.Codec;
+import io.gofka.client.GofkaException;
+import io.gofka.client.value.CodecFailures;
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.state.Bytes;
+import io.gofka.streams.state.EntryKind;
+import io.gofka.streams.state.KeyRange;
+import io.gofka.streams.state.StateFormat;
+import io.gofka.streams.state.StoreException;
+import io.gofka.streams.state.StoredState;
+import io.gofka.streams.state.TimedKey;
+import io.gofka.streams.topology.KeyedState;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Notices that a new key codec wouldn't find the stored keys: it can't read them, or writes them
+ * back as other bytes.
+ *
+ * <p>Some codecs never read what they write, as for the keys of change data capture. So stored keys
+ * count against a codec only if it reproduces the key of a current record.
+ */
+final class KeyCodecCheck<K> {
+  private static final int KEYS_PER_SCAN = 8;
+  private static final List<EntryKind> KINDS_WITH_KEYS =
+      List.of(
+          EntryKind.STATE,
+          EntryKind.MAP_ENTRY,
+          EntryKind.TIMER_NAME,
+          EntryKind.OPEN_WINDOW,
+          EntryKind.CLOSED_WINDOW,
+          EntryKind.LEFT,
+          EntryKind.RIGHT);
+
+  private final KeyedState<K> state;
+  private final TaskContext task;
+
+  KeyCodecCheck(KeyedState<K> state, TaskContext task) {
+    this.state = state;
+    this.task = task;
+  }
+
+  /**
+   * @param key of the first record since the task was opened
+   * @throws StoreException when the codec reproduces none of a sample of the stored keys
+   */
+  @SuppressWarnings("unchecked") // The description has checked the types.
+  void check(Datum<?> key) {
+    // Input keys are stored as they came for this codec, also if they are no valid text.
+    if (state.keyCodec().equals(Codec.string()) || stored().scan(KeyRange.ALL, 1).isEmpty()) {
+      return;
+    }
+    byte[] current = encode(((Datum<K>) key)::value);
+    if (current == null || !Arrays.equals(current, rewrite(current))) {
+      return;
+    }
+    boolean hasLostKeys = false;
+    for (byte[] stored : sampleAround(current)) {
+      byte[] rewritten = rewrite(stored);
+      if (Arrays.equals(rewritten, stored)) {
+        return;
+      }
+      // A codec may turn all that it can't read into one default key, and so reproduce that key.
+      hasLostKeys |= !Arrays.equals(rewritten, current);
+    }
+    if (hasLostKeys) {
+      throw new StoreException(
+          "Task %s stops: the keys in %s were written by another codec, so their state wouldn't be found. Use a codec that writes the same bytes, give the state a new name, or compute everything again after: gofka streams reset %s"
+              .formatted(task.id, state.changelog(), task.layout().topology().name()),
+          null);
+    }
+  }
+
+  private StoredState stored() {
+    return task.states.get(state.changelog()).stored();
+  }
+
+  /** The first keys, and the keys from the current key on. */
+  private List<byte[]> sampleAround(byte[] current) {
+    Stream<KeyRange> ranges =
+        state.format() == StateFormat.TABLE
+            ? Stream.of(KeyRange.ALL, new KeyRange(new Bytes(current), Optional.empty()))
+            : KINDS_WITH_KEYS.stream().flatMap(kind -> rangesOf(kind, current));
+    return ranges
+        .flatMap(range -> stored().scan(range, KEYS_PER_SCAN).stream())
+        .map(entry -> state.format().rowOf(entry.key()))
+        .toList();
+  }
+
+  private static Stream<KeyRange> rangesOf(EntryKind kind, byte[] current) {
+    KeyRange all = TimedKey.all(kind);
+    return Stream.of(all, new KeyRange(TimedKey.of(kind, current).bytes(), all.to()));
+  }
+
+  private byte[] rewrite(byte[] key) {
+    return encode(() -> Datum.decode(key, state.keyCodec()));
+  }
+
+  /** {@code null} when the codec fails. */
+  private byte[] encode(Supplier<K> key) {
+    try {
+      return Datum.encode(key.get(), state.keyCodec());
+    } catch (GofkaException failure) {
+      if (CodecFailures.isOutage(failure)) {
+        throw failure;
+      }
+      return null;
+    }
+  }
+}

@@ -12,10 +12,10 @@ const MAX_SILENT = 3;
 /** Of the panel around the graph, with its border. */
 const MARGINS = 42;
 
-const levels = { running: 'ok', standby: 'info', restoring: 'warn', stuck: 'bad', unassigned: 'bad' };
+const levels = { running: 'ok', standby: 'info', restoring: 'warn', paused: 'warn', stuck: 'bad', unassigned: 'bad' };
 
 /** A quiet input is no trouble: its time follows a clock at a distance. */
-const holderLevels = { unassigned: 'bad', stuck: 'bad', restoring: 'warn', lag: 'warn' };
+const holderLevels = { unassigned: 'bad', stuck: 'bad', paused: 'warn', restoring: 'warn', lag: 'warn' };
 
 export class StreamsApp {
   #draw;

@@ -165,7 +165,8 @@ public final class Instance {
   /** From any thread. */
   List<TaskStatus> status() {
     LocalTasks known = tasks;
-    return known == null || closed.isDone() ? List.of() : known.status();
+    List<TaskStatus> all = known == null || closed.isDone() ? List.of() : known.status();
+    return isPaused ? all.stream().map(TaskStatus::paused).toList() : all;
   }
 
   /** From any thread. */

@@ -46,7 +46,12 @@ final class Scope {
 
   /** A scope that ends with this one, if not before. */
   Scope inner() {
-    Scope inner = new Scope(threads, warnings, this, stopInstance);
+    return inner(stopInstance);
+  }
+
+  /** The same, but its failures go to a handler, and don't stop the instance. */
+  Scope inner(Consumer<Throwable> onFailure) {
+    Scope inner = new Scope(threads, warnings, this, onFailure);
     Runnable end = inner::end;
     inner.atEnd(() -> parts.remove(end));
     atEnd(end);

@@ -55,11 +55,16 @@ final class StatusTopic {
   }
 
   private void read(Consumer<Application> next) {
-    scope.ask(
+    read(scope, found -> onRead(found, next));
+  }
+
+  /** Reads the whole topic. Only one such reading may run at a time. */
+  void read(Scope during, Consumer<Application> next) {
+    during.ask(
         () -> access.ends(List.of(partition)),
         ends -> {
           LogEnds log = ends.get(partition);
-          Scope reading = scope.inner();
+          Scope reading = during.inner();
           StatusReader reader = new StatusReader(name);
           Readers.Reader toEnd =
               new Readers.Reader() {
@@ -68,19 +73,19 @@ final class StatusTopic {
                   answer.records().forEach(record -> reader.add(record.key(), record.value()));
                   if (answer.position() >= log.highWatermark()) {
                     reading.end();
-                    onRead(reader.application(), next);
+                    next.accept(reader.application());
                   }
                 }
 
                 @Override
                 public void onOutOfRange(long offset) {
                   reading.end();
-                  scope.later(AFTER_GAP_MS, () -> read(next));
+                  during.later(AFTER_GAP_MS, () -> read(during, next));
                 }
               };
           if (log.logStartOffset() == log.highWatermark()) {
             reading.end();
-            onRead(reader.application(), next);
+            next.accept(reader.application());
           } else {
             readers.add(partition, log.logStartOffset(), toEnd, reading);
           }

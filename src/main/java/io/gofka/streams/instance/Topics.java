@@ -30,7 +30,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -109,9 +108,10 @@ final class Topics {
         ofAllVersions,
         () -> {
           var upgrade = new Upgrades(versions, shapes::containsKey, topology);
-          checkUnused(
-              upgrade,
-              () -> checkFills(upgrade, () -> addVersion(application, upgrade.fills(), next)));
+          new UnusedTopics(topology, upgrade, this, status, scope, access)
+              .check(
+                  application,
+                  () -> checkFills(upgrade, () -> addVersion(application, upgrade.fills(), next)));
         });
   }
 
@@ -211,31 +211,6 @@ final class Topics {
     scope.ask(
         () -> access.create(last, partitions.get(last), settings),
         created -> create(topics.subList(0, topics.size() - 1), partitions, next));
-  }
-
-  private void checkUnused(Upgrades upgrade, Runnable next) {
-    Consumer<Map<String, Long>> onCounted =
-        waiting -> {
-          upgrade.checkWaiting(waiting);
-          if (!waiting.isEmpty()) {
-            LOG.warn("{}: {}", topology.name(), Upgrades.describeWaiting(waiting));
-          } else if (!upgrade.unused().isEmpty()) {
-            logUnused(upgrade.unused());
-          }
-          next.run();
-        };
-    new WaitingRecords(scope, access, onCounted).count(partitionsOf(upgrade.unreadTopics()));
-  }
-
-  private void logUnused(List<Graph.Name> unused) {
-    LOG.info(
-        "{}: this version doesn't use {}. Once no older version runs, these topics can be deleted: {}",
-        topology.name(),
-        unused.stream().map(Graph.Name::name).collect(Collectors.joining(", ")),
-        unused.stream()
-            .flatMap(name -> topicsOf(name).stream())
-            .filter(shapes::containsKey)
-            .collect(Collectors.joining(", ")));
   }
 
   private Layout layOut() {

@@ -26,12 +26,14 @@ final class WaitingRecords {
   private final Consumer<Map<String, Long>> next;
 
   /**
+   * @param readers that nothing else uses during the count
    * @param next gets the topics in which records wait
    */
-  WaitingRecords(Scope scope, ClusterAccess access, Consumer<Map<String, Long>> next) {
+  WaitingRecords(
+      Scope scope, ClusterAccess access, Readers readers, Consumer<Map<String, Long>> next) {
     this.scope = scope;
     this.access = access;
-    this.readers = new Readers(scope, access);
+    this.readers = readers;
     this.next = next;
   }
 

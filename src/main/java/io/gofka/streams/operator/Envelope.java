@@ -1,5 +1,6 @@
 package io.gofka.streams.operator;
 
+import io.gofka.client.Header;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.Origin;
 import io.gofka.streams.state.UnknownFormatException;
@@ -18,7 +19,8 @@ import java.util.List;
  *       may follow, which release 0.2.0 ignores: the topic with its length, the partition (4) and
  *       the offset (8);
  *   <li>3: a mark: the number of senders (4 bytes), and for some of them their number (4), their
- *       time (8), and whether it has followed the wall clock (1).
+ *       time (8), and whether it has followed the wall clock (1). The header {@code gofka.origins},
+ *       which release 0.2.0 ignores, has an origin or a zero byte for each of these times.
  * </ul>
  */
 public sealed interface Envelope {
@@ -47,6 +49,7 @@ public sealed interface Envelope {
   /** These senders will send no more records with timestamps below their times. */
   record Mark(int senders, List<SenderTime> times) implements Envelope {
     private static final int MAX_SENDERS = 1 << 20;
+    private static final String ORIGINS = "gofka.origins";
 
     public byte[] encode() {
       ByteBuffer out =
@@ -60,11 +63,33 @@ public sealed interface Envelope {
       return out.array();
     }
 
-    private static Mark read(ByteBuffer in) {
+    public List<Header> headers() {
+      if (times.stream().allMatch(time -> time.raisedBy() == null)) {
+        return List.of();
+      }
+      var origins = new Fields.Writer();
+      for (SenderTime time : times) {
+        if (time.raisedBy() == null) {
+          origins.bytes(null);
+        } else {
+          origins.origin(time.raisedBy());
+        }
+      }
+      return List.of(new Header(ORIGINS, origins.done()));
+    }
+
+    private static Mark read(ByteBuffer in, List<Header> headers) {
+      ByteBuffer origins =
+          ByteBuffer.wrap(
+              headers.stream()
+                  .filter(header -> header.name().equals(ORIGINS))
+                  .findFirst()
+                  .map(Header::value)
+                  .orElse(new byte[0]));
       int senders = in.getInt();
       List<SenderTime> times = new ArrayList<>();
       while (in.hasRemaining()) {
-        times.add(new SenderTime(in.getInt(), in.getLong(), in.get() != 0));
+        times.add(new SenderTime(in.getInt(), in.getLong(), in.get() != 0, Fields.origin(origins)));
       }
       if (senders < 1
           || senders > MAX_SENDERS
@@ -78,8 +103,13 @@ public sealed interface Envelope {
   /**
    * @param sender the partition of the sending task
    * @param byClock the time comes from the wall clock, and not from a record
+   * @param raisedBy the input record that the time comes from; {@code null} if none is known
    */
-  record SenderTime(int sender, long timeMs, boolean byClock) {}
+  record SenderTime(int sender, long timeMs, boolean byClock, Origin raisedBy) {
+    public SenderTime(int sender, long timeMs, boolean byClock) {
+      this(sender, timeMs, byClock, null);
+    }
+  }
 
   /**
    * @throws UnknownFormatException when it is none of these
@@ -92,7 +122,7 @@ public sealed interface Envelope {
         case 0 -> new Data(in.getLong(), null, Fields.rest(in));
         case 1 -> new Data(in.getLong(), null, null);
         case 2 -> new Data(in.getLong(), Fields.bytes(in), Fields.bytes(in), Fields.origin(in));
-        case 3 -> Mark.read(in);
+        case 3 -> Mark.read(in, record.headers());
         default -> throw unknown(record, "of kind " + kind);
       };
     } catch (BufferUnderflowException damaged) {

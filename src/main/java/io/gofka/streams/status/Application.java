@@ -4,6 +4,7 @@ import io.gofka.streams.topology.Graph;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * What the topic {@code APP.streams} has.
@@ -43,5 +44,33 @@ public record Application(
         .filter(report -> timestampMs - report.timestampMs() > EXPIRES_AFTER_MS)
         .map(InstanceReport::id)
         .toList();
+  }
+
+  /** The reports of instances whose version reads a topic. */
+  public List<InstanceReport> readersOf(String internalTopic) {
+    return reports.stream()
+        .filter(
+            report ->
+                graphOf(report).anyMatch(graph -> graph.internalTopics().contains(internalTopic)))
+        .toList();
+  }
+
+  /** The reports of instances whose tasks have written records to a topic. */
+  public List<InstanceReport> writersOf(String topic) {
+    return reports.stream()
+        .filter(
+            report ->
+                graphOf(report)
+                    .flatMap(graph -> graph.vertices().stream())
+                    .anyMatch(
+                        vertex ->
+                            vertex.writes().equals(topic) && report.hasRecordsAt(vertex.id())))
+        .toList();
+  }
+
+  private Stream<Graph> graphOf(InstanceReport report) {
+    return versions.stream()
+        .filter(version -> version.hash().equals(report.version()))
+        .map(AppVersion::graph);
   }
 }

@@ -48,4 +48,9 @@ public record InstanceReport(
           vertex, records + other.records, late + other.late, perSecond + other.perSecond);
     }
   }
+
+  boolean hasRecordsAt(int vertex) {
+    return operators.stream()
+        .anyMatch(operator -> operator.vertex() == vertex && operator.records() > 0);
+  }
 }

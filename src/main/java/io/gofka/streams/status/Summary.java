@@ -2,6 +2,7 @@ package io.gofka.streams.status;
 
 import io.gofka.client.admin.Counted;
 import io.gofka.streams.StreamsStatus.Phase;
+import io.gofka.streams.task.TimeWait;
 import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,8 +58,18 @@ public record Summary(
       return report.filter(task -> task.phase() == phase).isPresent();
     }
 
-    /** Its phase in small letters, or {@code unassigned}. */
+    boolean isPaused() {
+      return report
+          .flatMap(InstanceReport.Task::waiting)
+          .filter(TimeWait.PAUSED.text()::equals)
+          .isPresent();
+    }
+
+    /** Its phase in small letters, {@code paused} or {@code unassigned}. */
     public String phase() {
+      if (isPaused()) {
+        return "paused";
+      }
       return report.map(task -> task.phase().name().toLowerCase(Locale.ROOT)).orElse("unassigned");
     }
   }
@@ -199,7 +210,7 @@ public record Summary(
   /** Such as {@code 1 stuck, 2 restoring}; empty when all tasks are running. */
   public String troubles() {
     List<String> troubles = new ArrayList<>();
-    for (String phase : List.of("unassigned", "stuck", "restoring")) {
+    for (String phase : List.of("unassigned", "stuck", "paused", "restoring")) {
       long count = tasks.stream().filter(task -> task.phase().equals(phase)).count();
       if (count > 0) {
         troubles.add(String.format(Locale.ROOT, "%,d %s", count, phase));

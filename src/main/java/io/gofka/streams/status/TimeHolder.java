@@ -33,6 +33,7 @@ public record TimeHolder(TaskRow task, Cause cause, List<String> alsoFor) {
   public enum Cause {
     UNASSIGNED("no instance runs it"),
     STUCK("it is stuck"),
+    PAUSED("its instance is paused"),
     RESTORING("it is restoring its state"),
     LAG("it is behind its input"),
     NO_RECORD("an input has had no record yet"),
@@ -47,7 +48,7 @@ public record TimeHolder(TaskRow task, Cause cause, List<String> alsoFor) {
     /** First what stands still, then what ends by itself, then what only follows its input. */
     private int rank() {
       return switch (this) {
-        case UNASSIGNED, STUCK -> 0;
+        case UNASSIGNED, STUCK, PAUSED -> 0;
         case RESTORING -> 1;
         case LAG, NO_RECORD, QUIET -> 2;
       };
@@ -126,6 +127,9 @@ public record TimeHolder(TaskRow task, Cause cause, List<String> alsoFor) {
   private static Optional<Cause> cause(TaskRow task, Part part, long sendersMs) {
     if (task.report().isEmpty()) {
       return Optional.of(Cause.UNASSIGNED);
+    }
+    if (task.isPaused()) {
+      return Optional.of(Cause.PAUSED);
     }
     if (!task.is(Phase.RUNNING)) {
       return Optional.of(task.is(Phase.STUCK) ? Cause.STUCK : Cause.RESTORING);

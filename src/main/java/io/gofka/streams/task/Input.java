@@ -81,7 +81,7 @@ final class Input<K, V> {
     this.timeMs = start.timeMs();
     this.byClock = start.byClock();
     this.silence = new Silence(partition, start, task);
-    stage.timeOrigin = this::timeOrigin;
+    stage.source = this;
     stage.onSourceTime(timeMs, byClock);
   }
 
@@ -122,17 +122,31 @@ final class Input<K, V> {
         : silence.explain(timeMs);
   }
 
-  /** The record that the time comes from. A mark tells only its sender. */
-  private String timeOrigin() {
+  /** The input record that the time comes from; {@code null} if none is known. */
+  Origin raisedBy() {
+    if (slowestSender >= 0) {
+      return senders[slowestSender].raisedBy();
+    }
+    return raisedAtOffset < 0
+        ? null
+        : new Origin(partition.topic(), partition.partition(), raisedAtOffset);
+  }
+
+  /** Names that record, or else where it is. */
+  String timeOrigin() {
+    Origin known = raisedBy();
+    if (known != null) {
+      return "the record of %s-%s at offset %s"
+          .formatted(known.topic(), known.partition(), known.offset());
+    }
+
     if (source.isInternal()) {
       return "a record%s before %s"
           .formatted(
               slowestSender < 0 ? "" : " in partition " + slowestSender + " of the input",
               source.name());
     }
-    return raisedAtOffset < 0
-        ? "a record of %s before offset %s".formatted(partition, offset)
-        : "the record of %s at offset %s".formatted(partition, raisedAtOffset);
+    return "a record of %s before offset %s".formatted(partition, offset);
   }
 
   private boolean raiseTime(long toMs, boolean fromClock) {

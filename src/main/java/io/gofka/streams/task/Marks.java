@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Envelope;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.topology.Deadlines;
@@ -72,7 +73,7 @@ final class Marks {
     return passesDeadline ? toAllMs : REPEAT_MS;
   }
 
-  Optional<SealedBatch.Mark> seal(long timeMs, boolean byClock, long nowMs) {
+  Optional<SealedBatch.Mark> seal(long timeMs, boolean byClock, Origin raisedBy, long nowMs) {
     boolean toAll = nowMs >= dueAtMs(timeMs, byClock);
     BitSet partitions = new BitSet();
     for (int partition = 0; partition < sentMs.length; partition++) {
@@ -91,6 +92,9 @@ final class Marks {
         ? Optional.empty()
         : Optional.of(
             new SealedBatch.Mark(
-                topic, partitions, senders, new Envelope.SenderTime(sender, timeMs, byClock)));
+                topic,
+                partitions,
+                senders,
+                new Envelope.SenderTime(sender, timeMs, byClock, byClock ? null : raisedBy)));
   }
 }

@@ -47,12 +47,17 @@ public record SealedBatch(
     }
     marks.forEach(
         (partition, ofTasks) -> {
-          byte[] value =
-              new Envelope.Mark(ofTasks.get(0).senders(), ofTasks.stream().map(Mark::time).toList())
-                  .encode();
+          var mark =
+              new Envelope.Mark(
+                  ofTasks.get(0).senders(), ofTasks.stream().map(Mark::time).toList());
           records.add(
               Output.record(
-                  partition.topic(), partition.partition(), null, value, List.of(), timestampMs));
+                  partition.topic(),
+                  partition.partition(),
+                  null,
+                  mark.encode(),
+                  mark.headers(),
+                  timestampMs));
         });
     return records;
   }

@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 
 /** One operator in one task: where its records go, how far its time is, and what is due. */
 final class Stage implements OperatorContext {
@@ -52,8 +51,8 @@ final class Stage implements OperatorContext {
   /** Only where a repartition topic is written behind which time counts. */
   final Marks marks;
 
-  /** Only for a source: names the record that its time comes from. */
-  Supplier<String> timeOrigin;
+  /** Only for a source. */
+  Input<?, ?> source;
 
   /** Only where a repartition topic is written whose reader merges the senders. */
   Stamper stamper;
@@ -258,7 +257,9 @@ final class Stage implements OperatorContext {
     if (!expiries.isEmpty()) {
       timedState.storeTime(timeMs);
     }
-    return marks == null ? Optional.empty() : marks.seal(timeMs, byClock, task.now().nowMs());
+    return marks == null
+        ? Optional.empty()
+        : marks.seal(timeMs, byClock, slowestSource().source.raisedBy(), task.now().nowMs());
   }
 
   TaskStatus.Counts counts() {
@@ -386,7 +387,7 @@ final class Stage implements OperatorContext {
                     byClock
                         ? Silence.remedy(task.setup)
                         : "That time comes from %s. If records are so far out of order, raise the grace before it"
-                            .formatted(slowestSource().timeOrigin.get())));
+                            .formatted(slowestSource().source.timeOrigin())));
   }
 
   private Stage slowestSource() {

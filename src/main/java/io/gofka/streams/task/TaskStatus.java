@@ -40,4 +40,22 @@ public record TaskStatus(
   public Optional<String> waiting() {
     return timeWait.map(TimeWait::text);
   }
+
+  /** As a paused instance shows it. Restores and standbys go on. */
+  public TaskStatus paused() {
+    return phase != StreamsStatus.Phase.RUNNING
+        ? this
+        : new TaskStatus(
+            id,
+            topics,
+            phase,
+            lag,
+            time,
+            processed,
+            late,
+            skipped,
+            problem,
+            Optional.of(TimeWait.PAUSED),
+            operators);
+  }
 }

@@ -10,8 +10,13 @@ public record TimeWait(Reason reason, String text) {
     FIRST_RECORD,
     PRODUCER,
     CLOCK,
-    SENDER
+    SENDER,
+    PAUSE
   }
+
+  /** Readers of an instance's report recognise a paused task by this text. */
+  public static final TimeWait PAUSED =
+      new TimeWait(Reason.PAUSE, "its instance is paused until resume() is called");
 
   static TimeWait forFirstRecord(TopicPartition input) {
     return new TimeWait(

@@ -176,13 +176,32 @@ public final class Upgrades {
 
   /**
    * @param waiting how many records wait, for those of the {@link #unreadTopics} that have any
-   * @throws GofkaException.Refused when the version before this has read such a topic
+   * @throws GofkaException.Refused unless an earlier upgrade on release 0.2.0 has left them
    */
   public void checkWaiting(Map<String, Long> waiting) {
-    if (waiting.keySet().stream()
-        .anyMatch(topic -> versions.get(versions.size() - 1).internalTopics().contains(topic))) {
-      throw refused(describeWaiting(waiting));
+    if (waiting.keySet().stream().anyMatch(this::mustBeEmpty)) {
+      throw recordsWait(waiting);
     }
+  }
+
+  /** Release 0.2.0, which has stored no codecs, has let upgrades abandon records. */
+  private boolean mustBeEmpty(String topic) {
+    return versions.get(versions.size() - 1).internalTopics().contains(topic)
+        || unused().stream()
+            .anyMatch(
+                name ->
+                    !name.codecs().isEmpty()
+                        && InternalTopics.of(topology.name(), name).contains(topic));
+  }
+
+  public GofkaException recordsWait(Map<String, Long> waiting) {
+    return refused(describeWaiting(waiting));
+  }
+
+  public GofkaException stillWritten(String topic, String instance) {
+    return refused(
+        "the instance %s still writes to %s, which this version doesn't read. Keep that keyBy or repartition for one more version, with filter(value -> false) before it, or stop all old instances first"
+            .formatted(instance, topic));
   }
 
   public static String describeWaiting(Map<String, Long> waiting) {

@@ -411,6 +411,9 @@ class InstanceRulesTest {
     var answer = running.get(counts, "a").subscribeAsCompletionStage();
     pass(60);
     assertEquals(ConsumerStatus.State.PAUSED, running.status().state());
+    assertEquals(
+        Optional.of("its instance is paused until resume() is called"),
+        running.status().tasks().get(0).waiting());
     assertEquals(Optional.of(1L), answer.getNow(Optional.empty()));
     assertEquals(List.of("1"), output);
 

@@ -208,6 +208,86 @@ class InstanceUpgradesTest {
     assertEquals(11, written);
   }
 
+  private static Consumer<Streams> parsingBehind(String name) {
+    return app -> app.stream(IN).repartition(name).map(value -> "" + Long.parseLong(value)).to(OUT);
+  }
+
+  private void awaitCheckOfUnusedTopics() {
+    world.runUntil(world.nowMicros() + 90 * World.SECONDS);
+  }
+
+  @Test
+  void keyByIsRenamedRightAfterItsWriterHasCrashed() {
+    start(parsingBehind("a"));
+    send(10, "1");
+    latest.kill();
+    start(parsingBehind("b"));
+    send(10, "2");
+    assertEquals(20, written);
+  }
+
+  @Test
+  void newVersionStaysRefusedAfterAnIdleOldInstanceHasLeftRecords() {
+    RunningStreams old = start(parsingBehind("a"));
+    stop(start(parsingBehind("b")));
+    send(10, "bad");
+    stop(old);
+    assertStops(start(parsingBehind("b")), "records wait in");
+  }
+
+  private static void emptyingA(Streams app) {
+    var in = app.stream(IN);
+    in.filter(value -> false).repartition("a").merge(in.repartition("b")).to(OUT);
+  }
+
+  @Test
+  void keyByIsRenamedInTwoRollingUpgradesAndNotInOne() {
+    RunningStreams first = start(parsingBehind("a"));
+    send(10, "0");
+    assertStops(start(parsingBehind("b")), "still writes to " + Shop.NAME + ".a.repartition");
+
+    RunningStreams second = start(InstanceUpgradesTest::emptyingA);
+    send(10, "1");
+    stop(first);
+    start(parsingBehind("b"));
+    send(10, "2");
+    stop(second);
+    send(10, "3");
+
+    awaitCheckOfUnusedTopics();
+    send(10, "4");
+    assertEquals(50, written);
+  }
+
+  @Test
+  void recordsThatAnOldInstanceLeavesAfterTheUpgradeStopTheNewVersion() {
+    stop(start(parsingBehind("a")));
+    Consumer<Streams> renamed = app -> app.stream(IN).repartition("b").to(OUT);
+    RunningStreams next = start(renamed);
+    start(parsingBehind("a"));
+    send(10, "bad");
+    assertTrue(written < 10);
+    awaitCheckOfUnusedTopics();
+    assertEquals(Optional.empty(), next.status().failure());
+    latest.kill();
+    awaitCheckOfUnusedTopics();
+
+    assertStops(next, "records wait in " + Shop.NAME + ".a.repartition");
+    assertStops(start(renamed), "records wait in");
+    start(InstanceUpgradesTest::emptyingA);
+    assertEquals(10, written);
+  }
+
+  @Test
+  void topicOfARenamedKeyByCanBeDeletedWhileTheNewVersionRuns() {
+    stop(start(parsingBehind("a")));
+    start(parsingBehind("b"));
+    cluster.delete(Shop.NAME + ".a.repartition");
+    awaitCheckOfUnusedTopics();
+    send(10, "1");
+    assertEquals(10, written);
+  }
+
   @Test
   void codecsAreKnownFromTheStatusTopic() {
     stop(start(app -> app.stream(IN).keyBy("by", Integer::valueOf, Codec.int32())));

@@ -10,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.streams.StreamsStatus.Phase;
+import io.gofka.streams.task.TimeWait;
 import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -135,5 +137,32 @@ class SummaryTest {
     assertEquals(
         "orders-1 holds time back, also for by-customer: its time stands until noon",
         summary(1, report).holder().orElseThrow().sentence());
+  }
+
+  @Test
+  void pausedTaskIsNamedAsTheCause() {
+    var paused =
+        new InstanceReport.Task(
+            new TaskId("orders", 0),
+            Phase.RUNNING,
+            900,
+            Optional.of(NOW_MS - 60_000),
+            0,
+            0,
+            0,
+            Optional.empty(),
+            Optional.of(TimeWait.PAUSED.text()),
+            Optional.empty());
+    var others =
+        Stream.of("orders-1", "by-customer-0", "by-customer-1")
+            .map(name -> task(name, Phase.RUNNING, 0, 0))
+            .toArray(InstanceReport.Task[]::new);
+
+    Summary summary = summary(2, report("a", 0, paused), report("b", 0, others));
+
+    assertEquals("2 instances, 4 tasks, 1 paused", summary.headline());
+    assertEquals(
+        "orders-0 holds time back, also for by-customer: its instance is paused",
+        summary.holder().orElseThrow().sentence());
   }
 }

@@ -233,7 +233,7 @@ class MarksTest {
   }
 
   @Test
-  void lateRecordBehindAKeyByNamesThePartitionThatItsTimeComesFrom() {
+  void lateRecordNamesThePartitionOfAMarkThatNamesNoRecord() {
     var task = reader(2);
     task.fetchMark(MOVED, 2, 0, 2_000, false);
     task.fetchMark(MOVED, 2, 1, 1_000, false);
@@ -243,5 +243,23 @@ class MarksTest {
 
     String text = task.take(TaskEffect.Warning.class).get(0).text();
     assertTrue(text.contains("a record in partition 1 of the input before moved"), text);
+  }
+
+  @Test
+  void lateRecordBehindTwoKeyBysNamesTheRecordThatRaisedTheTime() {
+    moved.repartition("again").sorted("sorted");
+    var first = new OwnedTask(app, 0, 1);
+    var second = new OwnedTask(app, 1, 1);
+    var third = new OwnedTask(app, 2, 1);
+
+    for (String record : List.of("k=a@100", "k=a@5000", "k=a@4999", "k=a@200")) {
+      first.fetch("in", record);
+      second.fetchFrom(first.runAndCommit(), MOVED);
+      third.fetchFrom(second.runAndCommit(), "app.again.repartition");
+      third.run();
+    }
+
+    String text = third.take(TaskEffect.Warning.class).get(0).text();
+    assertTrue(text.contains("comes from the record of in-0 at offset 1."), text);
   }
 }

@@ -233,4 +233,17 @@ final class OwnedTask {
   static List<String> list(String records) {
     return Arrays.asList(records.split(" "));
   }
+
+  /** The records that another task has written to this task's partition of a topic. */
+  void fetchFrom(SealedBatch batch, String topic) {
+    for (EncodedRecord sent : SealedBatch.recordsOf(List.of(batch), WALL_CLOCK_MS)) {
+      if (sent.topic().equals(topic) && sent.partition() == 0) {
+        var stored =
+            new StoredRecord(
+                topic, 0, position(topic), WALL_CLOCK_MS, sent.key(), sent.value(), sent.headers());
+        skipOffsets(topic, 1);
+        answer(topic, List.of(stored), 0, 0);
+      }
+    }
+  }
 }

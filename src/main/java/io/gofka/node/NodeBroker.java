@@ -274,7 +274,10 @@ final class NodeBroker {
         .compose(next -> node.stages().page(calls))
         .onSuccess(
             started ->
-                registry = Optional.of(new NodeRegistry(calls, Languages::parse, node.clock())));
+                registry =
+                    Optional.of(
+                        new NodeRegistry(calls, Languages::parse, node.clock())
+                            .withLoggedWarnings()));
   }
 
   /** Empty until the broker has started. */

@@ -43,7 +43,8 @@ public interface Registry {
   /**
    * Answers with the version that has this schema, be it new or not.
    *
-   * @param id given in the mode IMPORT, as may be the version
+   * @param id given in the mode IMPORT, as may be any version
+   * @param version {@link Version#LATEST} adds a version unless the latest has this schema
    */
   Future<Version> register(
       String subject, Schema schema, boolean normalize, OptionalInt id, OptionalInt version);
@@ -78,5 +79,11 @@ public interface Registry {
   Future<Void> setMode(Optional<String> subject, Mode mode, boolean force);
 
   /** Answers with what was set. */
-  Future<Mode> deleteMode(String subject);
+  Future<Mode> deleteMode(Optional<String> subject);
+
+  /**
+   * What the registry's topic has that isn't applied or can't be parsed. Only Gofka's registry
+   * answers.
+   */
+  Future<List<Warning>> warnings();
 }

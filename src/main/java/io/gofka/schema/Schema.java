@@ -45,4 +45,17 @@ public record Schema(
         ? this
         : new Schema(type, text, references, metadata, ruleSet, Optional.of(guid));
   }
+
+  public Schema withText(String other) {
+    return new Schema(type, other, references, metadata, ruleSet);
+  }
+
+  public Schema withContract(Optional<String> otherMetadata, Optional<String> otherRuleSet) {
+    return new Schema(type, text, references, otherMetadata, otherRuleSet);
+  }
+
+  /** For comparisons of the content. */
+  public Schema withoutStoredGuid() {
+    return withText(text);
+  }
 }

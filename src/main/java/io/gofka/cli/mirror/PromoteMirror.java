@@ -3,6 +3,8 @@ package io.gofka.cli.mirror;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.cli.schema.SchemaWarnings;
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
@@ -10,6 +12,7 @@ import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Clock;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.NamePattern;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.plan.MetricsTopics;
 import io.gofka.mirror.plan.MirrorPlan;
 import io.gofka.mirror.plan.PlannedPromotion;
@@ -20,6 +23,7 @@ import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.protocol.message.PromoteMirrorResponse.CheckedTopic;
 import io.gofka.protocol.message.PromoteMirrorResponse.DifferentOffset;
+import io.gofka.schema.SchemaCache;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -101,6 +105,9 @@ final class PromoteMirror implements Callable<Integer> {
     }
     var open = topics.stream().filter(it -> !hasEnded(it)).toList();
     var ending = namesOf(topics.stream().filter(it -> it.state() == State.ENDING.code()).toList());
+    if (namesOf(open).containsValue(TopicImage.SCHEMAS)) {
+      printSchemaWarnings();
+    }
     if (!force) {
       return promoteWithoutLoss(ending);
     }
@@ -132,6 +139,13 @@ final class PromoteMirror implements Callable<Integer> {
     ready.topics().forEach(topic -> ending.put(topic.topicId(), topic.name()));
     take(PromotionStep.END, about(ending.keySet()));
     return finish(ending, ready.topics());
+  }
+
+  private void printSchemaWarnings() {
+    List<String> lines =
+        SchemaWarnings.of(new RegistryOptions().find(connection, admin).map(SchemaCache::registry));
+    json.put("schemaWarnings", new JsonArray(lines));
+    lines.forEach(line -> say(Printable.of(line)));
   }
 
   /** Names the topics that the mirror doesn't copy, or this command doesn't promote, by default. */

@@ -9,6 +9,7 @@ import io.gofka.schema.Registry;
 import io.gofka.schema.manage.Subjects;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -62,12 +63,13 @@ final class SchemaChanges {
   abstract static class Confirmed extends SchemaAction {
     @Mixin private PlanOptions plan;
 
-    final int confirmed(String what, Supplier<Future<?>> change) {
-      boolean wanted = plan.confirms(connection, out -> out.println(Printable.of(what)));
+    final int confirmed(List<String> lines, Supplier<Future<?>> change) {
+      boolean wanted =
+          plan.confirms(connection, out -> lines.stream().map(Printable::of).forEach(out::println));
       if (wanted) {
         await(change.get());
       }
-      JsonObject json = JsonObject.of("plan", List.of(what), "done", wanted ? 1 : 0);
+      JsonObject json = JsonObject.of("plan", lines, "done", wanted ? 1 : 0);
       connection.print(wanted ? "Done." : PlanOptions.UNCHANGED, json);
       return 0;
     }
@@ -79,10 +81,12 @@ final class SchemaChanges {
   static final class TakeOver extends Confirmed {
     @Override
     int run(Registry registry) {
-      return confirmed(
+      List<String> lines = new ArrayList<>();
+      lines.add(
           "Makes this registry the writer of the topic _schemas. Stop the other registry or the"
-              + " mirror first: two writers can give one id to two schemas.",
-          () -> registry.setMode(Optional.empty(), Mode.READWRITE, true));
+              + " mirror first: two writers can give one id to two schemas.");
+      lines.addAll(SchemaWarnings.of(Future.succeededFuture(registry)));
+      return confirmed(lines, () -> registry.setMode(Optional.empty(), Mode.READWRITE, true));
     }
   }
 
@@ -111,7 +115,7 @@ final class SchemaChanges {
               ? " for good. Records with such a schema can become unreadable."
               : ". Records stay readable.";
       return confirmed(
-          "Deletes " + what + " of " + subject + effect,
+          List.of("Deletes " + what + " of " + subject + effect),
           () -> Subjects.delete(registry, subject, given(version), permanent));
     }
   }

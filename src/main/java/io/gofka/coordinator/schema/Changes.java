@@ -62,10 +62,10 @@ final class Changes {
     List<SchemaRecord> records = new ArrayList<>();
     if (permanent) {
       records.addAll(removal(all));
+      records.addAll(withoutSettings(subject));
     } else {
       records.add(new SubjectDeleted(subject, all.get(all.size() - 1).version()));
     }
-    records.addAll(withoutSettings(subject));
     return new Decision<>(deleted.stream().map(Version::version).toList(), records);
   }
 
@@ -89,12 +89,12 @@ final class Changes {
           subject);
     }
     checkDeletion(subject, List.of(version), permanent);
-    if (permanent) {
-      return new Decision<>(version.version(), removal(List.of(version)));
+    if (!permanent) {
+      return new Decision<>(
+          version.version(), List.of(new VersionSet(Subjects.softlyDeleted(version))));
     }
-    List<SchemaRecord> records = new ArrayList<>();
-    records.add(new VersionSet(Subjects.softlyDeleted(version)));
-    if (subjects.versions(subject, false).size() == 1) {
+    List<SchemaRecord> records = removal(List.of(version));
+    if (subjects.versions(subject, true).size() == 1) {
       records.addAll(withoutSettings(subject));
     }
     return new Decision<>(version.version(), records);
@@ -203,14 +203,20 @@ final class Changes {
         : Decision.unchanged(null);
   }
 
-  Decision<Mode> deleteMode(String name) {
+  Decision<Mode> deleteMode(Optional<String> subject) {
     checkOwnTopic();
-    Optional<String> subject = Optional.of(name);
+    if (subject.isEmpty() && subjects.mode(subject).isEmpty()) {
+      return Decision.unchanged(Mode.READWRITE);
+    }
     Mode mode =
         subjects
             .mode(subject)
             .orElseThrow(
-                () -> refusal(SUBJECT_NOT_FOUND, "Subject '%s' has no mode of its own.", name));
+                () ->
+                    refusal(
+                        SUBJECT_NOT_FOUND,
+                        "Subject '%s' has no mode of its own.",
+                        subject.orElseThrow()));
     return new Decision<>(mode, List.of(new ModeSet(subject, Optional.empty())));
   }
 

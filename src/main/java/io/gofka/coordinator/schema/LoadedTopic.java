@@ -14,6 +14,7 @@ import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.Warning;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * One {@code _schemas} as far as this broker has read it. For one thread at a time.
@@ -53,6 +55,9 @@ final class LoadedTopic {
 
   /** Versions whose last record is ignored, because its id has another schema. */
   private final Set<SubjectVersion> ignored = new LinkedHashSet<>();
+
+  /** A sentence for each kind of record that is skipped; one more than a review lists. */
+  private final Set<String> skipped = new LinkedHashSet<>();
 
   private long otherBytes;
   private long offset;
@@ -196,9 +201,14 @@ final class LoadedTopic {
                 record.key().map(key -> key.toString(UTF_8)).orElse(""),
                 record.value().map(value -> value.toString(UTF_8)));
         try {
-          SchemaRecordFormat.read(entry).ifPresent(read -> apply(read, entry, record.offset()));
+          SchemaRecordFormat.read(entry)
+              .ifPresentOrElse(
+                  read -> apply(read, entry, record.offset()),
+                  () -> SchemaRecordFormat.loss(entry).ifPresent(this::noteSkipped));
         } catch (IllegalArgumentException unreadable) {
           warn(record.offset(), unreadable.getMessage());
+          noteSkipped(
+              "The record at offset %s of _schemas can't be read.".formatted(record.offset()));
           SchemaRecordFormat.id(entry).ifPresent(subjects.known()::raiseTo);
         }
       }
@@ -226,6 +236,25 @@ final class LoadedTopic {
         && spellings.computeIfAbsent(key, own -> new TreeSet<>()).add(entry.key())) {
       otherBytes += Subjects.ITEM_BYTES + entry.key().length();
     }
+  }
+
+  private void noteSkipped(String sentence) {
+    if (skipped.size() <= Review.MAX_WARNINGS) {
+      skipped.add(sentence);
+    }
+  }
+
+  /** What the topic has, and the registry lacks. */
+  Stream<Warning> skipped() {
+    return Stream.concat(
+        skipped.stream().map(Warning::general),
+        ignored.stream()
+            .map(
+                name ->
+                    Warning.about(
+                        name.subject(),
+                        "Version %s has the id of another schema. The take-over deletes this version."
+                            .formatted(name.version()))));
   }
 
   private void warn(long at, String why) {

@@ -1,12 +1,14 @@
 package io.gofka.coordinator.schema;
 
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
+import io.gofka.schema.Warning;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaSource;
 import io.vertx.core.Future;
@@ -30,6 +32,7 @@ public final class NodeRegistry implements Registry {
   private final RegistryVerticle verticle;
   private final Function<SchemaSource, ParsedSchema> parser;
   private final Clock clock;
+  private Future<List<Warning>> review = Future.succeededFuture();
   private volatile long refreshDueMs = Long.MIN_VALUE;
 
   /**
@@ -168,7 +171,44 @@ public final class NodeRegistry implements Registry {
   }
 
   @Override
-  public Future<Mode> deleteMode(String subject) {
+  public Future<Mode> deleteMode(Optional<String> subject) {
     return change(changes -> changes.deleteMode(subject));
+  }
+
+  /** Callers share a review that is under way, since it parses all schemas. */
+  @Override
+  public synchronized Future<List<Warning>> warnings() {
+    if (review.isComplete()) {
+      Promise<List<Warning>> all = Promise.promise();
+      review = all.future();
+      decide(topic -> Decision.unchanged(new Review(topic, parser)))
+          .onComplete(begun -> proceed(begun, all), all::fail);
+    }
+    return review;
+  }
+
+  private void proceed(Review begun, Promise<List<Warning>> all) {
+    decide(topic -> Decision.unchanged(begun.step(topic)))
+        .onComplete(
+            found -> found.ifPresentOrElse(all::complete, () -> proceed(begun, all)), all::fail);
+  }
+
+  /** From now on, this broker logs the warnings about a topic that it takes over. */
+  public NodeRegistry withLoggedWarnings() {
+    var log = Loggers.of(NodeRegistry.class);
+    verticle.afterTakeOver(
+        () ->
+            warnings()
+                .onComplete(
+                    all ->
+                        all.forEach(
+                            each ->
+                                log.warn(
+                                    "In _schemas: {}", each.line().replaceAll("\\p{Cntrl}", " "))),
+                    cause ->
+                        log.warn(
+                            "_schemas wasn't checked after its take-over: {}",
+                            cause.getMessage())));
+    return this;
   }
 }

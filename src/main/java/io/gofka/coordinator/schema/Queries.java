@@ -22,6 +22,9 @@ import java.util.UUID;
 
 /** The calls of a {@link Registry} that neither change nor parse anything. */
 final class Queries {
+  private static final Config DEFAULTS =
+      new Config(Optional.of(Compatibility.BACKWARD), Optional.empty(), Optional.empty());
+
   private final LoadedTopic topic;
   private final Subjects subjects;
 
@@ -113,7 +116,10 @@ final class Queries {
     Config inherited =
         subject.isPresent()
             ? config(Optional.empty(), true)
-            : new Config(Optional.of(Compatibility.BACKWARD), Optional.empty(), Optional.empty());
+            : subjects
+                .config(Optional.of(SchemaRecordFormat.ALL_CONTEXTS))
+                .map(set -> changed(DEFAULTS, set))
+                .orElse(DEFAULTS);
     return own.map(set -> changed(inherited, set)).orElse(inherited);
   }
 

@@ -10,7 +10,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.coordinator.schema.SchemaRecord.VersionRemoved;
 import io.gofka.coordinator.schema.SchemaRecord.VersionSet;
 import io.gofka.schema.Compatibility;
-import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
@@ -21,13 +20,14 @@ import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaLimits;
 import io.gofka.schema.language.SchemaSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Decides the calls about a schema that is given as text, under one subject. It parses schemas. */
 final class Registrations {
@@ -38,7 +38,8 @@ final class Registrations {
   private final Changes changes;
   private final Sources sources;
   private final String subject;
-  private final Config config;
+  private final SubjectPolicy policy;
+  private final Matches matches;
   private final boolean normalize;
   private final Schema given;
   private Optional<ParsedSchema> parsed = Optional.empty();
@@ -54,8 +55,9 @@ final class Registrations {
     this.changes = new Changes(topic);
     this.sources = new Sources(subjects, parser);
     this.subject = subject;
-    this.config = queries.config(Optional.of(subject), true);
-    this.normalize = normalize || config.normalize().orElse(false);
+    this.policy = SubjectPolicy.of(queries.config(Optional.of(subject), true));
+    this.normalize = normalize || policy.normalize();
+    this.matches = new Matches(subjects, sources, this.normalize, this::parsed);
     this.given = checked(schema);
   }
 
@@ -84,19 +86,25 @@ final class Registrations {
   }
 
   Version lookup(boolean deleted) {
-    return match(queries.versions(subject, deleted))
+    List<Version> versions = queries.versions(subject, deleted);
+    return matches
+        .find(given, versions)
+        .or(() -> matches.find(completed(), versions))
         .orElseThrow(() -> refusal(SCHEMA_NOT_FOUND, "Schema not found in subject '%s'.", subject));
   }
 
   Decision<Version> register(OptionalInt id, OptionalInt version) {
     Changes.checkName(subject);
     List<Version> live = subjects.versions(subject, false);
+    boolean onlyLatest = version.orElse(0) == Version.LATEST && id.isEmpty();
+    OptionalInt wanted = version.stream().filter(number -> number != Version.LATEST).findFirst();
     Optional<Version> same =
-        match(
-            live.stream()
-                .filter(each -> id.orElse(each.id()) == each.id())
-                .filter(each -> version.orElse(each.version()) == each.version())
-                .toList());
+        registered(
+            (onlyLatest ? last(live) : live)
+                .stream()
+                    .filter(each -> id.orElse(each.id()) == each.id())
+                    .filter(each -> wanted.orElse(each.version()) == each.version())
+                    .toList());
     if (same.isPresent()) {
       return Decision.unchanged(same.get());
     }
@@ -109,13 +117,21 @@ final class Registrations {
               : "Subject '%s' is not in import mode. Leave out the id, or set the mode IMPORT.",
           subject);
     }
+    if (live.isEmpty() && policy.alias().isPresent()) {
+      throw refusal(
+          NOT_PERMITTED,
+          "Subject '%s' is an alias of '%s', and Gofka doesn't follow aliases. Use that subject, or delete the config of '%1$s'.",
+          subject,
+          policy.alias().get());
+    }
     int next = subjects.latest(subject, true).map(Version::version).orElse(0) + 1;
-    int number = version.orElse(next);
+    int number = wanted.orElse(next);
     if (number < 1 || (!importing && number != next)) {
       throw refusal(
           INVALID_SCHEMA, "The next version of '%s' is %d, not %d.", subject, next, number);
     }
-    Version added = importing ? imported(id.getAsInt(), number) : evolved(live, number);
+    Version added =
+        importing ? imported(id.getAsInt(), number) : evolved(live, number, version.isPresent());
     changes.checkRoom(subjects.schema(added.id()).isPresent() ? 0 : Subjects.bytes(added.schema()));
     List<SchemaRecord> records = new ArrayList<>(List.of(new VersionSet(added)));
     // As in Confluent's registry, a schema that comes back replaces its deleted version.
@@ -126,7 +142,68 @@ final class Registrations {
     return new Decision<>(added, records);
   }
 
-  private Version evolved(List<Version> live, int number) {
+  /** A known schema needs a new version if it lacks the config's defaults and overrides. */
+  private Optional<Version> registered(List<Version> versions) {
+    if (policy.changesContracts() && queries.mode(Optional.of(subject), true) == Mode.READWRITE) {
+      return matches.find(completed(), versions);
+    }
+    return matches.find(given, versions).or(() -> matches.find(completed(), versions));
+  }
+
+  private Optional<Schema> latest() {
+    return subjects.latest(subject, false).map(Version::schema);
+  }
+
+  /**
+   * With all metadata and rules that a new version gets. An inherited version number is 0, which
+   * matches any.
+   */
+  private Schema completed() {
+    Schema schema = policy.completed(given, latest());
+    return hasNumber(schema) && !hasNumber(given) ? Contracts.withVersion(schema, 0) : schema;
+  }
+
+  private static boolean hasNumber(Schema schema) {
+    return Contracts.property(schema, Contracts.VERSION).isPresent();
+  }
+
+  /**
+   * The flaws of the latest version and of referenced schemas may stay, so that their subjects can
+   * evolve.
+   */
+  private List<String> newFlaws() {
+    Set<String> flaws = new LinkedHashSet<>(policy.refusesFlaws() ? parsed().flaws() : List.of());
+    Stream.concat(
+            latest().stream(),
+            given.references().stream().map(each -> sources.target(each).schema()))
+        .takeWhile(stored -> !flaws.isEmpty())
+        .forEach(stored -> flawsOf(stored).forEach(flaws::remove));
+    return flaws.stream().limit(MAX_REASONS).toList();
+  }
+
+  private List<String> flawsOf(Schema stored) {
+    try {
+      return sources.parse(stored).flaws();
+    } catch (RegistryException invalid) {
+      return List.of();
+    }
+  }
+
+  private void checkFlaws() {
+    List<String> flaws = newFlaws();
+    if (!flaws.isEmpty()) {
+      throw refusal(
+          INVALID_SCHEMA,
+          "Invalid %s schema: %s Correct that, or set validateNewSchemas to false in the subject's config.",
+          given.type(),
+          String.join(" ", flaws));
+    }
+  }
+
+  /**
+   * @param isNumbered whether the request has a version, which then becomes part of the metadata
+   */
+  private Version evolved(List<Version> live, int number, boolean isNumbered) {
     for (Reference each : given.references()) {
       if (sources.target(each).deleted()) {
         throw refusal(
@@ -136,15 +213,10 @@ final class Registrations {
             each.subject());
       }
     }
-    Optional<Schema> last = subjects.latest(subject, false).map(Version::schema);
+    checkFlaws();
+    Schema full = completed().withText(text(parsed()));
     Schema schema =
-        checkSize(
-            new Schema(
-                given.type(),
-                text(parsed()),
-                given.references(),
-                given.metadata().or(() -> last.flatMap(Schema::metadata)),
-                given.ruleSet().or(() -> last.flatMap(Schema::ruleSet))));
+        checkSize(isNumbered || hasNumber(full) ? Contracts.withVersion(full, number) : full);
     List<String> reasons = reasons(compared(live));
     if (!reasons.isEmpty()) {
       throw refusal(
@@ -157,7 +229,7 @@ final class Registrations {
     Optional<Integer> held =
         subjects
             .idOf(schema)
-            .or(() -> normalize ? Optional.empty() : subjects.idOf(withText(schema, given.text())));
+            .or(() -> normalize ? Optional.empty() : subjects.idOf(schema.withText(given.text())));
     if (held.isEmpty() && subjects.known().highest() == Integer.MAX_VALUE) {
       throw refusal(NOT_PERMITTED, "The highest id is in use. Only IMPORT can give lower ones.");
     }
@@ -170,11 +242,11 @@ final class Registrations {
     if (id < 0) {
       throw refusal(INVALID_SCHEMA, "An id is a number from 0, not %d.", id);
     }
-    Schema canonical = withText(given, text(parsed()));
+    Schema canonical = given.withText(text(parsed()));
     Schema schema =
         subjects
             .schema(id)
-            .filter(held -> isSame(id))
+            .filter(held -> matches.isSame(given, new Version(subject, number, id, held, false)))
             .orElse(normalize || subjects.hasMeant(id, canonical) ? canonical : given);
     if (subjects.known().of(id).isPresent() && !subjects.hasMeant(id, schema)) {
       throw refusal(
@@ -198,8 +270,12 @@ final class Registrations {
   List<String> incompatibilities(OptionalInt version) {
     List<Version> live = subjects.versions(subject, false);
     parsed();
+    boolean isRegistered = registered(live).isPresent();
+    if (!isRegistered) {
+      checkFlaws();
+    }
     if (version.isEmpty()) {
-      return match(live).isPresent() ? List.of() : reasons(compared(live));
+      return isRegistered ? List.of() : reasons(compared(live));
     }
     if (live.isEmpty() && version.getAsInt() != Version.LATEST) {
       throw refusal(
@@ -210,17 +286,22 @@ final class Registrations {
     }
     return live.isEmpty()
         ? List.of()
-        : reasons(List.of(queries.version(subject, version.getAsInt(), false)));
+        : reasons(compared(List.of(queries.version(subject, version.getAsInt(), false))));
   }
 
   private Compatibility level() {
-    return config.compatibility().orElseThrow();
+    return policy.level();
   }
 
   private List<Version> compared(List<Version> live) {
-    return level().name().endsWith("TRANSITIVE") || live.isEmpty()
-        ? live
-        : live.subList(live.size() - 1, live.size());
+    Optional<String> group = policy.groupOf(completed());
+    List<Version> inGroup =
+        live.stream().filter(each -> policy.groupOf(each.schema()).equals(group)).toList();
+    return level().name().endsWith("TRANSITIVE") ? inGroup : last(inGroup);
+  }
+
+  private static List<Version> last(List<Version> versions) {
+    return versions.subList(Math.max(0, versions.size() - 1), versions.size());
   }
 
   /** Those of the latest version that has any. */
@@ -270,53 +351,8 @@ final class Registrations {
         + (text.endsWith(".") ? "" : ".");
   }
 
-  /** The latest of these versions that has the given schema. */
-  private Optional<Version> match(List<Version> versions) {
-    List<Version> latestFirst = new ArrayList<>(versions);
-    Collections.reverse(latestFirst);
-    return latestFirst.stream()
-        .filter(each -> each.schema().equals(given))
-        .findFirst()
-        .or(() -> latestFirst.stream().filter(each -> isSame(each.id())).findFirst());
-  }
-
-  /** The stored text is parsed too, since other registries lay it out in their own way. */
-  private boolean isSame(int id) {
-    Schema stored = subjects.schema(id).orElseThrow();
-    if (stored.type() != given.type()
-        || !Set.copyOf(stored.references()).equals(Set.copyOf(given.references()))
-        || differs(given.metadata(), stored.metadata())
-        || differs(given.ruleSet(), stored.ruleSet())) {
-      return false;
-    }
-    String wanted = text(parsed());
-    return stored.text().equals(wanted)
-        || (subjects.textHashes(id).computeIfAbsent(normalize, first -> text(stored).hashCode())
-                == wanted.hashCode()
-            && text(stored).equals(wanted));
-  }
-
-  private static boolean differs(Optional<String> given, Optional<String> stored) {
-    return given.isPresent()
-        && !SchemaRecordFormat.filled(given.get())
-            .equals(SchemaRecordFormat.filled(stored.orElse("{}")));
-  }
-
-  private String text(Schema stored) {
-    try {
-      return text(sources.parse(stored));
-    } catch (RegistryException invalid) {
-      return stored.text();
-    }
-  }
-
   private String text(ParsedSchema schema) {
     return normalize ? schema.normalized() : schema.canonical();
-  }
-
-  private static Schema withText(Schema schema, String text) {
-    return new Schema(
-        schema.type(), text, schema.references(), schema.metadata(), schema.ruleSet());
   }
 
   private ParsedSchema parsed() {

@@ -67,6 +67,7 @@ public final class RegistryVerticle extends VerticleBase {
   private final KnownIds known = new KnownIds();
   private final Deque<Call<?>> calls = new ArrayDeque<>();
   private volatile Optional<LoadedTopic> loaded = Optional.empty();
+  private volatile Runnable afterTakeOver = () -> {};
   private long numRequests;
 
   /** Tried once for each promoted topic; if that fails, the next change takes it over. */
@@ -142,6 +143,11 @@ public final class RegistryVerticle extends VerticleBase {
   public Future<?> stop() {
     calls.forEach(call -> call.answer.tryFail(unavailable("the broker stops")));
     return handlers.withdraw();
+  }
+
+  /** For any thread. */
+  void afterTakeOver(Runnable action) {
+    afterTakeOver = action;
   }
 
   /** For any thread. */
@@ -334,6 +340,7 @@ public final class RegistryVerticle extends VerticleBase {
 
   private <T> Future<?> propose(Call<T> call, Proposal<T> proposal, ClusterImage image) {
     LoadedTopic topic = proposal.topic;
+    boolean takesOver = topic.isWrittenByOthers();
     if (call.tries == 0) {
       call.deadlineMs = clock.nowMs() + MAX_CALL_MS; // The calls before it may have taken long.
     }
@@ -342,6 +349,9 @@ public final class RegistryVerticle extends VerticleBase {
             read -> {
               if (topic.hasChange()) {
                 call.answer.tryComplete(proposal.answer);
+                if (takesOver) {
+                  afterTakeOver.run();
+                }
               } else if (topic.offset() == proposal.offset) {
                 throw new ApiException(
                     ErrorCode.REQUEST_TIMED_OUT, "an earlier change is not committed yet");

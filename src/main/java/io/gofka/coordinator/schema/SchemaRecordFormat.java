@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gofka.common.ClientName;
 import io.gofka.coordinator.schema.SchemaAddresses.Entry;
 import io.gofka.coordinator.schema.SchemaRecord.ConfigSet;
 import io.gofka.coordinator.schema.SchemaRecord.IdRetired;
@@ -39,6 +40,9 @@ import java.util.UUID;
  * is in records of the type NOOP, which other registries skip.
  */
 final class SchemaRecordFormat {
+  /** The subject under which Confluent's registry keeps the config of all contexts. */
+  static final String ALL_CONTEXTS = ":.__GLOBAL:";
+
   private static final String WRITTEN = "gofka:written";
   private static final String RETIRED = "gofka:id:";
   private static final String LEVEL = "compatibilityLevel";
@@ -149,7 +153,8 @@ final class SchemaRecordFormat {
     ObjectNode key = object(entry.key());
     Optional<String> subject = field(key, "subject").map(JsonNode::asText);
     String name = subject.orElse("");
-    if (name.startsWith(":.")) {
+    if (name.startsWith(":.")
+        && !(name.equals(ALL_CONTEXTS) && text(key, "keytype").equals("CONFIG"))) {
       return Optional.empty();
     }
     // Karapace deletes with an empty value.
@@ -173,6 +178,24 @@ final class SchemaRecordFormat {
               .map(json -> own(name, object(json)));
       default -> Optional.empty();
     };
+  }
+
+  /** What is lost with an entry for which {@link #read} has no record, if anything. */
+  static Optional<String> loss(Entry entry) {
+    ObjectNode key = object(entry.key());
+    String type = key.path("keytype").asText();
+    String subject = key.path("subject").asText();
+    if (entry.value().orElse("").isEmpty() || type.equals("NOOP") || type.equals("CONTEXT")) {
+      return Optional.empty();
+    }
+    if (subject.equals(ALL_CONTEXTS)) {
+      return Optional.of("The mode of the context .__GLOBAL is not applied.");
+    }
+    return Optional.of(
+        subject.startsWith(":.")
+            ? "The context %s is skipped: its subjects and ids are unknown here."
+                .formatted(ClientName.shown(subject.split(":", 3)[1]))
+            : "Records of the type %s are skipped.".formatted(ClientName.shown(type)));
   }
 
   /** That of a version, also if the rest of it can't be read. */
@@ -258,13 +281,6 @@ final class SchemaRecordFormat {
     return sorted(object(json)).toString();
   }
 
-  /** Without the fields that are null or empty, which only some clients send. */
-  static String filled(String json) {
-    return object(json)
-        .removeIf(value -> value.isNull() || (value.isContainerNode() && value.isEmpty()))
-        .toString();
-  }
-
   private static JsonNode sorted(JsonNode json) {
     if (json.isArray()) {
       return JSON.createArrayNode().addAll(json.valueStream().map(each -> sorted(each)).toList());
@@ -274,7 +290,7 @@ final class SchemaRecordFormat {
     return json.isObject() ? JSON.createObjectNode().setAll(fields) : json;
   }
 
-  private static ObjectNode object(String json) {
+  static ObjectNode object(String json) {
     try {
       if (JSON.readTree(json) instanceof ObjectNode object) {
         return object;

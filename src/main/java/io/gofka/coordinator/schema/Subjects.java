@@ -56,7 +56,7 @@ final class Subjects {
       long fingerprint,
       Set<SubjectVersion> uses,
       Set<UUID> guids,
-      Map<Boolean, Integer> textHashes) {}
+      Map<Matches.Form, Integer> textHashes) {}
 
   Subjects(KnownIds known) {
     this.known = known;
@@ -231,14 +231,11 @@ final class Subjects {
 
   Optional<Integer> idOf(Schema schema) {
     return Optional.ofNullable(byFingerprint.get(KnownIds.fingerprint(schema)))
-        .filter(id -> byId.get(id).schema.equals(schema));
+        .filter(id -> byId.get(id).schema.withoutStoredGuid().equals(schema));
   }
 
-  /**
-   * A cache for the caller, so that it parses a stored schema once: the hashes of its normalized
-   * (true) and canonical text.
-   */
-  Map<Boolean, Integer> textHashes(int id) {
+  /** A cache for the caller, so that it parses a stored schema once: the hashes of its texts. */
+  Map<Matches.Form, Integer> textHashes(int id) {
     return byId.get(id).textHashes;
   }
 
@@ -256,6 +253,11 @@ final class Subjects {
 
   Optional<Config> config(Optional<String> subject) {
     return Optional.ofNullable(configs.get(subject));
+  }
+
+  /** The subjects that have a config, after the whole registry. */
+  Stream<Optional<String>> configured() {
+    return configs.keySet().stream().sorted(Comparator.comparing(name -> name.orElse("")));
   }
 
   Optional<Mode> mode(Optional<String> subject) {

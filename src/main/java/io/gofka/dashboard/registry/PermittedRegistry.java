@@ -12,6 +12,7 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
+import io.gofka.schema.Warning;
 import io.gofka.schema.language.SchemaLimits;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -118,7 +119,9 @@ final class PermittedRegistry implements Registry {
     Supplier<Future<Version>> write = () -> write(subject, schema, normalize, id, version);
     return ask(
         all ->
-            rights.onlyReadsShared(subject) && id.isEmpty() && version.isEmpty()
+            rights.onlyReadsShared(subject)
+                    && id.isEmpty()
+                    && version.orElse(Version.LATEST) == Version.LATEST
                 ? lookup(subject, schema, normalize, false)
                     .recover(cause -> isTemporary(cause) ? Future.failedFuture(cause) : write.get())
                 : write.get());
@@ -221,12 +224,19 @@ final class PermittedRegistry implements Registry {
   }
 
   @Override
-  public Future<Mode> deleteMode(String subject) {
+  public Future<Mode> deleteMode(Optional<String> subject) {
     return change(
         "delete mode",
-        subject,
-        () -> rights.requireSetting(Optional.of(subject)),
+        subject.orElse(""),
+        () -> rights.requireSetting(subject),
         all -> all.deleteMode(subject));
+  }
+
+  /** Not filtered, since a part of the list would look like all of it. */
+  @Override
+  public Future<List<Warning>> warnings() {
+    return checked("read", "", rights::requireSightOfAll)
+        .compose(allowed -> ask(Registry::warnings));
   }
 
   private Future<Void> readableReferences(Schema schema) {

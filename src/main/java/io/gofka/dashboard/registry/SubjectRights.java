@@ -52,6 +52,13 @@ public record SubjectRights(Caller caller, boolean commands) {
     }
   }
 
+  void requireSightOfAll() {
+    if (!seesAll()) {
+      throw new RegistryException(
+          RegistryException.DENIED, caller.principal() + " needs Describe on all topics for this.");
+    }
+  }
+
   void requireChange(Operation operation, String subject) {
     requireCommands();
     require(Permission.onTopic(operation), subject);

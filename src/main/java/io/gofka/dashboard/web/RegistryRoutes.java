@@ -94,7 +94,8 @@ public final class RegistryRoutes {
                     method,
                     OF_CLUSTER.matcher(uri).replaceFirst(""),
                     body,
-                    request.headers().contains(RestApi.TAKES_ALL_FIELDS, "true", true)))
+                    request.headers().contains(RestApi.TAKES_ALL_FIELDS, "true", true),
+                    logins.rule().clusterId()))
         .transform(result -> write(request, result))
         .onComplete(done -> bytesInProgress -= BYTES_OF_REQUEST + body.length());
   }

@@ -15,18 +15,8 @@ import java.util.TreeSet;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
-/** An Avro schema. Defaults are checked when they are used: registries hold many invalid ones. */
+/** An Avro schema. It may have {@link Flaws}, as many schemas in registries do. */
 public final class AvroSchema implements ParsedSchema {
-  /** Connectors put the names of servers and topics into namespaces, with their hyphens. */
-  private static final NameValidator NAMES =
-      new NameValidator() {
-        @Override
-        public Result validate(String name) {
-          return name != null && UTF_VALIDATOR.validate(name.replace('-', '_')).isOK()
-              ? OK
-              : UTF_VALIDATOR.validate(name);
-        }
-      };
 
   private final List<SchemaSource.Named> referenced;
   private final Schema schema;
@@ -41,11 +31,13 @@ public final class AvroSchema implements ParsedSchema {
 
   @SuppressWarnings("deprecation") // Nothing else writes referenced types by their names.
   private AvroSchema(String text, List<SchemaSource.Named> referenced) {
-    Schema.Parser parser = new Schema.Parser(NAMES).setValidateDefaults(false);
-    List<Schema> known = new ArrayList<>();
+    Schema.Parser parser =
+        new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+
     for (SchemaSource.Named other : referenced) {
-      known.add(parse(parser, other.text(), "In the reference " + other.name() + ": "));
+      parse(parser, other.text(), "In the reference " + other.name() + ": ");
     }
+    List<Schema> known = new ArrayList<>(parser.getTypes().values());
     this.referenced = referenced;
     this.schema = parse(parser, text, "");
     this.canonical = schema.toString(known, false);
@@ -71,6 +63,16 @@ public final class AvroSchema implements ParsedSchema {
   @Override
   public String canonical() {
     return canonical;
+  }
+
+  @Override
+  public String resolved() {
+    return schema.toString();
+  }
+
+  @Override
+  public List<String> flaws() {
+    return new Flaws(schema).sentences();
   }
 
   @Override
@@ -104,7 +106,7 @@ public final class AvroSchema implements ParsedSchema {
     AvroSchema other = (AvroSchema) writer;
     return canonical.equals(other.canonical) && referenced.equals(other.referenced)
         ? List.of()
-        : AvroCompatibility.reasons(schema, other.schema);
+        : new Flaws(schema).whyItCantRead(other.schema);
   }
 
   @Override

@@ -22,6 +22,19 @@ public interface ParsedSchema {
     return canonical();
   }
 
+  /** For format=resolved: Avro's text with the referenced types written out. */
+  default String resolved() {
+    return canonical();
+  }
+
+  /**
+   * Mistakes that only a stored schema may have, since older libraries accepted them. Each is a
+   * sentence.
+   */
+  default List<String> flaws() {
+    return List.of();
+  }
+
   /** The full name of its record or first message, or its title. */
   Optional<String> name();
 

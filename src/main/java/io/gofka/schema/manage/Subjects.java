@@ -121,7 +121,7 @@ public final class Subjects {
             .filter(it -> !DEFAULT.equalsIgnoreCase(it))
             .map(it -> constant(Compatibility.values(), "level", it));
     var newMode =
-        mode.filter(it -> !DEFAULT.equalsIgnoreCase(it) || subject.isEmpty())
+        mode.filter(it -> !DEFAULT.equalsIgnoreCase(it))
             .map(it -> constant(Mode.values(), "mode", it));
     List<Supplier<Future<?>>> steps = new ArrayList<>();
     if (mode.isPresent()) {
@@ -129,7 +129,7 @@ public final class Subjects {
           () ->
               newMode.isPresent()
                   ? registry.setMode(subject, newMode.get(), force)
-                  : orEmpty(registry.deleteMode(subject.get())));
+                  : orEmpty(registry.deleteMode(subject)));
     }
     if (level.isPresent()) {
       Config change = new Config(newLevel, Optional.empty(), Optional.empty());

@@ -13,6 +13,7 @@ import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
+import io.gofka.schema.Warning;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -152,6 +153,15 @@ final class Forms {
   static Mode mode(JsonObject json) {
     String name = field(json, "mode", String.class).orElse("");
     return constant(Mode.values(), "mode", name, INVALID_MODE);
+  }
+
+  static JsonObject json(Warning warning) {
+    return JsonObject.of("subject", warning.subject().orElse(null), "message", warning.message());
+  }
+
+  static Warning warning(JsonObject json) {
+    return new Warning(
+        field(json, "subject", String.class), required(json, "message", String.class));
   }
 
   static List<String> incompatibilities(JsonObject json) {

@@ -9,6 +9,7 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
+import io.gofka.schema.Warning;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -185,10 +186,24 @@ public final class RemoteRegistry implements Registry {
   public Future<List<String>> incompatibilities(
       String subject, OptionalInt version, Schema schema, boolean normalize) {
     String of = version.isEmpty() ? path(subject) + "/versions" : path(subject, version.getAsInt());
-    return post(
-        "/compatibility" + of + "?verbose=true" + (normalize ? "&normalize=true" : ""),
-        Forms.json(schema),
-        object(Forms::incompatibilities));
+    Function<Boolean, Future<List<String>>> check =
+        verbose ->
+            post(
+                "/compatibility"
+                    + of
+                    + "?verbose="
+                    + verbose
+                    + (normalize ? "&normalize=true" : ""),
+                Forms.json(schema),
+                object(Forms::incompatibilities));
+    // A single reason may mean an invalid schema, which is an error only without verbose.
+    return check
+        .apply(true)
+        .compose(
+            reasons ->
+                reasons.size() == 1
+                    ? check.apply(false).map(reasons)
+                    : Future.succeededFuture(reasons));
   }
 
   @Override
@@ -234,8 +249,13 @@ public final class RemoteRegistry implements Registry {
   }
 
   @Override
-  public Future<Mode> deleteMode(String subject) {
-    return delete("/mode/" + encoded(subject), object(Forms::mode));
+  public Future<Mode> deleteMode(Optional<String> subject) {
+    return delete(path("/mode", subject), object(Forms::mode));
+  }
+
+  @Override
+  public Future<List<Warning>> warnings() {
+    return get("/warnings", list(object(Forms::warning)));
   }
 
   private static Version asDeleted(Version version) {

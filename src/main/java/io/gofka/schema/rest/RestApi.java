@@ -1,5 +1,6 @@
 package io.gofka.schema.rest;
 
+import io.gofka.common.ClientName;
 import io.gofka.common.Clock;
 import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
@@ -84,30 +85,25 @@ public final class RestApi {
           route("GET /mode/*", RestApi::mode),
           route("PUT /mode", RestApi::setMode),
           route("PUT /mode/*", RestApi::setMode),
-          route("DELETE /mode/*", RestApi::deleteMode));
+          route("DELETE /mode", RestApi::deleteMode),
+          route("DELETE /mode/*", RestApi::deleteMode),
+          route("GET /v1/metadata/id", RestApi::clusterIds),
+          route("GET /v1/metadata/version", RestApi::release),
+          route("GET /warnings", RestApi::warnings));
 
   /** With the status 404, on which clients that ask for associations use the topic's name. */
   private static final List<String> LEFT_OUT =
       List.of("exporters", "contexts", "dek-registry", "associations", "tags");
 
-  private static final Set<String> CONFIG_FIELDS =
-      Set.of(
-          Forms.NEW_LEVEL,
-          Forms.LEVEL,
-          "normalize",
-          "defaultMetadata",
-          "overrideMetadata",
-          "defaultRuleSet",
-          "overrideRuleSet",
-          "validateFields",
-          "validateRules");
-
   private final Vertx vertx;
   private final Registry registry;
   private final RestRequest asked;
   private final boolean allFields;
+  private final String clusterId;
 
-  private RestApi(Vertx vertx, Registry registry, RestRequest asked, boolean allFields) {
+  private RestApi(
+      Vertx vertx, Registry registry, RestRequest asked, boolean allFields, String clusterId) {
+    this.clusterId = clusterId;
     this.allFields = allFields;
     this.vertx = vertx;
     this.registry = registry;
@@ -128,10 +124,23 @@ public final class RestApi {
    */
   public static Future<Object> answer(
       Vertx vertx, Registry registry, String method, String uri, Buffer body, boolean allFields) {
+    return answer(vertx, registry, method, uri, body, allFields, "");
+  }
+
+  /** The same for a server that tells clients the id of its cluster. */
+  public static Future<Object> answer(
+      Vertx vertx,
+      Registry registry,
+      String method,
+      String uri,
+      Buffer body,
+      boolean allFields,
+      String clusterId) {
     return Future.succeededFuture()
         .compose(
             start ->
-                new RestApi(vertx, registry, new RestRequest(uri, body), allFields).route(method));
+                new RestApi(vertx, registry, new RestRequest(uri, body), allFields, clusterId)
+                    .route(method));
   }
 
   public static JsonObject error(RegistryException refusal) {
@@ -178,7 +187,25 @@ public final class RestApi {
     return Future.succeededFuture(Arrays.stream(SchemaType.values()).map(SchemaType::name));
   }
 
+  private Future<?> clusterIds() {
+    JsonObject clusters =
+        JsonObject.of("kafka-cluster", clusterId, "schema-registry-cluster", "schema-registry");
+    return Future.succeededFuture(
+        JsonObject.of("scope", JsonObject.of("path", new JsonArray(), "clusters", clusters)));
+  }
+
+  private Future<?> release() {
+    String version = RestApi.class.getPackage().getImplementationVersion();
+    return Future.succeededFuture(
+        JsonObject.of("version", version == null ? "unknown" : version, "commitId", "unknown"));
+  }
+
+  private Future<?> warnings() {
+    return listed(registry.warnings()).map(page -> page.map(Forms::json));
+  }
+
   private Future<?> schemas() {
+    asked.refuseParameter("ruleType");
     return listed(registry.all(asked.prefix(), asked.flag("deleted"), asked.flag("latestOnly")))
         .map(page -> page.map(this::json));
   }
@@ -234,6 +261,7 @@ public final class RestApi {
   }
 
   private Future<?> versions() {
+    asked.refuseParameter("deletedAsNegative");
     return listed(deleted -> registry.versions(asked.subject(), deleted));
   }
 
@@ -293,14 +321,10 @@ public final class RestApi {
   }
 
   private Future<JsonObject> register(Schema schema) {
-    requireFormat(schema);
+
     return registry
         .register(
-            asked.subject(),
-            schema,
-            asked.flag("normalize"),
-            asked.given("id"),
-            asked.given("version"))
+            asked.subject(), schema, asked.flag("normalize"), asked.given("id"), asked.newVersion())
         .compose(
             added ->
                 allFields
@@ -314,6 +338,13 @@ public final class RestApi {
     boolean verbose = asked.flag("verbose");
     return registry
         .incompatibilities(asked.subject(), version, asked.schema(), asked.flag("normalize"))
+        .recover(
+            cause ->
+                verbose
+                        && cause instanceof RegistryException refusal
+                        && refusal.code() == RegistryException.INVALID_SCHEMA
+                    ? Future.succeededFuture(List.of(refusal.getMessage()))
+                    : Future.failedFuture(cause))
         .map(
             reasons -> {
               JsonObject answer = JsonObject.of("is_compatible", reasons.isEmpty());
@@ -336,12 +367,14 @@ public final class RestApi {
   }
 
   private Future<?> setConfig() {
-    for (String field : asked.body().fieldNames()) {
-      if (!CONFIG_FIELDS.contains(field)) {
-        asked.refuse(field);
-      }
-    }
     Config change = Forms.config(asked.body());
+    List<String> unsupported = change.unsupportedFields();
+    if (!unsupported.isEmpty()) {
+      throw new RegistryException(
+          RegistryException.NOT_PERMITTED,
+          "Gofka doesn't support the field %s, or not with this value."
+              .formatted(ClientName.shown(unsupported.get(0))));
+    }
     return registry.setConfig(asked.scope(), change).map(Forms.json(change, Forms.NEW_LEVEL));
   }
 
@@ -359,7 +392,8 @@ public final class RestApi {
   }
 
   private Future<?> deleteMode() {
-    return registry.deleteMode(asked.subject()).map(Forms::json);
+    asked.refuseParameter("recursive");
+    return registry.deleteMode(asked.scope()).map(Forms::json);
   }
 
   private JsonObject json(Version version) {
@@ -371,29 +405,25 @@ public final class RestApi {
     return formatted(version.schema(), json(version));
   }
 
+  /**
+   * Each format belongs to one language. Confluent's clients expect that any other format is
+   * ignored.
+   */
   private Future<JsonObject> formatted(Schema schema, JsonObject json) {
-    requireFormat(schema);
-    if (schema.type() != SchemaType.PROTOBUF || !asked.texts("format").contains("serialized")) {
+    String format = asked.text("format").orElse("");
+    boolean serialized = schema.type() == SchemaType.PROTOBUF && format.equals("serialized");
+    boolean resolved =
+        schema.type() == SchemaType.AVRO
+            && format.equals("resolved")
+            && !schema.references().isEmpty();
+    if (!serialized && !resolved) {
       return Future.succeededFuture(json);
     }
     return new SchemaCache(vertx, registry, Clock.SYSTEM)
         .parse(schema)
-        .compose(parsed -> vertx.executeBlocking(parsed::serialized, false))
-        .map(descriptor -> json.put("schema", descriptor));
-  }
-
-  /** Each format belongs to one language, and leaves the schemas of the others as they are. */
-  private void requireFormat(Schema schema) {
-    String format = asked.text("format").orElse("default");
-    boolean missing =
-        switch (format) {
-          case "default", "serialized" -> false;
-          case "resolved" -> schema.type() == SchemaType.AVRO && !schema.references().isEmpty();
-          default -> true;
-        };
-    if (missing) {
-      throw new RegistryException(
-          RestRequest.BAD_REQUEST, "Gofka doesn't support the format " + format + ".");
-    }
+        .compose(
+            parsed ->
+                vertx.executeBlocking(serialized ? parsed::serialized : parsed::resolved, false))
+        .map(text -> json.put("schema", text));
   }
 }

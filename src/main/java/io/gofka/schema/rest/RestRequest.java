@@ -142,7 +142,9 @@ final class RestRequest {
   /** What offset and limit select; without a limit, all the rest. */
   <T> Stream<T> page(List<T> all) {
     int limit = count("limit", -1);
-    return all.stream().skip(Math.max(0, count("offset", 0))).limit(limit < 0 ? all.size() : limit);
+    return all.stream()
+        .skip(Math.max(0, count("offset", 0)))
+        .limit(limit <= 0 ? all.size() : limit);
   }
 
   private int count(String name, int otherwise) {
@@ -180,7 +182,7 @@ final class RestRequest {
   void refuse(String... fields) {
     for (String field : fields) {
       Object value = body().getMap().get(field);
-      if (value != null && !value.equals("") && !value.equals(List.of())) {
+      if (value != null && !value.equals("") && !value.equals(false) && !value.equals(List.of())) {
         throw new RegistryException(
             RegistryException.NOT_PERMITTED,
             "Gofka doesn't support the field " + ClientName.shown(field) + ".");
@@ -189,13 +191,13 @@ final class RestRequest {
   }
 
   Schema schema() {
-    refuse("schemaTagsToAdd", "schemaTagsToRemove");
+    refuse("schemaTagsToAdd", "schemaTagsToRemove", "propagateSchemaTags");
     return Forms.schema(body());
   }
 
   /** Such a registration has no schema, and means the latest one. */
   boolean changesOnlyMetadataOrRules() {
-    return body().getValue("schema") == null
+    return Forms.field(body(), "schema", String.class).orElse("").isBlank()
         && (body().getValue("metadata") != null || body().getValue("ruleSet") != null);
   }
 
@@ -204,11 +206,25 @@ final class RestRequest {
     return schema();
   }
 
-  /** An id or a version in the body. Clients send 0 or -1 for none. */
+  /** An id or a version in the body, if it is positive. */
   OptionalInt given(String field) {
     return Forms.field(body(), field, Integer.class).stream()
         .mapToInt(number -> number)
         .filter(number -> number > 0)
         .findFirst();
+  }
+
+  /** The version of a registration, which may be {@link Version#LATEST}. */
+  OptionalInt newVersion() {
+    return Forms.field(body(), "version", Integer.class).orElse(0) == Version.LATEST
+        ? OptionalInt.of(Version.LATEST)
+        : given("version");
+  }
+
+  /** For parameters that would change the answers of Confluent's registry. */
+  void refuseParameter(String name) {
+    if (text(name).filter(value -> !value.equalsIgnoreCase("false")).isPresent()) {
+      throw new RegistryException(BAD_REQUEST, "Gofka doesn't support the parameter " + name + ".");
+    }
   }
 }

@@ -16,6 +16,8 @@ import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.Version;
+import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.language.SchemaSource;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.function.Executable;
 
 /** A {@code _schemas} in memory, and one broker that reads and writes it. */
@@ -37,6 +40,7 @@ final class MemoryTopic {
   private final long maxBytes;
   private long endOffset;
   LoadedTopic loaded;
+  Function<SchemaSource, ParsedSchema> parser = Words::parse;
 
   MemoryTopic(long maxBytes) {
     this.maxBytes = maxBytes;
@@ -116,7 +120,7 @@ final class MemoryTopic {
   }
 
   Registrations about(String subject, Schema schema, boolean normalize) {
-    return new Registrations(loaded, Words::parse, subject, schema, normalize);
+    return new Registrations(loaded, parser, subject, schema, normalize);
   }
 
   Version register(String subject, Schema schema) {
@@ -147,6 +151,16 @@ final class MemoryTopic {
         changes()
             .setConfig(
                 subject, new Config(Optional.of(level), Optional.empty(), Optional.empty())));
+  }
+
+  /** Sets the further fields of a subject's config, with ' for ". */
+  void configure(String subject, String json) {
+    commit(
+        changes()
+            .setConfig(
+                Optional.of(subject),
+                new Config(
+                    Optional.empty(), Optional.empty(), Optional.of(json.replace('\'', '"')))));
   }
 
   static String refused(int code, Executable call) {

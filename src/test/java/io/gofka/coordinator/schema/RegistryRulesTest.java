@@ -146,7 +146,7 @@ class RegistryRulesTest {
   }
 
   @Test
-  void subjectIsDeletedSoftlyWithItsSettingsAndThenPermanently() {
+  void subjectIsDeletedSoftlyAndThenPermanentlyWithItsSettings() {
     topic.register("a", "x");
     topic.setLevel(A, Compatibility.FULL);
     refused(SUBJECT_NOT_SOFT_DELETED, () -> topic.changes().deleteSubject("a", true));
@@ -154,11 +154,12 @@ class RegistryRulesTest {
     assertEquals(List.of(1), topic.commit(topic.changes().deleteSubject("a", false)));
 
     refused(SUBJECT_SOFT_DELETED, () -> topic.changes().deleteSubject("a", false));
-    refused(NO_CONFIG_OF_SUBJECT, () -> topic.queries().config(A, false));
+    assertEquals(Optional.of(Compatibility.FULL), topic.queries().config(A, false).compatibility());
     assertEquals(List.of(), topic.queries().subjects("", false));
     assertEquals(List.of("a"), topic.queries().subjects("", true));
     assertEquals(2, topic.register("a", "y").version());
     topic.purge("a");
+    refused(NO_CONFIG_OF_SUBJECT, () -> topic.queries().config(A, false));
     refused(SCHEMA_NOT_FOUND, () -> topic.queries().schema(1));
     assertEquals(new Version("a", 1, 3, Words.schema("z"), false), topic.register("a", "z"));
   }

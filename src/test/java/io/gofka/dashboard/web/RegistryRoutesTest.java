@@ -133,6 +133,9 @@ class RegistryRoutesTest {
     Version made = await(remote.register(name, schema, true, none, none));
     assertEquals(new Version(name, 1, made.id(), schema, false), made);
     assertEquals(schema, await(remote.schema(made.id())));
+    assertEquals(schema, await(remote.schema(schema.guid())));
+    assertEquals(List.of(made.id()), await(remote.idsOf(schema.guid())));
+    assertEquals(List.of(), await(remote.warnings()));
     assertEquals(made, await(remote.lookup(name, schema, false, false)));
     assertEquals(made, await(remote.version(name, Version.LATEST, false)));
     assertEquals(List.of(name), await(remote.subjects("all/", false)));
@@ -148,7 +151,7 @@ class RegistryRoutesTest {
     assertEquals(config, await(remote.deleteConfig(subject)));
     await(remote.setMode(subject, Mode.READONLY, false));
     assertEquals(Mode.READONLY, await(remote.mode(subject, false)));
-    assertEquals(Mode.READONLY, await(remote.deleteMode(name)));
+    assertEquals(Mode.READONLY, await(remote.deleteMode(subject)));
 
     assertEquals(1, await(remote.deleteVersion(name, 1, false)));
     assertEquals(
@@ -176,6 +179,28 @@ class RegistryRoutesTest {
     assertTrue(get("admin", "/subjects/list1/versions/-1/schema").startsWith("{'type':'record'"));
     assertEquals("['.']", get("admin", "/contexts"));
     assertEquals("['AVRO','PROTOBUF','JSON']", get("admin", "/schemas/types"));
+  }
+
+  @Test
+  void healthChecksAndSmallRoutesAreAnswered() {
+    assertTrue(get("admin", "/v1/metadata/id").matches(".*'kafka-cluster':'[^'].*"));
+    assertTrue(get("admin", "/v1/metadata/version").startsWith("{'version':"));
+    assertEquals("[1]", get("admin", "/subjects/known-value/versions?limit=0"));
+    assertEquals(200, code("admin", "DELETE", "/mode", ""));
+    String verdict =
+        as("admin", "POST", "/compatibility/subjects/no/versions?verbose=true", "{'schema':'['}")
+            .body();
+    assertTrue(verdict.contains("\"is_compatible\":false") && verdict.contains("Invalid"), verdict);
+  }
+
+  @Test
+  void referencesAreWrittenOutOnlyInTheFormatResolved() {
+    JsonObject sent = referring("Outer", "Known", "known-value");
+    String path = "/schemas/ids/" + register("admin", "outer", sent) + "/schema?format=";
+
+    assertEquals(
+        sent.getString("schema"), as("admin", "GET", path + "ignore_extensions", "").body());
+    assertTrue(get("admin", path + "resolved").contains("'name':'Known'"));
   }
 
   @Test
@@ -249,6 +274,11 @@ class RegistryRoutesTest {
           PUT    | /config/known-value               | {'compatibility':'SOME'}           | 42203
           PUT    | /config/known-value               | {'alias':'other'}                  | 42205
           PUT    | /config/known-value               | {'compatibilty':'NONE'}            | 42205
+          PUT    | /config/known-value               | {'validateFields':true}            | 42205
+          PUT    | /config/known-value               | {'defaultRuleSet':7}               | 42205
+          POST   | /compatibility/subjects/no/versions | {'schema':'['}                   | 42201
+          GET    | /schemas/guids/0-0-0-0-0          | ""                                 | 40403
+          DELETE | /mode?recursive=true              | ""                                 | 400
           PUT    | /mode/known-value                 | {}                                 | 42204
           """)
   void mistakesHaveTheirErrorCodes(String method, String path, String body, int expected) {
@@ -274,6 +304,10 @@ class RegistryRoutesTest {
     for (String path :
         List.of(
             "/schemas/ids/" + hidden,
+            "/warnings",
+            "/schemas/guids/"
+                + Schema.of(SchemaType.AVRO, record("Secret", "int").getString("schema"), List.of())
+                    .guid(),
             "/schemas/ids/" + hidden + "/versions",
             "/subjects/secret-value/versions/1",
             "/subjects/absent-value/versions/1",

@@ -74,7 +74,6 @@ class AvroSchemaTest {
       {'type':'record','name':'R'} | Record has no fields
       {'type':'record','name':'R','fields':[{'name':'a','type':'Nope'}]} | Nope
       'Nope' | Nope
-      {'type':'enum','name':'a b','symbols':[]} | a b
       {'type': | line 1
       'int' 'int' | 'int'
       `` | schema

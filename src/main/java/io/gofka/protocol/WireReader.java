@@ -70,6 +70,10 @@ public final class WireReader {
     path.leave();
   }
 
+  public boolean hasRemaining() {
+    return in.readerIndex() < limit;
+  }
+
   public boolean bool(String name) {
     return int8(name) != 0;
   }

@@ -28,6 +28,8 @@ import java.util.TreeSet;
  *       goes to the best copy first.
  *   <li>Nobody gets a task while another member owns one of its inputs or states (KIP-429).
  *   <li>Standbys go to other members, preferably to those with a copy.
+ *   <li>Members of release 0.2.0 get no task while another member may have deferred work: see
+ *       {@link Deferral}.
  * </ol>
  */
 public final class Assignor {
@@ -48,12 +50,24 @@ public final class Assignor {
       }
     }
     instances.sort(Comparator.comparing(Instance::id));
+    Deferral deferral = deferralOf(instances);
+    if (deferral != Deferral.FORBIDDEN) {
+      instances.replaceAll(each -> new Instance(each.joined, each.told.withAllChangelogs()));
+    }
     Group group = new Group(members, instances, partitions);
     Moves.decide(group);
     group.tasks().forEach(Assignor::handOver);
     Standbys.decide(group);
-    instances.forEach(instance -> assigned.put(instance.id(), assignedTo(instance)));
+    instances.forEach(instance -> assigned.put(instance.id(), assignedTo(instance, deferral)));
     return assigned;
+  }
+
+  private static Deferral deferralOf(List<Instance> instances) {
+    if (instances.stream().noneMatch(each -> each.told.isOfOldRelease())) {
+      return Deferral.ALLOWED;
+    }
+    boolean mustWait = instances.stream().anyMatch(each -> each.told.mayHaveDeferred());
+    return mustWait ? Deferral.ENDING : Deferral.FORBIDDEN;
   }
 
   private static void handOver(Task task) {
@@ -68,9 +82,15 @@ public final class Assignor {
     }
   }
 
-  private static Assigned assignedTo(Instance instance) {
+  private static Assigned assignedTo(Instance instance, Deferral deferral) {
     Set<TopicPartition> partitions = new TreeSet<>();
     instance.active.forEach(task -> partitions.addAll(task.inputs));
+    // A task that moves brings its deferred work along.
+    boolean hasEnded =
+        deferral == Deferral.ENDING
+            && !instance.told.mayHaveDeferred()
+            && instance.promised.isEmpty()
+            && instance.joined.owned().containsAll(partitions);
     var share =
         new Share(
             "",
@@ -79,7 +99,8 @@ public final class Assignor {
             !partitions.containsAll(instance.joined.owned()),
             numbers(instance, instance.standbys),
             numbers(instance, instance.warmUps),
-            numbers(instance, instance.promised));
+            numbers(instance, instance.promised),
+            hasEnded ? Deferral.FORBIDDEN : deferral);
     return new Assigned(partitions, share.encode());
   }
 

@@ -7,9 +7,11 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.WireException;
 import io.gofka.streams.access.Member.Assigned;
 import io.gofka.streams.assign.Subscription.Copy;
+import io.gofka.streams.assign.Subscription.Extension;
 import io.gofka.streams.assign.Subscription.Shape;
 import io.gofka.streams.assign.Subscription.TaskNumber;
 import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.StateSpec;
 import io.gofka.streams.topology.Subtopology;
@@ -20,20 +22,29 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * One instance's side of the assignment: what it tells its group, and what the answer means. One
  * for the life of the instance, confined to one thread.
  */
 public final class Membership {
+  /**
+   * Part of the version, so that a static member begins a round when it comes back with or without
+   * the {@link Extension}.
+   */
+  private static final String EXTENDED = "extended";
+
   private final int parallelism;
   private final int standbys;
   private final long startedAtMs;
   private List<TaskNumber> promised = List.of();
+  private Deferral deferral = Deferral.FORBIDDEN;
 
   /**
    * @param startedAtMs wall clock; decides which of two versions is the later one
@@ -68,20 +79,31 @@ public final class Membership {
   }
 
   private Subscription subscription(Layout layout, List<Copy> copies) {
-    byte[] graph = layout.topology().graph().toString().getBytes(StandardCharsets.UTF_8);
+    byte[] graph = (layout.topology().graph() + EXTENDED).getBytes(StandardCharsets.UTF_8);
     return new Subscription(
         UUID.nameUUIDFromBytes(graph).getLeastSignificantBits(),
         startedAtMs,
         parallelism,
         standbys,
-        layout.topology().subtopologies().stream().map(each -> shape(layout, each)).toList(),
+        shapes(layout, node -> !node.keepsWaitingRecords()),
         copies,
-        promised);
+        promised,
+        Optional.of(new Extension(deferral != Deferral.FORBIDDEN, shapes(layout, node -> true))));
   }
 
-  private static Shape shape(Layout layout, Subtopology subtopology) {
+  private static List<Shape> shapes(Layout layout, Predicate<Node> counts) {
+    return layout.topology().subtopologies().stream()
+        .map(each -> shape(layout, each, counts))
+        .toList();
+  }
+
+  private static Shape shape(Layout layout, Subtopology subtopology, Predicate<Node> counts) {
     SortedSet<String> changelogs =
-        subtopology.states().stream().map(StateSpec::changelog).collect(toCollection(TreeSet::new));
+        subtopology.nodes().stream()
+            .filter(counts)
+            .flatMap(node -> node.state().stream())
+            .map(StateSpec::changelog)
+            .collect(toCollection(TreeSet::new));
     layout
         .fills(new TaskId(subtopology.name(), 0))
         .forEach(fill -> changelogs.add(fill.changelog()));
@@ -105,6 +127,7 @@ public final class Membership {
       return new TaskAssignment(none, none, none, true, false);
     }
     promised = share.promised();
+    deferral = share.deferral();
     // The others wait for a round that the process before this one had to begin.
     boolean mustJoinAgain = share.mustRelease() && share.startedAtMs() != startedAtMs;
     SortedSet<TaskId> active = new TreeSet<>();
@@ -123,6 +146,20 @@ public final class Membership {
     SortedSet<TaskId> warmUps = tasks(layout, share.warmUps());
     warmUps.retainAll(followed);
     return new TaskAssignment(active, followed, warmUps, mustJoinAgain, !unknown.isEmpty());
+  }
+
+  /** By the assignment that was read last. */
+  public Deferral deferral() {
+    return deferral;
+  }
+
+  /** No active task has deferred work. Returns whether the group waits to be told of that. */
+  public boolean onDeferredWorkDone() {
+    if (deferral != Deferral.ENDING || !promised.isEmpty()) {
+      return false;
+    }
+    deferral = Deferral.FORBIDDEN;
+    return true;
   }
 
   private static Share decode(Layout layout, Assigned assigned) {

@@ -18,6 +18,7 @@ import java.util.List;
  * @param mustRelease the member has owned partitions that it doesn't get again
  * @param standbys including {@code warmUps}
  * @param promised tasks that their owners give up for this member
+ * @param deferral a leader of release 0.2.0 writes none
  */
 record Share(
     String refusal,
@@ -26,10 +27,11 @@ record Share(
     boolean mustRelease,
     List<TaskNumber> standbys,
     List<TaskNumber> warmUps,
-    List<TaskNumber> promised) {
+    List<TaskNumber> promised,
+    Deferral deferral) {
 
   static Share refused(String why) {
-    return new Share(why, 0, 0, false, List.of(), List.of(), List.of());
+    return new Share(why, 0, 0, false, List.of(), List.of(), List.of(), Deferral.FORBIDDEN);
   }
 
   byte[] encode() {
@@ -40,6 +42,7 @@ record Share(
           for (List<TaskNumber> tasks : List.of(standbys, warmUps, promised)) {
             writeList(out, tasks, task -> task.write(out));
           }
+          out.writeByte(deferral.code);
         });
   }
 
@@ -55,6 +58,7 @@ record Share(
         in.bool("mustRelease"),
         readList(in, "standbys", () -> TaskNumber.read(in)),
         readList(in, "warmUps", () -> TaskNumber.read(in)),
-        readList(in, "promised", () -> TaskNumber.read(in)));
+        readList(in, "promised", () -> TaskNumber.read(in)),
+        in.hasRemaining() ? Deferral.of(in.int8("deferral")) : Deferral.FORBIDDEN);
   }
 }

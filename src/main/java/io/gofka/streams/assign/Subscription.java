@@ -8,15 +8,18 @@ import io.gofka.protocol.WireException;
 import io.gofka.protocol.WireReader;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * What a member tells when it joins. Written as {@link UserData}, in the order of the components.
  *
- * @param version the same for all members with the same graph
+ * @param version the same for all members with the same graph and release
  * @param startedAtMs wall clock
+ * @param subtopologies as release 0.2.0 has them: without the changelogs of waiting records
  * @param promised the tasks that the last round took from others for this member
+ * @param extension empty for a member of release 0.2.0
  */
 record Subscription(
     long version,
@@ -25,14 +28,31 @@ record Subscription(
     int standbys,
     List<Shape> subtopologies,
     List<Copy> copies,
-    List<TaskNumber> promised) {
+    List<TaskNumber> promised,
+    Optional<Extension> extension) {
+
+  /**
+   * @param mayHaveDeferred see {@link Deferral}
+   * @param subtopologies with all their changelogs
+   */
+  record Extension(boolean mayHaveDeferred, List<Shape> subtopologies) {}
 
   /**
    * A subtopology. Members of any versions can take each other's tasks where these are equal.
    *
    * @param tasksWithState from partition 0 on. After a merge, there can be more tasks.
    */
-  record Shape(SortedSet<String> inputs, SortedSet<String> changelogs, int tasksWithState) {}
+  record Shape(SortedSet<String> inputs, SortedSet<String> changelogs, int tasksWithState) {
+    void write(ByteBuf out) {
+      writeList(out, inputs, topic -> writeString(out, topic));
+      writeList(out, changelogs, topic -> writeString(out, topic));
+      out.writeInt(tasksWithState);
+    }
+
+    static Shape read(WireReader in) {
+      return new Shape(topics(in, "inputs"), topics(in, "changelogs"), in.int32("tasksWithState"));
+    }
+  }
 
   /**
    * The local state of a task.
@@ -61,18 +81,32 @@ record Subscription(
     return (version * 31 + parallelism) * 1_000_003 + standbys;
   }
 
+  boolean isOfOldRelease() {
+    return extension.isEmpty();
+  }
+
+  boolean mayHaveDeferred() {
+    return extension.filter(Extension::mayHaveDeferred).isPresent();
+  }
+
+  /** Leaves a member of release 0.2.0 without subtopologies, so that it gets no task. */
+  Subscription withAllChangelogs() {
+    return new Subscription(
+        version,
+        startedAtMs,
+        parallelism,
+        standbys,
+        extension.map(Extension::subtopologies).orElse(List.of()),
+        copies,
+        promised,
+        extension);
+  }
+
   byte[] encode() {
     return UserData.write(
         out -> {
           out.writeLong(version).writeLong(startedAtMs).writeInt(parallelism).writeInt(standbys);
-          writeList(
-              out,
-              subtopologies,
-              shape -> {
-                writeList(out, shape.inputs(), topic -> writeString(out, topic));
-                writeList(out, shape.changelogs(), topic -> writeString(out, topic));
-                out.writeInt(shape.tasksWithState());
-              });
+          writeList(out, subtopologies, shape -> shape.write(out));
           writeList(
               out,
               copies,
@@ -81,6 +115,11 @@ record Subscription(
                 out.writeLong(copy.offsets()).writeBoolean(copy.hasCaughtUp());
               });
           writeList(out, promised, task -> task.write(out));
+          extension.ifPresent(
+              added -> {
+                out.writeBoolean(added.mayHaveDeferred());
+                writeList(out, added.subtopologies(), shape -> shape.write(out));
+              });
         });
   }
 
@@ -94,19 +133,21 @@ record Subscription(
         in.int64("startedAtMs"),
         Math.max(1, in.int32("parallelism")),
         Math.max(0, in.int32("standbys")),
-        readList(
-            in,
-            "subtopologies",
-            () ->
-                new Shape(
-                    topics(in, "inputs"), topics(in, "changelogs"), in.int32("tasksWithState"))),
+        shapes(in),
         readList(
             in,
             "copies",
             () ->
                 new Copy(
                     TaskNumber.read(in), Math.max(0, in.int64("offsets")), in.bool("hasCaughtUp"))),
-        readList(in, "promised", () -> TaskNumber.read(in)));
+        readList(in, "promised", () -> TaskNumber.read(in)),
+        in.hasRemaining()
+            ? Optional.of(new Extension(in.bool("mayHaveDeferred"), shapes(in)))
+            : Optional.empty());
+  }
+
+  private static List<Shape> shapes(WireReader in) {
+    return readList(in, "subtopologies", () -> Shape.read(in));
   }
 
   private static SortedSet<String> topics(WireReader in, String name) {

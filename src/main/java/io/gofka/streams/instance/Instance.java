@@ -9,6 +9,7 @@ import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Commits;
 import io.gofka.streams.access.Member;
 import io.gofka.streams.access.Threads;
+import io.gofka.streams.assign.Deferral;
 import io.gofka.streams.assign.Membership;
 import io.gofka.streams.query.QueryRouter;
 import io.gofka.streams.state.StoreException;
@@ -153,6 +154,7 @@ public final class Instance {
             warnings,
             queries,
             () -> isPaused,
+            () -> membership.deferral() == Deferral.ALLOWED,
             this::stop);
     tasks.start(member, parts, globals::uses);
     topics.onChanged(tasks::onTopicsChanged);

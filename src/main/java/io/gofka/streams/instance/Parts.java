@@ -28,4 +28,5 @@ record Parts(
     Warnings warnings,
     QueryRouter queries,
     BooleanSupplier isPaused,
+    BooleanSupplier mayDefer,
     Consumer<Throwable> finishWith) {}

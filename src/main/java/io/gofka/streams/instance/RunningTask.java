@@ -73,6 +73,8 @@ final class RunningTask {
   /** From the sealing of a batch until a worker has written it to the store. */
   private volatile boolean isStoreBehind;
 
+  private volatile boolean hasStoppedDeferring;
+
   /** {@code null} until it is to be given away. */
   private Promise<Void> finished;
 
@@ -119,6 +121,11 @@ final class RunningTask {
 
   TaskId id() {
     return id;
+  }
+
+  /** Whether an instance of release 0.2.0 could take it over, now and after its next commits. */
+  boolean hasStoppedDeferring() {
+    return hasStoppedDeferring;
   }
 
   /** The event runs in the next turn, which {@link #wake} asks for. */
@@ -200,6 +207,12 @@ final class RunningTask {
     events.add(0, each -> each.onClocks(clocks));
     long lastRecordMs = parts.committed().lastRecordMs();
     tell(each -> each.onLastRecord(lastRecordMs));
+    boolean mayDefer = parts.mayDefer().getAsBoolean();
+    tell(
+        each -> {
+          each.setMayDefer(mayDefer);
+          hasStoppedDeferring = !mayDefer && !each.hasDeferredWork();
+        });
     boolean isLast = finished != null;
     Turn turn =
         new Turn(

@@ -17,7 +17,7 @@ import java.util.List;
  *   <li>1: a timestamp, of a tombstone;
  *   <li>2: a timestamp, and the values before and after, each with its length. The {@link Origin}
  *       may follow, which release 0.2.0 ignores: the topic with its length, the partition (4) and
- *       the offset (8);
+ *       the offset (8). A sender's stamp may follow in turn; a missing origin is then a 0;
  *   <li>3: a mark: the number of senders (4 bytes), and for some of them their number (4), their
  *       time (8), and whether it has followed the wall clock (1). The header {@code gofka.origins},
  *       which release 0.2.0 ignores, has an origin or a zero byte for each of these times.
@@ -38,6 +38,16 @@ public sealed interface Envelope {
               ? new Fields.Writer().bytes(before).bytes(after).origin(origin).done()
               : after != null ? after : new byte[0];
       byte kind = (byte) (hasLengths ? 2 : after != null ? 0 : 1);
+      return encode(kind, rest);
+    }
+
+    public byte[] encodeWith(byte[] stamp) {
+      Fields.Writer out = new Fields.Writer().bytes(before).bytes(after);
+      return encode(
+          (byte) 2, (origin == null ? out.bytes(null) : out.origin(origin)).rest(stamp).done());
+    }
+
+    private byte[] encode(byte kind, byte[] rest) {
       return ByteBuffer.allocate(1 + Long.BYTES + rest.length)
           .put(kind)
           .putLong(timestampMs)
@@ -134,9 +144,21 @@ public sealed interface Envelope {
     return record.value() != null && record.value().length > 0 && record.value()[0] == 3;
   }
 
-  /** Of an encoded {@link Data}. */
-  static long timestampOf(byte[] data) {
-    return ByteBuffer.wrap(data).getLong(1);
+  /** What {@link Data#encodeWith} has added, or no bytes. Copies no value. */
+  static ByteBuffer stampOf(StoredRecord record) {
+    ByteBuffer in = ByteBuffer.wrap(record.value() == null ? new byte[0] : record.value());
+    if (!in.hasRemaining() || in.get() != 2) {
+      return in.position(in.limit());
+    }
+    try {
+      in.getLong();
+      Fields.skip(in);
+      Fields.skip(in);
+      Fields.origin(in);
+      return in;
+    } catch (BufferUnderflowException damaged) {
+      throw unknown(record, "with fields that don't fit");
+    }
   }
 
   private static UnknownFormatException unknown(StoredRecord record, String what) {

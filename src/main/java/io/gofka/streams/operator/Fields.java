@@ -61,6 +61,17 @@ public final class Fields {
   }
 
   public static byte[] bytes(ByteBuffer in) {
+    int length = length(in);
+    return length < 0 ? null : take(in, length);
+  }
+
+  static void skip(ByteBuffer in) {
+    int length = Math.max(0, length(in));
+    in.position(in.position() + length);
+  }
+
+  /** Negative for {@code null}. */
+  private static int length(ByteBuffer in) {
     int length = 0;
     byte each;
     int shift = 0;
@@ -72,7 +83,7 @@ public final class Fields {
     if (length < 0 || length - 1 > in.remaining()) {
       throw new BufferUnderflowException();
     }
-    return length == 0 ? null : take(in, length - 1);
+    return length - 1;
   }
 
   public static byte[] rest(ByteBuffer in) {

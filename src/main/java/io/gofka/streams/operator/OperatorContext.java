@@ -50,11 +50,15 @@ public interface OperatorContext {
   void writeLast(EncodedRecord record);
 
   /** Writes to a repartition topic, in the partition of the key. */
-  <K> void repartition(TypedTopic<K, ?> topic, Datum<K> key, byte[] value, List<Header> headers);
+  <K> void repartition(
+      TypedTopic<K, ?> topic, Datum<K> key, Envelope.Data value, List<Header> headers);
 
   void countLate(Element<?, ?> record);
 
   void countSkipped();
+
+  /** Whether a step may leave work for a later batch. False beside instances of release 0.2.0. */
+  boolean mayDefer();
 
   /** For what an operator keeps outside its state: runs if the current step is undone. */
   void onUndo(Runnable action);

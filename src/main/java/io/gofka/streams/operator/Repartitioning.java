@@ -40,8 +40,7 @@ public final class Repartitioning {
         topic,
         record.key(),
         new Envelope.Data(
-                record.timestampMs(), before, after, context.originToStore(topic.name(), size))
-            .encode(),
+            record.timestampMs(), before, after, context.originToStore(topic.name(), size)),
         record.headers());
   }
 }

@@ -19,8 +19,8 @@ import java.util.Optional;
  *
  * <p>A step answers one page of subscribers. If more are left, it stores a cursor: an entry of the
  * kind {@link EntryKind#STATE} under the foreign key, with the change's timestamp, the next
- * subscriber and the change's headers. Release 0.2.0 keeps such an entry without reading it. Later
- * pages have the row as it is then, so they are right whenever they run.
+ * subscriber and the change's headers. Later pages have the row as it is then, so they are right
+ * whenever they run.
  */
 final class Subscriptions<K, F, T>
     implements Operator.WithSecond<F, byte[], Update<T>>, Operator.Paged {
@@ -76,7 +76,8 @@ final class Subscriptions<K, F, T>
   @Override
   public void onSecond(Element<F, Update<T>> change) {
     TimedKey cursor = TimedKey.of(EntryKind.STATE, change.key().bytes(right.keyCodec()));
-    if (answerPage(change.with(change.value().after()), cursor, new byte[0])) {
+    long maxBytes = context.mayDefer() ? PAGE_BYTES : Long.MAX_VALUE;
+    if (answerPage(change.with(change.value().after()), cursor, new byte[0], maxBytes)) {
       cursors.add(cursor);
     }
   }
@@ -101,7 +102,8 @@ final class Subscriptions<K, F, T>
     if (!answerPage(
         new Element<>(key, rowOf(key), timestampMs, Fields.headers(in)),
         cursor.key(),
-        firstSubscriber)) {
+        firstSubscriber,
+        PAGE_BYTES)) {
       state.delete(cursor.key());
     }
   }
@@ -115,16 +117,17 @@ final class Subscriptions<K, F, T>
   }
 
   /** Returns whether subscribers are left; the cursor is stored then. */
-  private boolean answerPage(Element<F, Datum<T>> row, TimedKey cursor, byte[] firstSubscriber) {
+  private boolean answerPage(
+      Element<F, Datum<T>> row, TimedKey cursor, byte[] firstSubscriber, long maxBytes) {
     KeyRange rest =
         KeyRange.of(
             TimedKey.of(EntryKind.SUBSCRIPTION, cursor.key(), firstSubscriber).bytes(),
             cursor.as(EntryKind.SUBSCRIPTION).bytes().endOfPrefix());
     byte[] headers = new Fields.Writer().headers(row.headers()).done();
-    int bytes = 0;
+    long bytes = 0;
     for (TimedEntry subscription : state.scan(rest)) {
       byte[] subscriber = subscription.key().rest();
-      if (bytes >= PAGE_BYTES) {
+      if (bytes >= maxBytes) {
         byte[] value =
             new Fields.Writer().number(row.timestampMs()).bytes(subscriber).rest(headers).done();
         state.put(cursor, value, state.get(cursor) == null);

@@ -270,8 +270,8 @@ final class Input<K, V> {
     private Throwable unreadable;
     private boolean hasRun;
 
-    Head(StoredRecord read, Runnable onDone) {
-      this.record = source.isInternal() ? SenderStamp.removeFrom(read) : read;
+    Head(StoredRecord record, Runnable onDone) {
+      this.record = record;
       this.onDone = onDone;
       this.envelope = source.isInternal() ? Envelope.of(record) : null;
       try {

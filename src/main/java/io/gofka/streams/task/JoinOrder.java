@@ -36,7 +36,7 @@ final class JoinOrder {
   private final List<Lane> candidates = new ArrayList<>();
   private final boolean isUsed;
 
-  /** The stages whose answers a join waits for, by their topics of requests. */
+  /** The stages that answer in pages, by their topics of requests. */
   private final Map<String, Stage> paged = new HashMap<>();
 
   /** Since the last reports; may be {@code null}. */
@@ -101,9 +101,7 @@ final class JoinOrder {
 
   private void watchPages(Stage stage) {
     Node reader = stage.node.inputs().get(0).node();
-    if (plan.watchedReaders().contains(reader)) {
-      paged.put(reader.source().orElseThrow().topicName(), stage);
-    }
+    paged.put(reader.source().orElseThrow().topicName(), stage);
   }
 
   private void addStamper(Stage stage) {
@@ -150,7 +148,7 @@ final class JoinOrder {
     }
     candidates.sort(EARLIEST);
     for (Lane lane : candidates) {
-      if (lane.next.orderMs() == Times.NONE || lane.isChosen()) {
+      if (lane.next.orderMs() == Times.NONE || lane.isChosen() || !task.mayDefer) {
         return choose(lane);
       }
       if (isBehindAnother(lane)) {

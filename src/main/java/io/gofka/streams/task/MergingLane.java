@@ -289,8 +289,7 @@ final class MergingLane extends InputLane {
       if (stamp == null) {
         marks.add(new Place(Times.NONE, 0), record);
       } else {
-        queueOf(stamp.sender())
-            .add(Place.of(stamp.orderMs(), firstSeen()), SenderStamp.removeFrom(record));
+        queueOf(stamp.sender()).add(Place.of(stamp.orderMs(), firstSeen()), record);
       }
     }
 

@@ -142,8 +142,11 @@ final class Stage implements OperatorContext {
 
   private void receive(int port, Element<?, ?> record, long atTimeMs) {
     DelayedTable<?, ?> table = delayedAt(port);
-    if (table != null) {
+    if (table != null && (task.mayDefer || table.hasBacklog())) {
       table.add(record, atTimeMs);
+      return;
+    }
+    if (table != null && table.way.input().isLookup()) {
       return;
     }
     for (int i = 0; i < delayed.size(); i++) {
@@ -298,6 +301,11 @@ final class Stage implements OperatorContext {
   }
 
   @Override
+  public boolean mayDefer() {
+    return task.mayDefer;
+  }
+
+  @Override
   public boolean givesUp() {
     HandlerPolicy.End end = task.setup.policy().end();
     return end == HandlerPolicy.End.SKIP || end == HandlerPolicy.End.DEAD_LETTER;
@@ -351,7 +359,7 @@ final class Stage implements OperatorContext {
 
   @Override
   public <K> void repartition(
-      TypedTopic<K, ?> topic, Datum<K> key, byte[] value, List<Header> headers) {
+      TypedTopic<K, ?> topic, Datum<K> key, Envelope.Data value, List<Header> headers) {
     Partitioning<?> partitioning = task.layout().partitioning(topic.name());
     int partition =
         key == null ? task.output.anyPartition(partitioning.partitions()) : partitioning.of(key);
@@ -360,10 +368,8 @@ final class Stage implements OperatorContext {
             topic.name(),
             partition,
             key == null ? null : key.bytes(topic.key()),
-            value,
-            stamper == null
-                ? headers
-                : stamper.stamp(headers, partition, Envelope.timestampOf(value)),
+            stamper == null ? value.encode() : stamper.stamp(value, partition),
+            headers,
             task.now().timestampMs()));
     if (marks != null) {
       marks.onWritten(partition);

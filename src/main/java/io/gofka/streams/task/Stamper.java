@@ -29,10 +29,10 @@ final class Stamper {
     this.lanes = lanes;
   }
 
-  List<Header> stamp(List<Header> headers, int partition, long timestampMs) {
+  byte[] stamp(Envelope.Data data, int partition) {
     written.set(partition);
-    return new SenderStamp(task.id.partition(), task.placeOf(timestampMs).orderMs())
-        .addTo(headers, topic);
+    return data.encodeWith(
+        new SenderStamp(task.id.partition(), task.placeOf(data.timestampMs()).orderMs()).encode());
   }
 
   void beforeSeal() {
@@ -43,7 +43,7 @@ final class Stamper {
       toldMs = reachedMs;
       tellAtMs = task.now().nowMs() + TELL_EVERY_MS;
       byte[] mark = new Envelope.Mark(task.layout().tasksWith(writer), List.of()).encode();
-      List<Header> stamp = new SenderStamp(task.id.partition(), reachedMs).addTo(List.of(), topic);
+      List<Header> stamp = List.of(new SenderStamp(task.id.partition(), reachedMs).toHeader());
       for (int partition = 0; partition < task.layout().partitions(topic); partition++) {
         if (!written.get(partition)) {
           task.output.write(

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One partition of a subtopology: chooses the next record, moves time, and collects output, state
@@ -68,6 +69,8 @@ public final class Task {
    */
   private Map<TopicPartition, InputOffset> sealedOffsets = Map.of();
 
+  private Map<TopicPartition, InputOffset> committedOffsets;
+
   /** Of the sealed batch, by changelog; {@code null} when there is none. */
   private Map<TopicPartition, List<StateEntry>> sealedEntries;
 
@@ -78,6 +81,7 @@ public final class Task {
    */
   public Task(TaskId id, TaskSetup setup, Map<TopicPartition, InputOffset> offsets, Now now) {
     this.task = new TaskContext(id, setup, now);
+    this.committedOffsets = Map.copyOf(offsets);
     this.steps = new StepRunner(task);
     Map<Node, Stage> byNode = new LinkedHashMap<>();
     for (Node node : setup.layout().nodes(id)) {
@@ -135,6 +139,22 @@ public final class Task {
   /** No task has committed a record of the {@link Topology#timedInputs} with a later timestamp. */
   public void onLastRecord(long timestampMs) {
     task.lastRecordMs = timestampMs;
+  }
+
+  /**
+   * False while an instance of release 0.2.0 may get this task. No join waits for backlog then, a
+   * row's subscribers are answered in one step, and the task finishes the work that it has
+   * deferred.
+   */
+  public void setMayDefer(boolean mayDefer) {
+    task.mayDefer = mayDefer;
+  }
+
+  /** Whether its committed, sealed or open offsets name {@link InputOffset#waiting} work. */
+  public boolean hasDeferredWork() {
+    return Stream.concat(committedOffsets.values().stream(), sealedOffsets.values().stream())
+            .anyMatch(offset -> !offset.waiting().isEmpty())
+        || inputs.keySet().stream().anyMatch(input -> !joins.waitingAt(input).isEmpty());
   }
 
   public void onFetchFailed(TopicPartition partition) {
@@ -391,6 +411,7 @@ public final class Task {
     task.setup.store().write(writes);
     task.states.values().forEach(BatchedState::onStored);
     sealedEntries = null;
+    committedOffsets = sealedOffsets;
   }
 
   /**

@@ -40,6 +40,9 @@ final class TaskContext {
   private Now now;
   long skipped;
 
+  /** See {@link Task#setMayDefer}. */
+  boolean mayDefer = true;
+
   /** See {@link Task#onLastRecord}. */
   long lastRecordMs = Times.FOREVER_MS;
 

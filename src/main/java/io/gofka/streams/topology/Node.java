@@ -82,6 +82,11 @@ public final class Node {
     return Optional.ofNullable(state);
   }
 
+  /** Whether its state has the records that wait for a join. */
+  public boolean keepsWaitingRecords() {
+    return source != null && state != null;
+  }
+
   /** A repartition topic, or one of the user. Empty for {@code send}, which writes to any. */
   public Optional<String> writesTo() {
     return Optional.ofNullable(writesTo);

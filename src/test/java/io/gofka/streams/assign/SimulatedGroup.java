@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -58,6 +59,7 @@ final class SimulatedGroup {
     TaskAssignment tasks =
         new TaskAssignment(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), false, false);
     boolean wantsRound = true;
+    boolean isOfOldRelease;
     private int assignedIn = -1;
 
     Instance(Layout layout, int parallelism, int standbys) {
@@ -69,12 +71,26 @@ final class SimulatedGroup {
     }
 
     Joined joined() {
+      byte[] told = membership.userData(layout, offsets, caughtUp);
       return new Joined(
           id,
           Set.of(),
           assigned.partitions(),
           assignedIn,
-          membership.userData(layout, offsets, caughtUp));
+          isOfOldRelease ? withoutExtension(Subscription.decode(told)) : told);
+    }
+
+    private static byte[] withoutExtension(Subscription told) {
+      return new Subscription(
+              told.version(),
+              told.startedAtMs(),
+              told.parallelism(),
+              told.standbys(),
+              told.subtopologies(),
+              told.copies(),
+              told.promised(),
+              Optional.empty())
+          .encode();
     }
 
     /** Its inputs and changelogs. */

@@ -1,11 +1,13 @@
 package io.gofka.streams.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
 import io.gofka.client.Topic;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
 import io.gofka.streams.Streams;
 import io.gofka.streams.operator.Envelope;
 import java.time.Duration;
@@ -80,6 +82,23 @@ class ForeignKeyPagesTest {
       task.openAgain();
     }
     assertEquals(toEachRow("a@5"), all);
+  }
+
+  @Test
+  void taskThatMayNotDeferAnswersAllInOneStep() {
+    task.task.setMayDefer(false);
+    task.fetch("right", "f=a@5");
+    assertEquals(toEachRow("a@5"), answers(step()));
+    assertFalse(task.task.hasDeferredWork());
+  }
+
+  /** Release 0.2.0 stops at that metadata. It would ignore the cursor, and leave old results. */
+  @Test
+  void offsetNamesThePagesThatAreLeft() {
+    task.fetch("right", "f=a@5");
+    assertEquals(
+        "gofka-streams/1 900000 waiting pages@0-0",
+        step().offsets().get(new TopicPartition("app.x.requests", 0)).metadata());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.gofka.streams.task;
 import static io.gofka.streams.task.OwnedTask.bytes;
 import static io.gofka.streams.task.OwnedTask.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,8 +50,9 @@ class MergingLaneTest {
             end - 1,
             0,
             bytes("k"),
-            envelope(value, timestampMs),
-            new SenderStamp(sender, timestampMs).addTo(List.of(), MOVED.topic()));
+            new Envelope.Data(timestampMs, null, bytes(value))
+                .encodeWith(new SenderStamp(sender, timestampMs).encode()),
+            List.of());
     owner.task.onFetched(new Fetched(MOVED, List.of(record), end, end, end, owner.now()));
   }
 
@@ -130,6 +132,24 @@ class MergingLaneTest {
     check(9);
 
     assertEquals(List.of(), owner.output());
+  }
+
+  @Test
+  void taskThatMayNotDeferFinishesItsWaitingRecordsAndStoresNoMore() {
+    send(0, "x", 60);
+    check(1);
+    assertEquals(List.of(), owner.output());
+
+    owner.task.setMayDefer(false);
+    send(0, "x", 70);
+    check(2);
+    owner.run();
+    SealedBatch batch = owner.seal();
+
+    assertEquals(list("k=1:new@60 k=1:new@70"), OwnedTask.output(batch));
+    assertTrue(owner.task.hasDeferredWork());
+    assertEquals("gofka-streams/1", owner.commit(batch).offsets().get(MOVED).metadata());
+    assertFalse(owner.task.hasDeferredWork());
   }
 
   @Test

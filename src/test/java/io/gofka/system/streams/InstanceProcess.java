@@ -13,10 +13,12 @@ import io.gofka.streams.KeyedStream;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.StreamsStatus;
+import io.gofka.streams.Table;
 import io.gofka.streams.task.TaskStatus;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +48,9 @@ final class InstanceProcess implements AutoCloseable {
     /** Its next version, which also counts by first letters. */
     WORDS_AND_LETTERS,
     /** Counts the events of each value and hour. */
-    HOURLY
+    HOURLY,
+    /** Joins by a foreign key, and behind a {@code keyBy}; see {@link ReleaseUpgradeIT}. */
+    SHOP
   }
 
   private final ForkedProcess process;
@@ -55,10 +59,18 @@ final class InstanceProcess implements AutoCloseable {
    * @param options such as {@code standbys=1}
    */
   InstanceProcess(String bootstrap, Program program, String application, String... options) {
+    this(
+        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+        bootstrap,
+        program,
+        application,
+        options);
+  }
+
+  InstanceProcess(
+      String classPath, String bootstrap, Program program, String application, String... options) {
     List<String> args = new ArrayList<>(List.of(bootstrap, program.name(), application));
     args.addAll(List.of(options));
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     process =
         ForkedProcess.start(
             Java.onClassPath(classPath, "192m", InstanceProcess.class.getName(), args));
@@ -162,6 +174,10 @@ final class InstanceProcess implements AutoCloseable {
 
   private static Streams describe(Program program, String name) {
     Streams app = Streams.named(name);
+    if (program == Program.SHOP) {
+      describeShop(app, name);
+      return app;
+    }
     if (program == Program.HOURLY) {
       app.stream(topic(name, "events"))
           .grace(Duration.ZERO)
@@ -182,6 +198,38 @@ final class InstanceProcess implements AutoCloseable {
           words.keyBy("letters", word -> word.substring(0, 1), Codec.string()), "initials", name);
     }
     return app;
+  }
+
+  private static void describeShop(Streams app, String name) {
+    Table<String, String> labels =
+        app.table(topic(name, "items"))
+            .join(
+                "labels",
+                app.table(topic(name, "brands")),
+                brand -> brand,
+                (brand, label) -> label,
+                Codec.string());
+    labels.to(topic(name, "labels"));
+    KeyedStream<String, String> orders =
+        app.stream(topic(name, "orders"))
+            .grace(Duration.ZERO)
+            .keyBy("by-item", InstanceProcess::itemOf, Codec.string());
+    orders.join(labels, (order, label) -> label).to(topic(name, "sold"));
+    orders
+        .sorted("in-order")
+        .aggregate("hourly", tumbling(Duration.ofHours(1)), count())
+        .results()
+        .map(window -> window.value().toString())
+        .to(topic(name, "hours"));
+  }
+
+  /** An order is an item and a path. Its task is stuck as long as that file exists. */
+  private static String itemOf(String order) {
+    String[] parts = order.split(" ", 2);
+    if (Files.exists(Path.of(parts[1]))) {
+      throw new IllegalStateException("the test blocks this order");
+    }
+    return parts[0];
   }
 
   private static void countBy(KeyedStream<String, String> words, String state, String name) {

@@ -59,13 +59,18 @@ public record ForeignKeyJoin<K, V, F, T, R>(
     return new Operator.WithSecond<K, byte[], Update<V>>() {
       @Override
       public void onRecord(Element<K, byte[]> answer) {
-        context.ifGivenUp(() -> onRecord(answer), () -> rows.row(answer.key()).set(null, answer));
+        context.ifGivenUp(() -> onRecord(answer), () -> dropResults(answer));
         ByteBuffer in = ByteBuffer.wrap(answer.value());
         V row = left.row(context, answer.key());
         if (Arrays.equals(Fields.bytes(in), Datum.bytesOf(foreignKeyOf(row)))) {
           T partner = Datum.valueOf(Datum.stored(Fields.bytes(in), rightCodec));
           rows.row(answer.key()).set(joiner.apply(row, partner), answer);
         }
+      }
+
+      @Override
+      public void dropResults(Element<K, ?> change) {
+        rows.row(change.key()).set(null, change);
       }
 
       /** A deleted row, and one without a foreign key, get no answer. */

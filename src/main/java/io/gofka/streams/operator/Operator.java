@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 public interface Operator<K, V> {
   void onRecord(Element<K, V> record);
 
+  /** For a join that can't take a change which its table has kept: leaves no outdated result. */
+  default void dropResults(Element<K, ?> change) {}
+
   /** The time of its output, when it has done all that is due at {@code timeMs}. */
   default long timePassedOn(long timeMs) {
     return timeMs;

@@ -74,6 +74,11 @@ final class Subscriptions<K, F, T>
   }
 
   @Override
+  public void dropResults(Element<F, ?> change) {
+    onSecond(change.with(new Update<>(null, null)));
+  }
+
+  @Override
   public void onSecond(Element<F, Update<T>> change) {
     TimedKey cursor = TimedKey.of(EntryKind.STATE, change.key().bytes(right.keyCodec()));
     long maxBytes = context.mayDefer() ? PAGE_BYTES : Long.MAX_VALUE;

@@ -123,6 +123,11 @@ public final class Tables {
       }
 
       @Override
+      public void dropResults(Element<K, ?> change) {
+        rows.row(change.key()).set(null, change);
+      }
+
+      @Override
       public void onSecond(Element<K, Update<T>> record) {
         R joined =
             joiner.apply(left.row(context, record.key()), Datum.valueOf(record.value().after()));

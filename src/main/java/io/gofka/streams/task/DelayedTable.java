@@ -177,7 +177,7 @@ final class DelayedTable<K, V> extends Lane {
    * Before the operator gets a record on its other input. If timestamps are out of order, the
    * change that has caused the record may still wait behind a later change, and must go first.
    */
-  void catchUpWith(Element<?, ?> record) {
+  void catchUpWith(Element<?, ?> record, boolean isGivenUp) {
     if (queue.isEmpty() || way.input().isLookup()) {
       return;
     }
@@ -191,19 +191,23 @@ final class DelayedTable<K, V> extends Lane {
     for (Unseen unseen = unseen(key);
         unseen != null && unseen.first() <= last;
         unseen = unseen(key)) {
-      show(Change.read(queue.get(unseen.first())), unseen.first());
+      show(Change.read(queue.get(unseen.first())), unseen.first(), isGivenUp);
     }
   }
 
-  private void show(Change change, long number) {
+  private void show(Change change, long number, boolean isGivenUp) {
     if (markSeen(change, number) && !way.input().isLookup()) {
-      stage.accept(
-          way.port(),
+      var record =
           new Element<>(
               Datum.stored(change.key(), table.view().keyCodec()),
               updateOf(change),
               change.timestampMs(),
-              change.headers()));
+              change.headers());
+      if (isGivenUp) {
+        stage.dropResults(record);
+      } else {
+        stage.accept(way.port(), record);
+      }
     }
   }
 
@@ -306,13 +310,13 @@ final class DelayedTable<K, V> extends Lane {
 
       @Override
       public void run() {
-        show(change, number);
+        stage.ifGivenUp(() -> show(change, number, false), () -> show(change, number, true));
+        show(change, number, false);
         queue.removeFirst();
       }
 
       @Override
       public void giveUp() {
-        markSeen(change, number);
         queue.removeFirst();
       }
 

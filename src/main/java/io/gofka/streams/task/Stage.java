@@ -21,6 +21,7 @@ import io.gofka.streams.state.TimedEntry;
 import io.gofka.streams.state.TimedState;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Partitioning;
+import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.StateSpec;
 import io.smallrye.mutiny.Uni;
 import java.nio.charset.StandardCharsets;
@@ -149,10 +150,28 @@ final class Stage implements OperatorContext {
     if (table != null && table.way.input().isLookup()) {
       return;
     }
-    for (int i = 0; i < delayed.size(); i++) {
-      delayed.get(i).catchUpWith(record);
+
+    if (!delayed.isEmpty()) {
+      if (isForeignKeyMessage()) {
+        task.beforeEssentialPart =
+            List.of(() -> catchUpWith(record, false), () -> catchUpWith(record, true));
+        ifGivenUp(() -> accept(port, record));
+      }
+      catchUpWith(record, false);
     }
     accept(port, record);
+  }
+
+  /** Only a request or an answer comes straight from an internal topic to a table's follower. */
+  private boolean isForeignKeyMessage() {
+    return task.stage.node.source().filter(Source::isInternal).isPresent()
+        && !delayed.get(0).way.input().isLookup();
+  }
+
+  private void catchUpWith(Element<?, ?> record, boolean isGivenUp) {
+    for (int i = 0; i < delayed.size(); i++) {
+      delayed.get(i).catchUpWith(record, isGivenUp);
+    }
   }
 
   @Override
@@ -189,6 +208,11 @@ final class Stage implements OperatorContext {
       operator.onRecord((Element<Object, Object>) record);
     }
     task.stage = caller;
+  }
+
+  @SuppressWarnings("unchecked") // The description has checked the types.
+  void dropResults(Element<?, ?> change) {
+    operator.dropResults((Element<Object, ?>) change);
   }
 
   void onSourceTime(long ofInputMs, boolean fromClock) {

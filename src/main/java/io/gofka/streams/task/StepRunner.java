@@ -17,6 +17,7 @@ import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.TaskId;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -24,6 +25,7 @@ import java.util.function.Predicate;
 /** Runs the steps of a task, undoes those that fail, and follows the failure policy. */
 final class StepRunner {
   private static final long NEVER = Long.MAX_VALUE;
+  private static final List<Runnable> NOTHING = List.of(() -> {});
 
   /**
    * A step that has been undone, and waits for its next try.
@@ -54,6 +56,7 @@ final class StepRunner {
     retries.remove(step.stage());
     task.step = step;
     task.essentialPart = null;
+    task.beforeEssentialPart = NOTHING;
     task.stage = step.stage();
     task.span = step.beginSpan();
     Span.Scope scope = task.span.enter();
@@ -186,19 +189,23 @@ final class StepRunner {
           .filter(source -> source.isInternal() && source.kind() == Source.Kind.TABLE)
           .isEmpty();
     }
-    for (Runnable alternative : task.essentialPart) {
-      for (Receivers receivers : Receivers.values()) {
-        if (tryEssentialPart(alternative, receivers)) {
-          return true;
+    // An operator that the failed step has not reached names its own alternatives during a try.
+    for (int i = 0; i < task.essentialPart.length; i++) {
+      for (Runnable before : task.beforeEssentialPart) {
+        for (Receivers receivers : Receivers.values()) {
+          if (tryEssentialPart(before, task.essentialPart[i], receivers)) {
+            return true;
+          }
         }
       }
     }
     return false;
   }
 
-  private boolean tryEssentialPart(Runnable part, Receivers receivers) {
+  private boolean tryEssentialPart(Runnable before, Runnable part, Receivers receivers) {
     task.receivers = receivers;
     try {
+      before.run();
       part.run();
       return true;
     } catch (StoreException | UnknownFormatException | OutOfMemoryError fatal) {

@@ -56,6 +56,9 @@ final class TaskContext {
   /** Of the step that runs, or {@code null}: see {@link Stage#ifGivenUp}. */
   Runnable[] essentialPart;
 
+  /** Alternatives that repeat the undone work on which the essential part relies. */
+  List<Runnable> beforeEssentialPart;
+
   /** Narrower than all only while the essential part runs. */
   Receivers receivers = Receivers.ALL;
 

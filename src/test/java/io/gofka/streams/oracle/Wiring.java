@@ -149,7 +149,11 @@ final class Wiring {
       case AGGREGATE_BY -> table(step, 0).aggregateBy(name, Values::key, TEXT, sum(value -> value));
       case FAILING_AGGREGATE_BY -> {
         skipFailures();
-        yield table(step, 0).aggregateBy(name, Values::key, TEXT, sum(Functions::requireGood));
+        // A skipped row is missing from the table before the aggregate, which no other step may
+        // share.
+        yield table(step, 0)
+            .repartition(name + "-rows")
+            .aggregateBy(name, Values::key, TEXT, sum(Functions::requireGood));
       }
       case JOIN_TABLES ->
           switch (step.type()) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
@@ -88,6 +89,52 @@ class JoinOrderTest {
     history(
         app -> join(moved(app.stream(ORDERS), "by"), app.table(PRICES)),
         (order, last) -> order.prices().get(named(order.value())));
+  }
+
+  private static boolean hasLowMaker(String price) {
+    return price != null && price.charAt(0) < '2';
+  }
+
+  private static String failingForLowMakers(String price, String maker) {
+    if (hasLowMaker(price)) {
+      throw new IllegalArgumentException(price);
+    }
+    return both(price, maker);
+  }
+
+  @Test
+  void skippedFailuresLeaveNoOutdatedRowInAJoinOfADelayedTable() {
+    SEEDS.forEach(
+        seed -> {
+          var trial =
+              new Trial(
+                  seed,
+                  app -> {
+                    app.onFailure(FailurePolicy.skip().retries(0));
+                    // Prices that name the maker 0 have no foreign key, and get no answer.
+                    var made =
+                        app.table(PRICES)
+                            .leftJoin(
+                                "made",
+                                app.table(MAKERS),
+                                price -> price.startsWith("0") ? null : named(price),
+                                JoinOrderTest::failingForLowMakers,
+                                TEXT);
+                    made.changes().map(change -> Long.parseLong("never a number"));
+                    join(app.stream(ORDERS), made).to(OUT);
+                  });
+          List<String> expected = new ArrayList<>();
+          for (int i = 0; i < 60; i++) {
+            trial.change(i, YESTERDAY_MS + trial.world.between(0, 60_000));
+          }
+          for (int key = 0; key < 8; key++) {
+            trial.send(ORDERS, "" + key, "o" + key, YESTERDAY_MS + 100_000);
+            String price = trial.prices.get("" + key);
+            expected.add(
+                both("o" + key, hasLowMaker(price) ? null : withMaker(price, trial.makers)));
+          }
+          trial.expectAmongFaults(expected);
+        });
   }
 
   @Test

@@ -25,7 +25,11 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
   /** From the type that was written. */
   private final Function<Descriptor, Parser<T>> parsers;
 
-  private ProtobufFormat(Function<Descriptor, Parser<T>> parsers) {
+  /** The name of the codec's message; empty if it reads any. */
+  private final Optional<String> ownName;
+
+  private ProtobufFormat(Optional<String> ownName, Function<Descriptor, Parser<T>> parsers) {
+    this.ownName = ownName;
     this.parsers = parsers;
   }
 
@@ -35,6 +39,7 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
     Descriptor own = example.getDescriptorForType();
     var parser = (Parser<T>) example.getParserForType();
     return new ProtobufFormat<>(
+        Optional.of(own.getName()),
         written -> {
           if (!written.getName().equals(own.getName())) {
             throw new IllegalArgumentException(
@@ -47,7 +52,7 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
 
   public static ProtobufFormat<DynamicMessage> dynamic() {
     return new ProtobufFormat<>(
-        written -> DynamicMessage.getDefaultInstance(written).getParserForType());
+        Optional.empty(), written -> DynamicMessage.getDefaultInstance(written).getParserForType());
   }
 
   @Override
@@ -67,7 +72,15 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
 
   @Override
   public SchemaText text(Descriptor schema) {
-    return text(schema.getFile(), new HashMap<>());
+    SchemaText usual = text(schema.getFile(), new HashMap<>());
+    // Written-out entries leave no doubt about the indexes.
+    return MessageIndexes.isBehindMap(schema)
+        ? new SchemaText(
+            type(),
+            ProtobufSchema.textWithEntries(schema.getFile()),
+            usual.imports(),
+            Optional.of(usual.text()))
+        : usual;
   }
 
   private static SchemaText text(FileDescriptor file, Map<String, SchemaText> known) {
@@ -95,13 +108,16 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
     if (!isOwn) {
       text(own).requireToBeReadBy(registered);
     }
+    var schema = (ProtobufSchema) registered;
     Descriptor type =
-        find(((ProtobufSchema) registered).file().getMessageTypes(), own.getFullName())
+        find(schema.file().getMessageTypes(), own.getFullName())
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
                         "the latest version has no message " + own.getFullName()));
-    byte[] indexes = MessageIndexes.of(type);
+    // A key keeps the bytes that release 0.2.0 gave it, and so its partition and its state.
+    byte[] indexes =
+        schema.isLegacy() ? MessageIndexes.countingEntries(type) : schema.indexes().of(type);
     return message ->
         ByteBuffer.allocate(indexes.length + message.length).put(indexes).put(message).array();
   }
@@ -118,9 +134,9 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
 
   @Override
   public Function<byte[], T> reader(ParsedSchema writer) {
-    FileDescriptor file = ((ProtobufSchema) writer).file();
+    MessageIndexes indexes = ((ProtobufSchema) writer).indexes();
     return bytes -> {
-      MessageIndexes.Found found = MessageIndexes.read(file, bytes, WireFormat.PAYLOAD_OFFSET);
+      MessageIndexes.Found found = messageIn(indexes, bytes, WireFormat.PAYLOAD_OFFSET);
       try {
         return parsers
             .apply(found.type())
@@ -131,5 +147,16 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
             failure);
       }
     };
+  }
+
+  /** Where the indexes are ambiguous, the application has chosen by its codec's type. */
+  private MessageIndexes.Found messageIn(MessageIndexes indexes, byte[] bytes, int offset) {
+    List<MessageIndexes.Found> likely = indexes.likely(bytes, offset);
+    return likely.size() == 1
+        ? likely.get(0)
+        : likely.stream()
+            .filter(found -> ownName.equals(Optional.of(found.type().getName())))
+            .findFirst()
+            .orElseGet(() -> indexes.read(bytes, offset));
   }
 }

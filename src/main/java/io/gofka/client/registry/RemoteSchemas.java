@@ -147,6 +147,17 @@ final class RemoteSchemas implements Schemas {
                       .lookup(subject, schema, false, false)
                       .recover(
                           failure ->
+                              registerIn.isEmpty()
+                                      && text.alternative().isPresent()
+                                      && hasCode(failure, NOT_FOUND)
+                                  ? registry.lookup(
+                                      subject,
+                                      schema.withText(text.alternative().get()),
+                                      false,
+                                      false)
+                                  : Future.failedFuture(failure))
+                      .recover(
+                          failure ->
                               registerIn.isPresent() && hasCode(failure, NOT_FOUND)
                                   ? registry.register(
                                       registerIn.get(),

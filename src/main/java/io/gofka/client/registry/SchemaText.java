@@ -7,14 +7,21 @@ import io.gofka.schema.language.SchemaSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * A codec's own schema.
  *
  * @param imports by their names, which are their subjects too; in the order of the text
+ * @param alternative another spelling, which a codec that doesn't register looks up second
  */
-public record SchemaText(SchemaType type, String text, Map<String, SchemaText> imports) {
+public record SchemaText(
+    SchemaType type, String text, Map<String, SchemaText> imports, Optional<String> alternative) {
+  SchemaText(SchemaType type, String text, Map<String, SchemaText> imports) {
+    this(type, text, imports, Optional.empty());
+  }
+
   SchemaSource source() {
     Set<SchemaSource.Named> all = new LinkedHashSet<>();
     addImportsTo(all);

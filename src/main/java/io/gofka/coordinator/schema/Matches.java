@@ -4,6 +4,8 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
+import io.gofka.schema.language.Match;
+import io.gofka.schema.language.Normalization;
 import io.gofka.schema.language.ParsedSchema;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +29,7 @@ final class Matches {
 
   private final Subjects subjects;
   private final Sources sources;
+  private final Normalization normalization;
   private final Form usualForm;
   private final Supplier<ParsedSchema> parsed;
   private final Map<Form, String> wantedTexts = new EnumMap<>(Form.class);
@@ -35,10 +38,15 @@ final class Matches {
    * @param parsed the client's schema; the schemas in all calls differ from it only in metadata and
    *     rules
    */
-  Matches(Subjects subjects, Sources sources, boolean normalize, Supplier<ParsedSchema> parsed) {
+  Matches(
+      Subjects subjects,
+      Sources sources,
+      Normalization normalization,
+      Supplier<ParsedSchema> parsed) {
     this.subjects = subjects;
     this.sources = sources;
-    this.usualForm = normalize ? Form.NORMALIZED : Form.CANONICAL;
+    this.normalization = normalization;
+    this.usualForm = normalization == Normalization.NONE ? Form.CANONICAL : Form.NORMALIZED;
     this.parsed = parsed;
   }
 
@@ -48,9 +56,13 @@ final class Matches {
     Collections.reverse(candidates);
     candidates.removeIf(
         each -> each.schema().type() != wanted.type() || !Contracts.match(wanted, each));
+    // Normalization can change the message indexes that the client writes, even for an equal text.
+    boolean textDecides =
+        wanted.type() != SchemaType.PROTOBUF || normalization != Normalization.REQUESTED;
     try {
-      return first(candidates, each -> each.schema().withoutStoredGuid().equals(wanted))
-          .or(() -> first(candidates, each -> isSame(wanted, each)))
+      return first(
+              candidates, each -> textDecides && each.schema().withoutStoredGuid().equals(wanted))
+          .or(() -> closest(wanted, candidates))
           .or(() -> first(candidates, each -> isWrittenOut(wanted, each)));
     } catch (RegistryException invalid) {
       // Another registry may have accepted it.
@@ -64,11 +76,32 @@ final class Matches {
     return versions.stream().filter(test).findFirst();
   }
 
+  private Optional<Version> closest(Schema wanted, List<Version> versions) {
+    Map<Match, Version> found = new EnumMap<>(Match.class);
+    for (int i = 0; i < versions.size() && !found.containsKey(Match.SAME); i++) {
+      found.putIfAbsent(match(wanted, versions.get(i)), versions.get(i));
+    }
+    return found.keySet().stream().filter(Match::isFound).findFirst().map(found::get);
+  }
+
+  /** A version that {@link #find} passes over because of its message indexes. */
+  Optional<Version> withOtherIndexes(Schema wanted, List<Version> versions) {
+    return first(versions, each -> match(wanted, each) == Match.OTHER_INDEXES);
+  }
+
   boolean isSame(Schema wanted, Version stored) {
-    return stored.schema().type() == wanted.type()
-        && Set.copyOf(stored.schema().references()).equals(Set.copyOf(wanted.references()))
-        && Contracts.match(wanted, stored)
-        && hasText(stored, usualForm);
+    return match(wanted, stored).isFound();
+  }
+
+  private Match match(Schema wanted, Version stored) {
+    boolean isCandidate =
+        stored.schema().type() == wanted.type()
+            && Set.copyOf(stored.schema().references()).equals(Set.copyOf(wanted.references()))
+            && Contracts.match(wanted, stored)
+            && hasText(stored, usualForm);
+    return isCandidate
+        ? parsed.get().match(() -> sources.parse(stored.schema()), normalization)
+        : Match.NONE;
   }
 
   private boolean isWrittenOut(Schema wanted, Version stored) {
@@ -105,8 +138,7 @@ final class Matches {
 
   private String text(ParsedSchema schema, Form form) {
     return switch (form) {
-      case CANONICAL -> schema.canonical();
-      case NORMALIZED -> schema.normalized();
+      case CANONICAL, NORMALIZED -> schema.outline(normalization);
       case RESOLVED ->
           sources.parse(Schema.of(SchemaType.AVRO, schema.resolved(), List.of())).normalized();
     };

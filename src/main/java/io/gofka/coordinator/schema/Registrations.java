@@ -16,6 +16,7 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
+import io.gofka.schema.language.Normalization;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaLimits;
 import io.gofka.schema.language.SchemaSource;
@@ -41,6 +42,7 @@ final class Registrations {
   private final SubjectPolicy policy;
   private final Matches matches;
   private final boolean normalize;
+  private final Normalization normalization;
   private final Schema given;
   private Optional<ParsedSchema> parsed = Optional.empty();
 
@@ -57,7 +59,9 @@ final class Registrations {
     this.subject = subject;
     this.policy = SubjectPolicy.of(queries.config(Optional.of(subject), true));
     this.normalize = normalize || policy.normalize();
-    this.matches = new Matches(subjects, sources, this.normalize, this::parsed);
+    Normalization configured = policy.normalize() ? Normalization.CONFIGURED : Normalization.NONE;
+    this.normalization = normalize ? Normalization.REQUESTED : configured;
+    this.matches = new Matches(subjects, sources, normalization, this::parsed);
     this.given = checked(schema);
   }
 
@@ -90,7 +94,20 @@ final class Registrations {
     return matches
         .find(given, versions)
         .or(() -> matches.find(completed(), versions))
-        .orElseThrow(() -> refusal(SCHEMA_NOT_FOUND, "Schema not found in subject '%s'.", subject));
+        .orElseThrow(() -> notFound(versions));
+  }
+
+  private RegistryException notFound(List<Version> versions) {
+    String hint =
+        matches
+            .withOtherIndexes(given, versions)
+            .map(
+                other ->
+                    " Version "
+                        + other.version()
+                        + " is the same file, but spells a map in another way, so its nested messages have other indexes. Register this form too, or set use.latest.version in the serializer.")
+            .orElse("");
+    return refusal(SCHEMA_NOT_FOUND, "Schema not found in subject '%s'.%s", subject, hint);
   }
 
   Decision<Version> register(OptionalInt id, OptionalInt version) {
@@ -229,6 +246,12 @@ final class Registrations {
     Optional<Integer> held =
         subjects
             .idOf(schema)
+            .or(
+                () ->
+                    parsed()
+                        .legacyText(normalization)
+                        .map(schema::withText)
+                        .flatMap(subjects::idOf))
             .or(() -> normalize ? Optional.empty() : subjects.idOf(schema.withText(given.text())));
     if (held.isEmpty() && subjects.known().highest() == Integer.MAX_VALUE) {
       throw refusal(NOT_PERMITTED, "The highest id is in use. Only IMPORT can give lower ones.");
@@ -352,7 +375,7 @@ final class Registrations {
   }
 
   private String text(ParsedSchema schema) {
-    return normalize ? schema.normalized() : schema.canonical();
+    return schema.toStore(normalization);
   }
 
   private ParsedSchema parsed() {

@@ -2,6 +2,7 @@ package io.gofka.schema.language;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A valid schema with all that it refers to. Immutable. Its methods do no I/O, but may compute for
@@ -16,6 +17,29 @@ public interface ParsedSchema {
 
   /** Also the same where only an order or a spelling differs that has no meaning. */
   String normalized();
+
+  /** The text of a new version. */
+  default String toStore(Normalization normalization) {
+    return normalization == Normalization.NONE ? canonical() : normalized();
+  }
+
+  /** That text in the layout of release 0.2.0, for a language whose layout has changed. */
+  default Optional<String> legacyText(Normalization normalization) {
+    return Optional.empty();
+  }
+
+  /** A text that is equal for all schemas that {@link #match} in any way. */
+  default String outline(Normalization normalization) {
+    return toStore(normalization);
+  }
+
+  /**
+   * Compares this schema, which a client has given, with a stored schema of an equal {@link
+   * #outline}.
+   */
+  default Match match(Supplier<ParsedSchema> stored, Normalization normalization) {
+    return Match.SAME;
+  }
 
   /** For format=serialized: Protobuf's descriptor in base64. Other languages have only a text. */
   default String serialized() {

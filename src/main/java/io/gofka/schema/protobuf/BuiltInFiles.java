@@ -8,11 +8,13 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DurationProto;
 import com.google.protobuf.EmptyProto;
 import com.google.protobuf.FieldMaskProto;
+import com.google.protobuf.JavaFeaturesProto;
 import com.google.protobuf.SourceContextProto;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
+import com.google.protobuf.compiler.PluginProtos;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,8 @@ final class BuiltInFiles {
               DurationProto.getDescriptor(),
               EmptyProto.getDescriptor(),
               FieldMaskProto.getDescriptor(),
+              JavaFeaturesProto.getDescriptor(),
+              PluginProtos.getDescriptor(),
               SourceContextProto.getDescriptor(),
               StructProto.getDescriptor(),
               TimestampProto.getDescriptor(),

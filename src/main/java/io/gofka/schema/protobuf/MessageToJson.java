@@ -54,6 +54,24 @@ final class MessageToJson {
     }
   }
 
+  /** Whether the payload is a valid message of this type, without unknown fields at any level. */
+  static boolean knowsAllFields(Symbols symbols, Descriptor type, ByteString payload) {
+    try {
+      return !hasUnknownFields(new MessageToJson(symbols).parse(type, payload, 0));
+    } catch (IOException | IllegalArgumentException misfit) {
+      return false;
+    }
+  }
+
+  private static boolean hasUnknownFields(Object value) {
+    if (value instanceof Message message) {
+      return message.getUnknownFields().getSerializedSize() > 0
+          || message.getAllFields().values().stream().anyMatch(MessageToJson::hasUnknownFields);
+    }
+    return value instanceof List<?> items
+        && items.stream().anyMatch(MessageToJson::hasUnknownFields);
+  }
+
   private Message parse(Descriptor type, ByteString payload, int depth) throws IOException {
     memory.takeBytes(payload.size());
     measure(type, payload.newCodedInput(), depth);

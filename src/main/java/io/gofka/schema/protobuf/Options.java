@@ -7,6 +7,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import com.google.protobuf.TypeRegistry;
 import com.squareup.wire.schema.internal.parser.OptionElement;
 import io.gofka.schema.language.SchemaLimits;
 import java.io.IOException;
@@ -16,12 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Options between .proto text and descriptors, by way of Protobuf's text format. */
 final class Options {
   private static final TextFormat.Printer PRINTER =
       TextFormat.printer().escapingNonAscii(false).emittingSingleLine(true);
+
+  private static final Pattern TYPE_URL_END = Pattern.compile("/[\\w.]++]: ");
 
   private Options() {}
 
@@ -48,7 +52,14 @@ final class Options {
       }
       try {
         DynamicMessage.Builder one = DynamicMessage.newBuilder(target.getDescriptorForType());
-        TextFormat.merge(text(option, resolve, 0), symbols.extensions, one);
+        String text = text(option, resolve, 0);
+        TextFormat.Parser.newBuilder()
+            .setTypeRegistry(
+                TYPE_URL_END.matcher(text).find()
+                    ? symbols.types()
+                    : TypeRegistry.getEmptyTypeRegistry())
+            .build()
+            .merge(text, symbols.extensions, one);
         target.mergeFrom(one.buildPartial().toByteString());
       } catch (IOException | RuntimeException invalid) {
         throw new IllegalArgumentException(
@@ -90,6 +101,9 @@ final class Options {
   }
 
   private static String key(String key, Function<String, String> resolve) {
+    if (key.contains(OptionSpelling.SLASH)) {
+      return key.replace(OptionSpelling.SLASH, "/");
+    }
     return key.startsWith("[")
         ? "[" + resolve.apply(key.substring(1, key.length() - 1)) + "]"
         : key;

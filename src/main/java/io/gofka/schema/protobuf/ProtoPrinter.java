@@ -41,27 +41,52 @@ final class ProtoPrinter {
           "enum extend extensions group map message oneof option optional repeated required reserved stream"
               .split(" "));
 
+  private enum Order {
+    /** As in the descriptor. */
+    DECLARED,
+    /** Everything is sorted, except the messages and the places of maps among them. */
+    SORTED,
+    /** Sorted, with all maps before the nested messages. */
+    MAPS_FIRST
+  }
+
   private final FileDescriptor file;
   private final Symbols symbols;
-  private final boolean sorts;
+  private final MapForm form;
+  private final Order order;
   private final boolean proto3;
   private final StringBuilder out = new StringBuilder();
+  private final Set<Descriptor> withPrintedMap = new HashSet<>();
   private int depth;
 
-  private ProtoPrinter(FileDescriptor file, Symbols symbols, boolean sorts) {
+  private ProtoPrinter(FileDescriptor file, Symbols symbols, MapForm form, Order order) {
     this.file = file;
     this.symbols = symbols;
-    this.sorts = sorts;
+    this.form = form;
+    this.order = order;
     proto3 = file.toProto().getSyntax().equals("proto3");
   }
 
-  static String canonical(FileDescriptor file, Symbols symbols) {
-    return new ProtoPrinter(file, symbols, false).file();
+  static String canonical(FileDescriptor file, Symbols symbols, MapForm form) {
+    return new ProtoPrinter(file, symbols, form, Order.DECLARED).file();
   }
 
-  /** With all in one order, but for the messages. */
   static String normalized(FileDescriptor file, Symbols symbols) {
-    return new ProtoPrinter(file, symbols, true).file();
+    return new ProtoPrinter(file, symbols, MapForm.FOLDED, Order.SORTED).file();
+  }
+
+  /** Only for comparisons: other registries move maps and oneofs when they store a text. */
+  static String outline(FileDescriptor file, Symbols symbols) {
+    return new ProtoPrinter(file, symbols, MapForm.FOLDED, Order.MAPS_FIRST).file();
+  }
+
+  /**
+   * A printed text as release 0.2.0 laid it out: without the empty line before a message that is
+   * nested behind a {@code map<…>}. That release folded written-out entries, so the empty line
+   * shows that a stored text has the form in which it was registered.
+   */
+  static String inLegacyLayout(String printed) {
+    return printed.replace("\n\n ", "\n ");
   }
 
   /** Of a field that is no scalar. */
@@ -100,6 +125,9 @@ final class ProtoPrinter {
   }
 
   private void message(Descriptor message) {
+    if (withPrintedMap.contains(message.getContainingType())) {
+      gap(); // See inLegacyLayout.
+    }
     block("message " + message.getName(), () -> body(message));
   }
 
@@ -113,13 +141,16 @@ final class ProtoPrinter {
         proto.getReservedNameList());
     Set<Descriptor> inline = new HashSet<>();
     message.getFields().stream()
-        .filter(ProtoPrinter::declaresItsType)
+        .filter(this::declaresItsType)
         .forEach(field -> inline.add(field.getMessageType()));
     Deque<Descriptor> nested = new ArrayDeque<>(message.getNestedTypes());
+    if (order == Order.MAPS_FIRST) {
+      nested.removeAll(inline);
+    }
     Consumer<FieldDescriptor> makeRoom =
         field -> {
           // A map or a group takes the next index among the nested messages.
-          while (declaresItsType(field) && !nested.isEmpty()) {
+          while (order != Order.MAPS_FIRST && declaresItsType(field) && !nested.isEmpty()) {
             Descriptor next = nested.remove();
             if (inline.contains(next)) {
               break;
@@ -156,8 +187,12 @@ final class ProtoPrinter {
     extensions(message.getExtensions(), name);
   }
 
-  private static boolean declaresItsType(FieldDescriptor field) {
-    return field.isMapField() || field.getType() == FieldDescriptor.Type.GROUP;
+  private boolean isFolded(FieldDescriptor field) {
+    return field.isMapField() && !form.writesOut(field.getMessageType());
+  }
+
+  private boolean declaresItsType(FieldDescriptor field) {
+    return isFolded(field) || field.getType() == FieldDescriptor.Type.GROUP;
   }
 
   private void field(FieldDescriptor field, String scope) {
@@ -170,7 +205,8 @@ final class ProtoPrinter {
     }
     options.addAll(Options.print(field.toProto().getOptions(), field.getFullName(), symbols));
     String end = " = " + field.getNumber() + brackets(options);
-    if (field.isMapField()) {
+    if (isFolded(field)) {
+      withPrintedMap.add(field.getContainingType());
       Descriptor entry = field.getMessageType();
       line(
           "map<%s, %s> %s%s;"
@@ -247,7 +283,8 @@ final class ProtoPrinter {
   }
 
   private void extensions(List<FieldDescriptor> fields, String scope) {
-    Map<String, List<FieldDescriptor>> byType = sorts ? new TreeMap<>() : new LinkedHashMap<>();
+    Map<String, List<FieldDescriptor>> byType =
+        order == Order.DECLARED ? new LinkedHashMap<>() : new TreeMap<>();
     for (FieldDescriptor field : ordered(fields, FieldDescriptor::getNumber)) {
       byType
           .computeIfAbsent(name(field.getContainingType(), scope), type -> new ArrayList<>())
@@ -306,7 +343,9 @@ final class ProtoPrinter {
   }
 
   private <T, K extends Comparable<K>> List<T> ordered(List<T> items, Function<T, K> key) {
-    return sorts ? items.stream().sorted(Comparator.comparing(key)).toList() : items;
+    return order == Order.DECLARED
+        ? items
+        : items.stream().sorted(Comparator.comparing(key)).toList();
   }
 
   private void block(String head, Runnable content) {

@@ -293,6 +293,7 @@ final class ProtoReader {
       type = Symbols.camelCase("_" + element.getName()) + "Entry";
       DescriptorProto.Builder entry = message.addNestedTypeBuilder().setName(type);
       entry.getOptionsBuilder().setMapEntry(true);
+      symbols.foldedEntries.add(scope + "." + type);
       setType(
           declare(entry.addFieldBuilder(), "key", 1, null), types[0].strip(), scope + "." + type);
       setType(

@@ -30,6 +30,7 @@ final class ProtoScanner {
 
   private final String text;
   private final StringBuilder out = new StringBuilder();
+  private final OptionSpelling options = new OptionSpelling();
   private int at;
 
   private ProtoScanner(String text) {
@@ -38,7 +39,10 @@ final class ProtoScanner {
 
   /** In the result, each character is one byte of UTF-8, as the escapes in strings are. */
   static String prepare(String text) {
-    return new ProtoScanner(asBytes(text.startsWith("\uFEFF") ? text.substring(1) : text)).scan();
+    String bytes = asBytes(text.startsWith("\uFEFF") ? text.substring(1) : text);
+    // In a text with line feeds, protoc doesn't end a comment at a carriage return.
+    return new ProtoScanner(bytes.strip().contains("\n") ? bytes : bytes.replace('\r', '\n'))
+        .scan();
   }
 
   /** Of a string that Wire has read from prepared text. */
@@ -67,12 +71,14 @@ final class ProtoScanner {
         blank(end + 2);
       } else if (c == '"' || c == '\'') {
         string(c);
+        options.onString();
       } else if (word.region(at, text.length()).lookingAt()) {
         require(word.end() - at <= MAX_NAME_LENGTH, "a name is longer than " + MAX_NAME_LENGTH);
         require(
             depth > 0 || !statement.isEmpty() || !word.group().equals("edition"),
             Validity.NO_EDITIONS);
         statement.add(word.group());
+        options.onWord();
         out.append(decimal(word.group()));
         at = word.end();
       } else {
@@ -91,7 +97,7 @@ final class ProtoScanner {
         if ("{};".indexOf(c) >= 0) {
           statement.clear();
         }
-        out.append(c == '\f' || c == 0x0b ? ' ' : c);
+        out.append(options.respell(c == '\f' || c == 0x0b ? ' ' : c));
         at++;
       }
     }

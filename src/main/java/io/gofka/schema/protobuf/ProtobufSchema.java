@@ -3,6 +3,8 @@ package io.gofka.schema.protobuf;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.gofka.schema.language.Match;
+import io.gofka.schema.language.Normalization;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaLimits;
 import io.gofka.schema.language.SchemaSource;
@@ -11,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A schema that was given as .proto text, or as a FileDescriptorProto in base64. */
@@ -18,9 +21,24 @@ public final class ProtobufSchema implements ParsedSchema {
   /** A registry knows no name of the file, but its serialized form needs one. */
   private static final String FILE_NAME = "default";
 
+  /** What the given text tells about who wrote it. */
+  private enum Origin {
+    /** The canonical text. */
+    GOFKA,
+    /** Release 0.2.0 stored it, with a message behind a map that may have been written out. */
+    LEGACY,
+    /** A descriptor with all JSON names, whose client may count entries or not. */
+    FULL_DESCRIPTOR,
+    /** A person, a client or another registry. */
+    OTHER
+  }
+
   private final Symbols symbols = Symbols.withConfluentOptions();
   private final FileDescriptor file;
   private final String canonical;
+  private final MapForm form = entry -> !symbols.foldedEntries.contains(entry.getFullName());
+  private final MessageIndexes indexes;
+  private final Origin origin;
 
   /**
    * @throws IllegalArgumentException with the place and the cause
@@ -39,15 +57,37 @@ public final class ProtobufSchema implements ParsedSchema {
       }
     }
     FileDescriptor given = read(FILE_NAME, source.text(), imports);
-    canonical = ProtoPrinter.canonical(given, symbols);
+    boolean isText = isText(source.text());
+    canonical = ProtoPrinter.canonical(given, symbols, isText ? form : MapForm.ofDescriptor(given));
     // The canonical text is what gets stored, so it must be readable, and it alone counts.
     SchemaLimits.check("Its canonical text", canonical);
     file = canonical.equals(source.text()) ? given : read(FILE_NAME, canonical, imports);
+    indexes = new MessageIndexes(fileOfRecords(), symbols, form);
+    if (canonical.equals(source.text())) {
+      origin = Origin.GOFKA;
+    } else if (ProtoPrinter.inLegacyLayout(canonical).equals(source.text())) {
+      origin = Origin.LEGACY;
+    } else {
+      origin = !isText && MapForm.hasAllJsonNames(given) ? Origin.FULL_DESCRIPTOR : Origin.OTHER;
+    }
+  }
+
+  /** For Confluent's clients, a file with only a public import stands for the imported file. */
+  private FileDescriptor fileOfRecords() {
+    return file.getMessageTypes().isEmpty()
+            && file.getEnumTypes().isEmpty()
+            && file.getPublicDependencies().size() == 1
+        ? file.getPublicDependencies().get(0)
+        : file;
+  }
+
+  private static boolean isText(String schema) {
+    return schema.contains(";") || schema.contains("{");
   }
 
   private FileDescriptor read(String name, String text, Map<String, FileDescriptor> imports) {
     ProtoReader reader = new ProtoReader(name, imports, symbols);
-    return text.contains(";") || text.contains("{") ? reader.text(text) : reader.base64(text);
+    return isText(text) ? reader.text(text) : reader.base64(text);
   }
 
   /**
@@ -56,10 +96,19 @@ public final class ProtobufSchema implements ParsedSchema {
    * @throws IllegalArgumentException when it has an edition, or is too large
    */
   public static String textOf(FileDescriptor file) {
+    return textOf(file, MapForm.FOLDED);
+  }
+
+  private static String textOf(FileDescriptor file, MapForm form) {
     Validity.checkSyntax(file.toProto());
     Symbols symbols = Symbols.withConfluentOptions();
     symbols.add(file);
-    return ProtoPrinter.canonical(file, symbols);
+    return ProtoPrinter.canonical(file, symbols, form);
+  }
+
+  /** Like {@link #textOf}, with the entries of maps written out. */
+  public static String textWithEntries(FileDescriptor file) {
+    return textOf(file, MapForm.WRITTEN_OUT);
   }
 
   /** Whether a schema may import this file without a reference. */
@@ -69,6 +118,15 @@ public final class ProtobufSchema implements ParsedSchema {
 
   public FileDescriptor file() {
     return file;
+  }
+
+  public MessageIndexes indexes() {
+    return indexes;
+  }
+
+  /** Whether release 0.2.0 stored this text, and it has a message behind a map. */
+  public boolean isLegacy() {
+    return origin == Origin.LEGACY;
   }
 
   @Override
@@ -82,13 +140,58 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   @Override
+  public String outline(Normalization normalization) {
+    return ProtoPrinter.outline(file, symbols);
+  }
+
+  @Override
+  public String toStore(Normalization normalization) {
+    // A client that hasn't asked for normalization goes on counting as its own text does.
+    boolean changesIndexes = !form.indexes(file).equals(MapForm.FOLDED.indexes(file));
+    return normalization == Normalization.CONFIGURED && changesIndexes
+        ? canonical
+        : ParsedSchema.super.toStore(normalization);
+  }
+
+  @Override
+  public Optional<String> legacyText(Normalization normalization) {
+    return Optional.of(ProtoPrinter.inLegacyLayout(toStore(normalization)));
+  }
+
+  @Override
+  public Match match(Supplier<ParsedSchema> stored, Normalization normalization) {
+    ProtobufSchema other = (ProtobufSchema) stored.get();
+    boolean isOurLayout = other.origin == Origin.GOFKA || other.origin == Origin.LEGACY;
+    if (isOurLayout && !folded(normalization).equals(other.folded(normalization))) {
+      return Match.NONE;
+    }
+    MapForm counting = normalization == Normalization.REQUESTED ? MapForm.FOLDED : form;
+    if (counting.indexes(file).equals(other.form.indexes(other.file))) {
+      return toStore(normalization).equals(other.toStore(normalization))
+          ? Match.SAME
+          : Match.EQUIVALENT;
+    }
+    return other.isLegacy()
+            || origin == Origin.FULL_DESCRIPTOR
+            || normalization == Normalization.CONFIGURED
+        ? Match.TOLERATED
+        : Match.OTHER_INDEXES;
+  }
+
+  private String folded(Normalization normalization) {
+    return normalization == Normalization.NONE
+        ? ProtoPrinter.canonical(file, symbols, MapForm.FOLDED)
+        : normalized();
+  }
+
+  @Override
   public String serialized() {
     return Base64.getEncoder().encodeToString(file.toProto().toByteArray());
   }
 
   @Override
   public Optional<String> name() {
-    return file.getMessageTypes().stream().findFirst().map(Descriptor::getFullName);
+    return fileOfRecords().getMessageTypes().stream().findFirst().map(Descriptor::getFullName);
   }
 
   @Override
@@ -100,29 +203,27 @@ public final class ProtobufSchema implements ParsedSchema {
 
   @Override
   public byte[] toJson(byte[] bytes, int payloadOffset) {
-    MessageIndexes.Found found = MessageIndexes.read(file, bytes, payloadOffset);
-    return MessageToJson.convert(
-        symbols,
-        found.type(),
-        ByteString.copyFrom(bytes, found.offset(), bytes.length - found.offset()));
+    MessageIndexes.Found found = indexes.read(bytes, payloadOffset);
+    return MessageToJson.convert(symbols, found.type(), found.in(bytes));
   }
 
   @Override
   public Optional<String> messageIn(byte[] bytes, int payloadOffset) {
-    return Optional.of(MessageIndexes.read(file, bytes, payloadOffset).type().getFullName());
+    return Optional.of(indexes.read(bytes, payloadOffset).type().getFullName());
   }
 
   @Override
   public byte[] fromJson(byte[] json, Optional<String> message) {
     Descriptor type = message(message.or(this::name).orElse(""));
-    return ByteString.copyFrom(MessageIndexes.of(type))
+    return ByteString.copyFrom(indexes.of(type))
         .concat(JsonToMessage.convert(symbols, type, json))
         .toByteArray();
   }
 
   private Descriptor message(String name) {
-    List<Descriptor> all = Symbols.messages(file).stream().filter(Symbols::isDeclared).toList();
-    return Stream.of(name, Symbols.join(file.getPackage(), name))
+    List<Descriptor> all =
+        Symbols.messages(fileOfRecords()).stream().filter(Symbols::isDeclared).toList();
+    return Stream.of(name, Symbols.join(fileOfRecords().getPackage(), name))
         .flatMap(full -> all.stream().filter(type -> type.getFullName().equals(full)))
         .findFirst()
         .orElseThrow(

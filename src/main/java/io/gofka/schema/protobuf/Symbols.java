@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.ExtensionRegistry;
+import com.google.protobuf.TypeRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,12 @@ final class Symbols {
   private final Map<String, Map<Integer, FieldDescriptor>> extensionsByType = new HashMap<>();
   final ExtensionRegistry extensions = ExtensionRegistry.newInstance();
 
+  /** The full names of the entries that a text has declared by {@code map<…>}. */
+  final Set<String> foldedEntries = new HashSet<>();
+
+  /** Null until an option needs it. */
+  private TypeRegistry types;
+
   /** Confluent's tools write these options without their import. */
   static Symbols withConfluentOptions() {
     Symbols symbols = new Symbols();
@@ -42,6 +49,7 @@ final class Symbols {
     if (!files.add(file)) {
       return;
     }
+    types = null;
     file.getDependencies().forEach(this::add);
     for (String name = file.getPackage(); !name.isEmpty(); name = parent(name)) {
       byName.putIfAbsent(name, file);
@@ -63,6 +71,21 @@ final class Symbols {
 
   Map<Integer, FieldDescriptor> extensionsOf(Descriptor type) {
     return extensionsByType.getOrDefault(type.getFullName(), Map.of());
+  }
+
+  /** For an Any in an option, while a file is read. */
+  TypeRegistry types() {
+    if (types == null) {
+      types =
+          TypeRegistry.newBuilder()
+              .add(
+                  byName.values().stream()
+                      .filter(Descriptor.class::isInstance)
+                      .map(Descriptor.class::cast)
+                      .toList())
+              .build();
+    }
+    return types;
   }
 
   <T> Optional<T> find(String fullName, Class<T> kind) {

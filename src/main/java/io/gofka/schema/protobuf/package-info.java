@@ -5,7 +5,8 @@
  * descriptors of that, and {@code Validity} checks them. {@code ProtoPrinter} writes descriptors as
  * the canonical text. {@code Symbols}, {@code Options} and {@code BuiltInFiles} serve both ways.
  * {@code Evolution} has the rules of compatibility. A payload begins with {@link
- * io.gofka.schema.protobuf.MessageIndexes}; {@code MessageToJson} and {@code JsonToMessage} convert
- * the rest, with the forms of {@code WellKnown} and within a {@code MemoryBudget}.
+ * io.gofka.schema.protobuf.MessageIndexes}, which depend on the {@code MapForm}; {@code
+ * MessageToJson} and {@code JsonToMessage} convert the rest, with the forms of {@code WellKnown}
+ * and within a {@code MemoryBudget}.
  */
 package io.gofka.schema.protobuf;

@@ -132,14 +132,11 @@ class ProtobufJsonTest {
   void indexesNameTheMessageAsEachClientWritesThem() {
     assertArrayEquals(hex("00"), payload(SCHEMA, "{}"));
     assertArrayEquals(hex("0202"), payload(SCHEMA, "{}", "p.Node"));
-    assertArrayEquals(hex("040002"), payload(SCHEMA, "{}", "All.Inner"));
+    assertArrayEquals(hex("040000"), payload(SCHEMA, "{}", "All.Inner"));
     Map.of("0200", "All", "040002", "Inner", "040000", "Inner", "0101", "Node", "020001", "Inner")
         .forEach(
             (bytes, name) ->
-                assertEquals(
-                    name,
-                    MessageIndexes.read(SCHEMA.file(), hex(bytes), 0).type().getName(),
-                    bytes));
+                assertEquals(name, SCHEMA.indexes().read(hex(bytes), 0).type().getName(), bytes));
     assertRefused("indexes [5]", () -> json(SCHEMA, hex("020a")));
     assertRefused("doesn't begin with the indexes", () -> json(SCHEMA, hex("")));
   }

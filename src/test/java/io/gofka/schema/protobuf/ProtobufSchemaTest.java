@@ -47,6 +47,7 @@ class ProtobufSchemaTest {
         }
         optional State state = 5;
         repeated google.protobuf.Timestamp times = 6;
+
         message Note {
         }
       }
@@ -152,12 +153,8 @@ class ProtobufSchemaTest {
   }
 
   @Test
-  void mapThatIsSpelledAsItsEntriesIsAMap() {
-    assertEquals(
-        proto3("message A { map<string, int32> m = 1; }").canonical(),
-        proto3(
-                "message A { repeated MEntry m = 1; message MEntry { option map_entry = true; string key = 1; int32 value = 2; } }")
-            .canonical());
+  void normalizationFoldsWrittenOutEntries() {
+    assertEquals(parse(OrderFile.WITH_MAP).normalized(), parse(OrderFile.FROM_JAVA).normalized());
   }
 
   @Test
@@ -217,5 +214,46 @@ class ProtobufSchemaTest {
         "its own statement", "message A { extensions 1, 2 [verification = UNVERIFIED]; }");
     assertInvalid("a file twice", "import 'google/protobuf/any.proto';".repeat(2));
     assertInvalid("2000 declarations", "message A {}".repeat(2_001));
+  }
+
+  private static String withOption(String value) {
+    return proto3(
+            """
+        package rules;
+        import "google/protobuf/any.proto";
+        import "google/protobuf/descriptor.proto";
+        message Check { string id = 1; repeated Check cel = 2; google.protobuf.Any any = 3; int32 n = 4; }
+        extend google.protobuf.FieldOptions { Check check = 5000; }
+        message A { string a = 1 [(check) = %s]; map<string, A> b = 2 [deprecated = true]; }
+        """
+                .formatted(value))
+        .canonical();
+  }
+
+  @Test
+  void optionMayHaveAnySpellingOfTheTextFormat() {
+    String usual = withOption("{ n: -1 cel: [{id: '<a/>'}] }");
+    assertEquals(usual, withOption("{ n: -1 cel [{id: '<a/>'}] }"));
+    assertEquals(usual, withOption("{ n: -1 cel: < id: '<a/>' > }"));
+    assertEquals(usual, withOption("{ cel [<id: '<a' '/>'>]; n: -1 }"));
+    assertEquals(usual, withOption("{ cel <id: '<a/>'>, n: -1 }"));
+    assertEquals(
+        withOption("{ any { type_url: 'type.googleapis.com/rules.Check' value: '\\n\\001a' } }"),
+        withOption("{ any { [type.googleapis.com/rules.Check]: {id: 'a'} } }"));
+  }
+
+  @Test
+  void linesMayEndInCarriageReturns() {
+    assertEquals(ORDER, parse(ORDER.replace("\n", " // note\r")).canonical());
+    assertEquals(ORDER, parse(ORDER.replace("\n", " // note\r\n")).canonical());
+  }
+
+  @Test
+  void compilersFileNeedsNoReference() {
+    assertContains(
+        "google.protobuf.compiler.Version v = 1",
+        proto3(
+                "import 'google/protobuf/compiler/plugin.proto'; message A { google.protobuf.compiler.Version v = 1; }")
+            .canonical());
   }
 }

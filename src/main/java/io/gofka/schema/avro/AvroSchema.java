@@ -47,11 +47,7 @@ public final class AvroSchema implements ParsedSchema {
     try {
       return parser.parse(text);
     } catch (RuntimeException e) { // Avro throws many kinds, NullPointerException among them.
-      Exception cause = e.getCause() instanceof IOException json ? JsonText.malformed(json) : e;
-      String why = String.valueOf(cause.getMessage());
-      throw new IllegalArgumentException(
-          place + (why.contains("UnresolvedSchema") ? "Undefined schema: " + text.strip() : why),
-          e);
+      throw new IllegalArgumentException(place + ParseFailure.explain(text, e), e);
     }
   }
 
@@ -115,6 +111,9 @@ public final class AvroSchema implements ParsedSchema {
   }
 
   @Override
+public boolean allowsNumbers() { return Unions.hasNumber(schema); }
+
+@Override
   public byte[] fromJson(byte[] json, Optional<String> message) {
     if (message.isPresent()) {
       throw new IllegalArgumentException(

@@ -32,14 +32,19 @@ final class AvroToJson {
 
   private static final int MAX_VALUES_PER_BYTE = 100;
 
-  private final ByteArrayOutputStream json = new ByteArrayOutputStream();
-  private final IdentityHashMap<Schema, Map<Integer, Boolean>> needsName = new IdentityHashMap<>();
+  /** The arguments of {@link Unions#needsName}. */
+private record Case(int branch, boolean isSpecial) {}
+
+private final byte[] record;
+private final ByteArrayOutputStream json = new ByteArrayOutputStream();
+  private final IdentityHashMap<Schema, Map<Case, Boolean>> needsName = new IdentityHashMap<>();
   private final BinaryDecoder in;
   private final JsonGenerator out;
   private long valuesLeft;
 
   private AvroToJson(byte[] bytes, int offset) throws IOException {
-    in = DecoderFactory.get().binaryDecoder(bytes, offset, bytes.length - offset, null);
+    record = bytes;
+in = DecoderFactory.get().binaryDecoder(bytes, offset, bytes.length - offset, null);
     out = JsonText.generator(json);
     valuesLeft = MAX_EMPTY_VALUES + (long) MAX_VALUES_PER_BYTE * remaining();
   }
@@ -148,7 +153,7 @@ final class AvroToJson {
     if (Unions.isSimple(union)
         || !needsName
             .computeIfAbsent(union, any -> new HashMap<>())
-            .computeIfAbsent(index, any -> Unions.needsName(union, branch))) {
+            .computeIfAbsent(new Case(index, isNextSpecial(branch)), found -> Unions.needsName(union, branch, found.isSpecial()))) {
       value(branch);
       return;
     }
@@ -158,17 +163,29 @@ final class AvroToJson {
     out.writeEndObject();
   }
 
-  private void whole(Schema schema, long value) throws IOException {
-    Logical logical = Logical.of(schema);
-    try {
-      if (logical != null) {
-        out.writeString(logical.format(schema, value));
-        return;
-      }
-    } catch (DateTimeException outsideOfADay) {
-      // The number says it exactly.
+  private boolean isNextSpecial(Schema branch) throws IOException {
+  return switch (branch.getType()) {
+    case FLOAT -> !Float.isFinite(ahead().readFloat());
+    case DOUBLE -> !Double.isFinite(ahead().readDouble());
+    case INT, LONG -> {
+      long value = ahead().readLong();
+      Logical logical = Logical.of(branch);
+      yield logical == null ? value == (int) value : !logical.hasText(branch, value);
     }
-    out.writeNumber(value);
+    default -> false;
+  };
+}
+
+/** Reads the next value, and leaves it in the input. */
+private BinaryDecoder ahead() throws IOException {
+  return DecoderFactory.get().binaryDecoder(record, record.length - remaining(), remaining(), null);
+}
+
+private void whole(Schema schema, long value) throws IOException {
+    Logical logical = Logical.of(schema);
+    if (logical != null && logical.hasText(schema, value)) {
+out.writeString(logical.format(schema, value));
+} else { out.writeNumber(value); }
   }
 
   private void bytes(Schema schema, byte[] bytes) throws IOException {

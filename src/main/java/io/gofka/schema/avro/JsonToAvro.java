@@ -83,7 +83,7 @@ final class JsonToAvro {
       case INT, LONG -> out.writeLong(whole(schema, json));
       case FLOAT -> out.writeFloat((float) fraction(schema, json));
       case DOUBLE -> out.writeDouble(fraction(schema, json));
-      case STRING -> out.writeString(text(schema, json));
+      case STRING -> out.writeString(unicode(text(schema, json)));
       case BYTES -> out.writeBytes(bytes(schema, json));
       case FIXED -> out.writeFixed(bytes(schema, json));
       case ENUM -> {
@@ -104,7 +104,7 @@ final class JsonToAvro {
       case MAP -> {
         out.setItemCount(expect(json.isObject(), "an object", json).size());
         for (Map.Entry<String, JsonNode> entry : json.properties()) {
-          out.writeString(entry.getKey());
+          out.writeString(unicode(entry.getKey()));
           part(Misfit.key(entry.getKey()), schema.getValueType(), entry.getValue(), depth);
         }
         out.writeMapEnd();
@@ -157,21 +157,24 @@ final class JsonToAvro {
   }
 
   /** A way to read the JSON of a union. */
-  private record Choice(Schema branch, JsonNode json) {}
+  private record Choice(Schema branch, JsonNode json, boolean isNamed) {
+/** Avro's own JSON names the branch, and has the bytes of a decimal in a string. */
+void requireOneMeaning() {
+  if (isNamed && json.isTextual() && Logical.of(branch) == Logical.DECIMAL) {
+    throw new Misfit("is a decimal, and " + JsonText.quoted(json) + " could be its digits or its bytes; write a number without quotes");
+  }
+}
+}
 
   private void union(Schema union, JsonNode json, int depth) throws IOException {
     steps += union.getTypes().size();
     List<Choice> plain = new ArrayList<>();
-    List<Choice> named = new ArrayList<>();
+    List<Choice> named = named(union, json);
     for (Schema branch : union.getTypes()) {
       if (json.isNull() == (branch.getType() == Schema.Type.NULL)) {
-        plain.add(new Choice(branch, json));
+        plain.add(new Choice(branch, json, false));
       }
-      if (json.isObject()
-          && json.size() == 1
-          && Unions.isCalled(branch, json.fieldNames().next())) {
-        named.add(new Choice(branch, json.elements().next()));
-      }
+      
     }
     if (!inDefault) {
       plain.sort(Comparator.comparingInt(choice -> preference(choice.branch(), json)));
@@ -193,7 +196,19 @@ final class JsonToAvro {
         .orElseGet(() -> mustBe(Unions.describe(union), json));
   }
 
-  /** Writes the first choice that fits, unless another fits as well and is as good. */
+  /** The branches that the only key of an object names. A full name goes before a short name. */
+private static List<Choice> named(Schema union, JsonNode json) {
+  if (!json.isObject() || json.size() != 1) {
+    return List.of();
+  }
+  String name = json.fieldNames().next();
+  Integer index = union.getIndexNamed(name);
+  return (index == null ? union.getTypes() : List.of(union.getTypes().get(index))).stream()
+      .filter(branch -> Unions.isCalled(branch, name))
+      .map(branch -> new Choice(branch, json.get(name), true)).toList();
+}
+
+/** Writes the first choice that fits, unless another fits as well and is as good. */
   private boolean choose(Schema union, List<Choice> choices, int depth, List<Misfit> misfits)
       throws IOException {
     Choice chosen = null;
@@ -207,7 +222,8 @@ final class JsonToAvro {
       }
       int start = payload.size();
       try {
-        out.writeIndex(union.getIndexNamed(choice.branch().getFullName()));
+        choice.requireOneMeaning();
+out.writeIndex(union.getIndexNamed(choice.branch().getFullName()));
         value(choice.branch(), choice.json(), depth);
       } catch (Misfit misfit) {
         steps += STEPS_PER_BRANCH;
@@ -235,7 +251,7 @@ final class JsonToAvro {
   private static int preference(Schema branch, JsonNode json) {
     boolean complete =
         branch.getType() == Schema.Type.RECORD && branch.getFields().size() == json.size();
-    return complete ? 1 : Unions.rank(branch);
+    return complete ? 1 : Unions.rank(branch, json);
   }
 
   private long whole(Schema schema, JsonNode json) {
@@ -279,7 +295,14 @@ final class JsonToAvro {
     return text;
   }
 
-  private byte[] bytes(Schema schema, JsonNode json) {
+  private static String unicode(String text) {
+  if (text.codePoints().anyMatch(each -> Character.getType(each) == Character.SURROGATE)) {
+    throw new Misfit("has half of a surrogate pair, which UTF-8 can't store");
+  }
+  return text;
+}
+
+private byte[] bytes(Schema schema, JsonNode json) {
     Logical logical = inDefault ? null : Logical.of(schema);
     if (logical == Logical.DECIMAL) {
       return decimal(schema, json);

@@ -1,5 +1,10 @@
 package io.gofka.schema.avro;
 
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.Locale;
+import java.time.format.ResolverStyle;
+import java.time.format.DateTimeFormatterBuilder;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -26,7 +31,12 @@ enum Logical {
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-  final String example;
+  /** With Z, +01, +0100 or +01:00. */
+private static final DateTimeFormatter WITH_OFFSET = new DateTimeFormatterBuilder().parseCaseInsensitive().append(DateTimeFormatter.ISO_LOCAL_DATE_TIME).appendPattern("[ ]").parseLenient().appendOffset("+HH", "Z").toFormatter(Locale.ROOT).withResolverStyle(ResolverStyle.STRICT);
+
+private static final Pattern SPACE_AFTER_DATE = Pattern.compile("(?<=-\\d\\d) ");
+
+final String example;
 
   Logical(String example) {
     this.example = example;
@@ -48,9 +58,12 @@ enum Logical {
     };
   }
 
-  /**
-   * @throws DateTimeException for a time that is not within a day
-   */
+  /** False for a time that is not within a day. */
+boolean hasText(Schema schema, long value) {
+  return this != TIME || (value >= 0 && value < TimeUnit.DAYS.toSeconds(1) * unitsPerSecond(schema));
+}
+
+/** For a value that {@link #hasText}. */
   String format(Schema schema, long value) {
     if (this == DATE) {
       return LocalDate.ofEpochDay(value).toString();
@@ -81,8 +94,8 @@ enum Logical {
     Instant at =
         switch (this) {
           case TIME -> Instant.EPOCH.plusNanos(LocalTime.parse(text).toNanoOfDay());
-          case TIMESTAMP -> OffsetDateTime.parse(text).toInstant();
-          default -> LocalDateTime.parse(text).toInstant(ZoneOffset.UTC);
+          case TIMESTAMP -> OffsetDateTime.parse(withT(text), WITH_OFFSET).toInstant();
+          default -> LocalDateTime.parse(withT(text)).toInstant(ZoneOffset.UTC);
         };
     long perSecond = unitsPerSecond(schema);
     try {
@@ -96,7 +109,11 @@ enum Logical {
     }
   }
 
-  private static long unitsPerSecond(Schema schema) {
+  private static String withT(String text) {
+return SPACE_AFTER_DATE.matcher(text).replaceFirst("T");
+}
+
+private static long unitsPerSecond(Schema schema) {
     String name = schema.getLogicalType().getName();
     return name.endsWith("millis") ? 1_000 : name.endsWith("micros") ? 1_000_000 : NANOS_PER_SECOND;
   }

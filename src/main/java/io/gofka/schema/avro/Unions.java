@@ -1,5 +1,6 @@
 package io.gofka.schema.avro;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
@@ -27,12 +28,37 @@ final class Unions {
     return union.getTypes().size() <= (union.getIndexNamed("null") == null ? 1 : 2);
   }
 
-  static boolean needsName(Schema union, Schema branch) {
-    return !isSimple(union)
-        && union.getTypes().stream()
-            .anyMatch(
-                other -> !other.getFullName().equals(branch.getFullName()) && hides(other, branch));
+  /**
+ * @param isSpecial for a long that fits an int, a time of day outside the day, NaN and infinity
+ */
+static boolean needsName(Schema union, Schema branch, boolean isSpecial) {
+  boolean isEarlier = true;
+  for (Schema other : union.getTypes()) {
+    if (other.getFullName().equals(branch.getFullName())) {
+      isEarlier = false;
+    } else if (hides(other, branch) || hidesNumber(other, isEarlier, branch, isSpecial)) {
+      return true;
+    }
   }
+  return looksNamed(branch, branch);
+}
+
+/** Of int and long, the earlier branch gets a number that fits both. */
+private static boolean hidesNumber(Schema other, boolean isEarlier, Schema branch, boolean isSpecial) {
+  if (isPlainInteger(branch)) {
+    return isEarlier && isPlainInteger(other) && (isSpecial || branch.getType() == Schema.Type.INT);
+  }
+  return isSpecial && (form(branch) == Form.TEXT || form(other) == Form.TEXT);
+}
+
+private static boolean isPlainInteger(Schema branch) {
+  return form(branch) == Form.NUMBER && rank(branch) == 0;
+}
+
+/** Whether a branch is a record whose only field has the name of a type. */
+private static boolean looksNamed(Schema branch, Schema type) {
+  return branch.getType() == Schema.Type.RECORD && branch.getFields().size() == 1 && isCalled(type, branch.getFields().get(0).name());
+}
 
   /** Whether the JSON of a branch could be read as the other. */
   private static boolean hides(Schema other, Schema branch) {
@@ -42,7 +68,7 @@ final class Unions {
     if (branch.getType() == Schema.Type.RECORD) {
       List<Schema.Field> fields = branch.getFields();
       return other.getType() == Schema.Type.MAP
-          || (fields.size() == 1 && isCalled(other, fields.get(0).name()))
+          || looksNamed(branch, other)
           || (other.getType() == Schema.Type.RECORD
               && other.getFields().size() == fields.size()
               && fields.stream().allMatch(field -> other.getField(field.name()) != null));
@@ -58,7 +84,13 @@ final class Unions {
   }
 
   /** Of the branches that a text or a number fits, the one with the lowest rank gets it. */
-  static int rank(Schema branch) {
+  static int rank(Schema branch, JsonNode json) {
+  // For instance, a date as a number gives way to a decimal.
+  boolean isOtherForm = form(branch) == (json.isTextual() ? Form.NUMBER : Form.TEXT);
+  return rank(branch) + (isOtherForm ? LAST + 1 : 0);
+}
+
+private static int rank(Schema branch) {
     return switch (branch.getType()) {
       case STRING -> 0;
       case INT, LONG -> Logical.of(branch) == null ? 0 : LAST;
@@ -68,7 +100,12 @@ final class Unions {
     };
   }
 
-  private static Form form(Schema branch) {
+  /** Whether a schema, or a branch of it, is written as a number. */
+static boolean hasNumber(Schema schema) {
+  return schema.isUnion() ? schema.getTypes().stream().anyMatch(Unions::hasNumber) : form(schema) == Form.NUMBER;
+}
+
+private static Form form(Schema branch) {
     Logical logical = Logical.of(branch);
     return switch (branch.getType()) {
       case STRING, ENUM -> Form.TEXT;

@@ -17,8 +17,8 @@ final class BoundedPattern implements RegularExpression {
 
   private static final Pattern TOKEN =
       Pattern.compile(
-          "(?s)(?<choice>\\||(?:[?*+]|\\{(?<min>\\d{1,9})(?:,\\d*)?})[?+]?)|\\(\\?[a-zA-Z-]*"
-              + "|(?<set>\\[(?:[^]\\\\]++|\\\\.)*+])|\\\\[pPxu]\\{[\\w=]+}|\\\\c?.|.");
+          "(?s)(?<choice>\\||(?:[?*+]|\\{(?<min>\\d{1,9})(?:,\\d*)?})[?+]?)" + "|(?<open>\\(\\?<|\\\\k<)(?<name>[\\p{L}_$][\\p{L}\\d_$]*+)>|\\(\\?[a-zA-Z-]*"
+              + "|(?<set>\\[(?:[^]\\\\]++|\\\\.)*+])|" + JavaSyntax.CHARACTER);
 
   private final Pattern pattern;
 
@@ -41,35 +41,16 @@ final class BoundedPattern implements RegularExpression {
         repeats =
             Math.max(repeats, token.group("min") == null ? 0 : Long.parseLong(token.group("min")));
         java.append(part).append(COUNTED);
-      } else if (part.equals("\\Q") || (part.startsWith("(?") && part.contains("x"))) {
+      } else if (token.group("name") != null) {
+java.append(token.group("open")).append(JavaSyntax.ofGroupName(token.group("name"))).append('>');
+} else if (part.equals("\\Q") || (part.startsWith("(?") && part.contains("x"))) {
         throw new PatternSyntaxException(part + " is not part of ECMA 262", text, -1);
       } else {
-        java.append(token.group("set") == null ? inJava(part) : setInJava(part));
+        java.append(token.group("set") == null ? JavaSyntax.of(part) : JavaSyntax.ofSet(part));
       }
     }
     pattern = Pattern.compile(java.toString());
     stepsPerChoice = 1 + repeats + text.length() / 100;
-  }
-
-  private static String inJava(String part) {
-    return switch (part) {
-      case "$" -> "\\z";
-      case "{" -> "\\{";
-      default ->
-          part.replaceAll("^(\\\\[pP]\\{)([A-Z][a-z_]{2}\\w+})", "$1Is$2").replace("\\u{", "\\x{");
-    };
-  }
-
-  private static String setInJava(String set) {
-    return switch (set) {
-      case "[]" -> "[^\\s\\S]";
-      case "[^]" -> "[\\s\\S]";
-      default ->
-          "["
-              + set.substring(1)
-                  .replaceAll("(?s)\\\\([Qc\\[&])|(?=[\\[&])(.)|\\\\(.)", "\\\\$1$2$3")
-                  .replace("\\Q", "Q");
-    };
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gofka.schema.json;
 
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -53,7 +54,13 @@ final class Documents extends SchemaLoader {
   /** What names without a scheme are relative to. */
   private static final String BASE = "reference://schema/";
 
-  private static final Pattern META_SCHEMA =
+  /** In folders, so that "../a.json" and "a.json" have different addresses. */
+private static final String ROOT = BASE + "_/".repeat(8);
+
+/** The library reads digits in a pointer as an int, which loses these names. */
+private static final Pattern DIGITS_AS_NAME = Pattern.compile("/(?=(0\\d++|\\d{10,}+)(/|$))");
+
+private static final Pattern META_SCHEMA =
       Pattern.compile(
           "https?://json-schema\\.org/draft(-0[467]|/2019-09|/2020-12)/(schema|meta/[a-z-]+)#?");
   private static final List<String> TYPES =
@@ -90,6 +97,9 @@ final class Documents extends SchemaLoader {
   private final IdentityHashMap<JsonNode, JsonNode> targets = new IdentityHashMap<>();
   private Queue<RefValidator> unresolved = new ArrayDeque<>();
 
+/** The document of the $ref that is being resolved, as it is written there. */
+private String written = "";
+
   /**
    * @throws IllegalArgumentException when it is not valid
    */
@@ -106,18 +116,20 @@ final class Documents extends SchemaLoader {
               .nodeReader(READER)
               .schemaRegistryConfig(CONFIG)
               .build()
-              .getSchema(SchemaLocation.of(BASE), tree);
+              .getSchema(SchemaLocation.of(ROOT), tree);
       while (!unresolved.isEmpty()) {
         resolve(unresolved.remove());
       }
     } catch (SchemaException e) {
-      throw new IllegalArgumentException(e.getMessage().replace(BASE, ""), e);
+      throw new IllegalArgumentException(e.getMessage().replace(ROOT, "").replaceAll(BASE + "(_/)*", ""), e);
     }
     unresolved = null;
   }
 
   private void resolve(RefValidator ref) {
-    String place = "The $ref " + ref.getSchemaNode() + " at " + ref.getSchemaLocation();
+    JsonNode text = ref.getParentSchema().getSchemaNode().path("$ref");
+written = text.asText().split("#", 2)[0];
+String place = "The $ref " + text + " at " + ref.getSchemaLocation();
     Schema target;
     try {
       target = ref.getSchemaRef().getSchema();
@@ -151,14 +163,7 @@ final class Documents extends SchemaLoader {
   @Override
   public InputStreamSource getSchemaResource(AbsoluteIri iri) {
     String address = iri.toString();
-    Optional<SchemaSource.Named> found =
-        referenced.stream()
-            .filter(
-                other ->
-                    address.equals(other.name())
-                        || address.endsWith("/" + other.name().replaceFirst("^[./]*/", "")))
-            .max(Comparator.comparingInt(other -> other.name().length()))
-            .or(() -> referenced.stream().filter(other -> address.equals(id(other))).findFirst());
+    Optional<SchemaSource.Named> found = find(address);
     if (found.isPresent()) {
       Effort.current().spend(10L * found.get().text().length());
       return () -> new ByteArrayInputStream(found.get().text().getBytes(UTF_8));
@@ -175,7 +180,22 @@ final class Documents extends SchemaLoader {
     return draft;
   }
 
-  private static String id(SchemaSource.Named document) {
+  /** An $id counts where no name fits, and among references with the same file name. */
+private Optional<SchemaSource.Named> find(String address) {
+  Optional<SchemaSource.Named> byName = referenced.stream()
+     .filter(other -> address.equals(other.name()) || address.endsWith("/" + tail(other)))
+     .max(Comparator.comparingInt((SchemaSource.Named other) -> tail(other).length()).thenComparing(other -> other.name().equals(written)));
+  String file = address.substring(Math.max(0, address.lastIndexOf('/')));
+  List<SchemaSource.Named> others = referenced.stream().filter(other -> byName.isEmpty() || ("/" + other.name()).endsWith(file)).toList();
+  return byName.isPresent() && others.size() < 2 ? byName
+     : Stream.concat(byName.stream(), others.stream()).filter(other -> address.equals(id(other))).findFirst().or(() -> byName);
+}
+
+private static String tail(SchemaSource.Named document) {
+  return document.name().replaceFirst("^[./]*/", "");
+}
+
+private static String id(SchemaSource.Named document) {
     Effort.current().spend(document.text().length());
     JsonNode tree = JsonText.schema(document.text().getBytes(UTF_8));
     return tree.path(tree.has("$id") ? "$id" : "id").asText().replaceFirst("#$", "");
@@ -226,7 +246,7 @@ final class Documents extends SchemaLoader {
         KeywordValidator validator =
             getValue().equals("uniqueItems")
                 ? uniqueItems(at, value, schema, context)
-                : keyword.newValidator(at, withoutEmptyFragment(value), schema, context);
+                : keyword.newValidator(at, respelled(value), schema, context);
         if (validator instanceof RefValidator ref && documents.unresolved != null) {
           documents.unresolved.add(ref);
         }
@@ -255,11 +275,14 @@ final class Documents extends SchemaLoader {
     }
 
     /** The library finds nothing at "other.json#". */
-    private JsonNode withoutEmptyFragment(JsonNode value) {
-      return getValue().equals("$ref")
-          ? TextNode.valueOf(value.asText().replaceFirst("(?<=.)#$", ""))
-          : value;
-    }
+    private JsonNode respelled(JsonNode value) {
+  if (!getValue().equals("$ref")) { return value; }
+  String[] parts = value.asText().replaceFirst("(?<=.)#$", "").split("#", 2);
+  if (parts.length == 2) {
+    parts[1] = DIGITS_AS_NAME.matcher(parts[1]).replaceAll("/%3"); // The digit 7 is %37.
+  }
+  return TextNode.valueOf(String.join("#", parts));
+}
   }
 
   /**

@@ -136,7 +136,13 @@ final class Rules {
         || (type.equals("integer") && types.contains("number"));
   }
 
-  /** Whether its unevaluatedProperties and unevaluatedItems depend on the value. */
+  /** By types and lists of values, and not by bounds. */
+boolean allowsNumbers() {
+  return isChoice() ? each(node).stream().anyMatch(Rules::allowsNumbers)
+    : !allowsNothing() && allowsType("integer") && (values() == null || values().stream().anyMatch(JsonNode::isNumber)) && parts().stream().allMatch(Rules::allowsNumbers);
+}
+
+/** Whether its unevaluatedProperties and unevaluatedItems depend on the value. */
   boolean isConditional() {
     return withParts().stream().anyMatch(part -> CONDITIONAL.stream().anyMatch(part::has));
   }

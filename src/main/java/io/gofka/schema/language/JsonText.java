@@ -73,7 +73,7 @@ public final class JsonText {
     }
     try (JsonParser parser = MAPPER.createParser(json)) {
       parser.configure(StreamReadFeature.STRICT_DUPLICATE_DETECTION.mappedFeature(), uniqueKeys);
-      JsonNode value = MAPPER.readTree(withSmallExponents(parser));
+      JsonNode value = MAPPER.reader(new SignedZeros(parser)).readTree(withSmallExponents(parser));
       if (value == null || parser.nextToken() != null) {
         throw notOneValue();
       }
@@ -175,6 +175,8 @@ public final class JsonText {
       why =
           json.getOriginalMessage()
                   .replaceAll(", from `.*`| \\((start marker|for \\w+ starting) at .*", "")
+ .replaceAll("Non-standard token '(.*?)'.*", "JSON has no $1; write it in quotes")
+ .replaceAll(": enable `.*| \\((not recognized as one since|consider enabling) .*", "")
               + (at == null
                   ? ""
                   : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")");

@@ -79,7 +79,10 @@ public interface ParsedSchema {
     return Optional.empty();
   }
 
-  /**
+  /** Whether a whole key or value can be a number. */
+default boolean allowsNumbers() { return false; }
+
+/**
    * The payload for JSON as {@link #toJson} writes it, or as people do.
    *
    * @param message of a Protobuf schema; empty for its first

@@ -76,7 +76,11 @@ class AvroSchemaTest {
       'Nope' | Nope
       {'type': | line 1
       'int' 'int' | 'int'
-      `` | schema
+      `` | It is empty
+      {'type':'record','name':'R','fields':[{'name':'a','type':['null','strng']}]} | The field R.a has the unknown type 'strng'
+      {'type':'record','name':'R','fields':[{'name':'a','type':{'type':'aray','items':'R'}}]} | The field R.a has the unknown type 'aray'
+      {'type':'recrod','name':'R','fields':[]} | unknown type 'recrod'
+      {'type':'double','default':NaN} | JSON has no NaN; write it in quotes (line 1
       """)
   void invalidSchemaIsRefusedWithItsCause(String text, String cause) {
     RegistryException refusal = assertThrows(RegistryException.class, () -> parse(text));
@@ -99,6 +103,14 @@ class AvroSchemaTest {
       'double' | 'NaN' | 000000000000f87f
       ['long','double'] | 1.0 | 02000000000000f03f
       ['double','long'] | 1 | 0202
+      ['null','int','long','double','string'] | {'long':7} | 040e
+      ['int','long'] | 2147483648 | 028080808010
+      ['long','int'] | {'int':7} | 020e
+      'float' | -0.0 | 00000080
+      'double' | -0.0 | 0000000000000080
+      ['string','double'] | {'double':'NaN'} | 02000000000000f87f
+      ['bytes','double'] | 'NaN' | 00064e614e
+      [{'type':'int','logicalType':'time-millis'},'long'] | {'int':-1} | 0001
       ['float','double'] | {'float':1.0} | 000000803f
       ['bytes','string'] | 'a' | 020261
       ['bytes','string'] | {'bytes':'a'} | 000261
@@ -131,6 +143,12 @@ class AvroSchemaTest {
       ['null',{'type':'map','values':'int'}] | {'map':1} | {'map':1}
       {'type':'long','logicalType':'timestamp-millis'} | '2025-01-31T14:45:00+01:00' | '2025-01-31T13:45:00Z'
       {'type':'int','logicalType':'date'} | 1 | '1970-01-02'
+      {'type':'long','logicalType':'timestamp-millis'} | '2026-01-01 09:14:00Z' | '2026-01-01T09:14:00Z'
+      {'type':'long','logicalType':'timestamp-millis'} | '2026-01-01T09:14:00+0100' | '2026-01-01T08:14:00Z'
+      {'type':'long','logicalType':'timestamp-micros'} | '2026-01-01 09:14 -01' | '2026-01-01T10:14:00Z'
+      {'type':'long','logicalType':'local-timestamp-millis'} | '2026-01-01 09:14' | '2026-01-01T09:14:00'
+      'double' | -0 | -0.0
+      'int' | -0 | 0
       {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | '1.5' | 1.50
       """)
   void otherFormsAreReadToo(String schema, String given, String shown) {
@@ -170,6 +188,9 @@ class AvroSchemaTest {
       textBlock =
           """
       'int' | {} | lines[0].a is missing
+      ['null',{'type':'bytes','logicalType':'decimal','precision':4,'scale':2}] | {'a':{'bytes':'1'}} | lines[0].a is a decimal, and
+      'string' | {'a':'\\ud83d'} | lines[0].a has half of a surrogate pair
+      {'type':'map','values':'int'} | {'a':{'\\ud83d':1}} | surrogate
       'int' | {'a':1,'b':2} | lines[0].b is not in Line, which has a.
       'int' | {'a':1,'a':2} | Duplicate field
       'int' | {'a':2147483648} | lines[0].a must be a whole number of 32 bits

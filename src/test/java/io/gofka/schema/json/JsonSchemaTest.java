@@ -129,12 +129,29 @@ class JsonSchemaTest {
       {'items':{'$ref':'#'},'type':'array'} ¦ [[[]]] ¦ [[1]]
       {'pattern':'^(?!.*x)(a|b)+?c{2}$'} ¦ 'abcc' ¦ 'abcc\\n'
       {'pattern':'^{[[&\\\\]]\\\\p{Letter}[^]}$'} ¦ '{]é1}' ¦ '{a11}'
+      {'pattern':'^[\\\\p{Letter}_]+$'} ¦ 'é_' ¦ '1'
+      {'pattern':'^\\\\p{Uppercase_Letter}[\\\\p{gc=Decimal_Number}]\\\\p{Script=Greek}$'} ¦ 'É1α' ¦ 'é1α'
+      {'pattern':'^[\\\\u{1F600}-\\\\u{1F64F}]$'} ¦ '😀' ¦ 'u'
+      {'pattern':'^[^\\\\0]\\\\0?[\\\\b]$'} ¦ '0\\b' ¦ '\\u0000\\b'
+      {'pattern':'^(?<major_version>\\\\d+)-\\\\k<major_version>(?<!0)$'} ¦ '1-1' ¦ '1-2'
+      {'$id':'https://shop.test/a.json','$ref':'#/definitions/04112/full','definitions':{'04112':{'full':{'type':'string'}}}} ¦ 'a' ¦ 1
+      {'$ref':'#/x/007','x':{'7':{'type':'integer'},'007':{'type':'string'}}} ¦ 'a' ¦ 1
+      {'$ref':'#/x/12345678901/0','x':{'12345678901':[{'type':'string'}]}} ¦ 'a' ¦ 1
+      {'pattern':'^\\\\s[\\\\s-][^\\\\S]\\\\S$'} ¦ '\u00a0\u2003\ufeffa' ¦ '   \u00a0'
       {'uniqueItems':true} ¦ {'a':1,'b':1} ¦ [1,1]
       {'format':'date','type':'string'} ¦ 'today' ¦ 1
       """)
   void recordIsValidatedByItsDraft(String text, String valid, String invalid) {
     assertEquals(valid, write(parse(text), valid));
     refused("doesn't fit", () -> write(parse(text), invalid));
+  }
+
+  @Test
+  void referenceInTheParentFolderIsNotItsNamesake() {
+    ParsedSchema schema = parse("{'items':[{'$ref':'types.json'},{'$ref':'../types.json'}]}",
+        new Named("types.json", json("{'type':'string'}")), new Named("../types.json", json("{'type':'integer'}")));
+
+    assertEquals("['x',1]", write(schema, "['x',1]"));
   }
 
   @Test

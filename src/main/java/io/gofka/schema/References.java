@@ -6,27 +6,29 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** Fetches all that one schema refers to. Of two references with one name, the first counts. */
+/** Fetches all that one schema refers to. */
 final class References {
   private final Registry registry;
-  private final Set<String> names = new HashSet<>();
+  private final ReferenceNames names;
   private final Set<SubjectVersion> path = new HashSet<>();
   private final List<SchemaSource.Named> found = new ArrayList<>();
   private long size;
 
-  private References(Registry registry) {
+  private References(Registry registry, Schema root) {
+    this.names = new ReferenceNames(root);
     this.registry = registry;
   }
 
   static Future<SchemaSource> resolve(Registry registry, Schema schema) {
-    References all = new References(registry);
-    return all.follow(schema)
+    References all = new References(registry, schema);
+    return all.follow("", schema)
         .map(done -> new SchemaSource(schema.type(), schema.text(), all.found));
   }
 
-  private Future<Void> follow(Schema schema) {
+  private Future<Void> follow(String referrer, Schema schema) {
     size += schema.text().length();
     if (size > SchemaLimits.MAX_BYTES_WITH_REFERENCES) {
       return refused(
@@ -37,18 +39,19 @@ final class References {
     }
     Future<Void> all = Future.succeededFuture();
     for (Reference reference : schema.references()) {
-      all = all.compose(before -> follow(reference));
+      all = all.compose(before -> follow(referrer, reference));
     }
     return all;
   }
 
-  private Future<Void> follow(Reference reference) {
+  private Future<Void> follow(String referrer, Reference reference) {
     SubjectVersion target = new SubjectVersion(reference.subject(), reference.version());
     String named = "version " + target.version() + " of the subject \"" + target.subject() + "\"";
     if (path.contains(target)) {
       return refused("refers to " + named + ", which refers to itself");
     }
-    if (!names.add(reference.name())) {
+    Optional<String> name = names.add(referrer, reference);
+    if (name.isEmpty()) {
       return Future.succeededFuture();
     }
     if (names.size() > SchemaLimits.MAX_REFERENCES) {
@@ -64,12 +67,11 @@ final class References {
                     : Future.failedFuture(cause))
         .compose(
             version ->
-                follow(version.schema())
+                follow(ReferenceNames.path(referrer, reference), version.schema())
                     .andThen(
                         done -> {
                           path.remove(target);
-                          found.add(
-                              new SchemaSource.Named(reference.name(), version.schema().text()));
+                          found.add(new SchemaSource.Named(name.get(), version.schema().text()));
                         }));
   }
 

@@ -32,11 +32,11 @@ public final class SchemaCache {
   public record Entry(int id, SchemaType type, ParsedSchema parsed) {}
 
   /** A version of a subject. */
-  public record Registered(SubjectVersion name, Entry entry) {}
+  public record Registered(SubjectVersion name, Entry entry, UUID guid) {}
 
   private record Sized(Entry entry, long bytes) {}
 
-  private record Named(SubjectVersion name, int id) {}
+  private record Named(SubjectVersion name, int id, UUID guid) {}
 
   private final Vertx vertx;
   private final Registry registry;
@@ -96,7 +96,8 @@ public final class SchemaCache {
    */
   public Future<Registered> version(String subject, int version) {
     return here(versions.get(new SubjectVersion(subject, version), () -> named(subject, version)))
-        .compose(named -> byId(named.id).map(entry -> new Registered(named.name, entry)));
+        .compose(
+            named -> byId(named.id).map(entry -> new Registered(named.name, entry, named.guid)));
   }
 
   /** The versions that have an id, with those that are deleted softly. */
@@ -115,7 +116,11 @@ public final class SchemaCache {
         .compose(
             found ->
                 ids.get(new SchemaId.Id(found.id()), () -> sized(found.id(), found.schema()))
-                    .map(new Named(new SubjectVersion(subject, found.version()), found.id())));
+                    .map(
+                        new Named(
+                            new SubjectVersion(subject, found.version()),
+                            found.id(),
+                            found.schema().guid())));
   }
 
   private Future<Sized> sized(int id, Schema schema) {

@@ -6,7 +6,6 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.inspect.RecordSchemas;
 import io.gofka.client.inspect.SchemaText;
-import io.gofka.schema.WireFormat;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -47,16 +46,15 @@ final class SchemaNotes {
               + " Records whose schema is missing are printed and searched as bytes.");
     }
     if (namesSchemas) {
-      tell(record, "key", record.key(), () -> decoder.keySchema(record));
-      tell(record, "value", record.value(), () -> decoder.valueSchema(record));
+      tell(record, "key", () -> decoder.keySchema(record));
+      tell(record, "value", () -> decoder.valueSchema(record));
     }
   }
 
-  private void tell(
-      KafkaRecord<?, ?> record, String part, byte[] data, Supplier<Optional<SchemaText>> schema) {
+  private void tell(KafkaRecord<?, ?> record, String part, Supplier<Optional<SchemaText>> schema) {
     Optional<SchemaText> found = told.size() < MAX_NOTES ? schema.get() : Optional.empty();
-    if (found.isPresent() && told.add(part + WireFormat.id(data))) {
-      String why = found.get().misfit().map(text -> " (" + text + ")").orElse("");
+    if (found.isPresent() && told.add(part + found.get().id())) {
+      String why = found.get().problem().map(problem -> " (" + problem.reason() + ")").orElse("");
       notes.accept(
           Printable.of(
               "The %s at %s@%s: %s%s"

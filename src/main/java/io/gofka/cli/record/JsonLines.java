@@ -6,6 +6,7 @@ import io.gofka.client.Topic;
 import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.inspect.JsonPrinter;
 import io.gofka.client.inspect.TimeText;
+import io.gofka.client.value.SchemaIdHeader;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -47,8 +48,11 @@ record JsonLines(
           "topic partition offset timestamp key keyFormat keySchema keyJson value valueFormat valueSchema valueJson headers tstype ts broker payload"
               .split(" ", -1));
   private static final Set<String> SCHEMA_FIELDS =
-      Set.of("id", "subject", "version", "message", "problem");
+      Set.of("id", "guid", "subject", "version", "message", "problem");
   private static final Set<String> HEADER_FIELDS = Set.of("name", "key", "value", "valueFormat");
+
+  /** How {@link JsonPrinter} writes Kafka's -1. */
+  private static final String NO_TIMESTAMP = "\"" + Instant.ofEpochMilli(-1) + "\"";
 
   /** As seconds, these are the years 1973 to 5138; as milliseconds, they end in 1973. */
   private static final double MIN_SECONDS = 1e8;
@@ -78,12 +82,12 @@ record JsonLines(
           "has \\ufffd, which rpk prints in place of bytes that are no text; to copy binary"
               + " records, read them with 'gofka consume --json'");
     }
-    NewRecord record = topic.record(part(json, "key", keyFormat), value(json));
-    if (has(json, "headers")) {
-      record = record.headers(headers(json.get("headers"), ofKcat));
-    }
+    List<Header> headers = has(json, "headers") ? headers(json.get("headers"), ofKcat) : List.of();
+    NewRecord record =
+        topic.record(part(json, "key", keyFormat, headers), value(json, headers)).headers(headers);
     boolean knownUnit = rename(json, "ts", "timestamp");
-    if (has(json, "timestamp") && !(knownUnit && json.get("timestamp").written().equals("-1"))) {
+    if (has(json, "timestamp")
+        && !json.get("timestamp").written().equals(knownUnit ? "-1" : NO_TIMESTAMP)) {
       record = record.timestamp(timestamp(json.get("timestamp"), knownUnit));
     }
     return keepPartitions && has(json, "partition")
@@ -121,9 +125,9 @@ record JsonLines(
     return !json.getOrDefault(name, JsonSource.NULL).isNull();
   }
 
-  private byte[] value(Map<String, JsonSource> json) throws BadLineException {
+  private byte[] value(Map<String, JsonSource> json, List<Header> headers) throws BadLineException {
     if (json.containsKey("value") || json.containsKey("valueJson")) {
-      return part(json, "value", valueFormat);
+      return part(json, "value", valueFormat, headers);
     }
     if (missingValue.isEmpty()) {
       throw new BadLineException(
@@ -134,7 +138,8 @@ record JsonLines(
   }
 
   /** Without a schema to encode by, the stored bytes count, and not the JSON beside them. */
-  private byte[] part(Map<String, JsonSource> json, String name, DataFormat format)
+  private byte[] part(
+      Map<String, JsonSource> json, String name, DataFormat format, List<Header> headers)
       throws BadLineException {
     JsonSource readable = json.get(name + "Json");
     if (readable != null && schemas.encodes(name)) {
@@ -142,7 +147,11 @@ record JsonLines(
       JsonSource message =
           about.isObject() ? fields(about, SCHEMA_FIELDS, "").get("message") : null;
       return schemas.encode(
-          name, readable.json(), message == null ? Optional.empty() : Optional.of(message.text()));
+          name,
+          readable.json(),
+          message == null ? Optional.empty() : Optional.of(message.text()),
+          data(json, name, format),
+          headers);
     }
     if (readable != null && !json.containsKey(name)) {
       throw new BadLineException(
@@ -155,7 +164,14 @@ record JsonLines(
     }
     byte[] data = data(json, name, format);
     if (data != null && schemas.encodes(name)) {
-      return schemas.encode(name, data);
+      boolean isEncoded =
+          !DataFormat.isText(data) || SchemaIdHeader.of(name).valueIn(headers) != null;
+      if (has(json, name + "Schema") && isEncoded) {
+        throw new BadLineException(
+            "has no %1$sJson, because its schema has not decoded it; to send its bytes, leave out --%1$s-schema"
+                .formatted(name));
+      }
+      return schemas.encode(name, data, Optional.empty(), null, headers);
     }
     return format == DataFormat.AUTO ? schemas.onPlain(name, data) : data;
   }

@@ -1,7 +1,10 @@
 package io.gofka.cli.record;
 
+import io.gofka.client.Header;
 import io.gofka.client.inspect.BadDataException;
 import io.gofka.client.inspect.SchemaEncoder;
+import io.gofka.client.value.SchemaIdHeader;
+import java.util.List;
 import java.util.Optional;
 
 /** The schemas that encode the keys and values of the input. A part is "key" or "value". */
@@ -31,15 +34,22 @@ final class LineSchemas {
   }
 
   byte[] encode(String part, byte[] json) throws BadLineException {
-    return encode(part, json, Optional.empty());
+    return encode(part, json, Optional.empty(), null, List.of());
   }
 
   /**
+   * See {@link SchemaEncoder#encodeAgain}.
+   *
    * @param message of Protobuf, which the input names
    */
-  byte[] encode(String part, byte[] json, Optional<String> message) throws BadLineException {
+  byte[] encode(
+      String part, byte[] json, Optional<String> message, byte[] before, List<Header> headers)
+      throws BadLineException {
     try {
-      return of(part).orElseThrow().orAs(message).encode(json);
+      return of(part)
+          .orElseThrow()
+          .orAs(message)
+          .encodeAgain(json, before, SchemaIdHeader.of(part), headers);
     } catch (BadDataException misfit) {
       throw new BadLineException("the " + part + " is " + misfit.getMessage());
     }

@@ -15,6 +15,7 @@ import io.gofka.client.inspect.DataFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,9 @@ public final class ProduceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   private InputReader reader;
+
+  /** With a schema, a blank line is skipped unless it is a value of that schema. */
+  private boolean skipsBlankLines;
 
   @Parameters(index = "0", paramLabel = "TOPIC", description = "Where to send the records.")
   private String topic;
@@ -139,6 +143,7 @@ public final class ProduceCommand implements Callable<Integer> {
     Consumer<String> warnings = why -> report.warn(reader.place(), why);
     LineSchemas found = schemas.find(connection, ClientAdmin.of(kafka), topic, warnings);
     LineFormat format = all.applyTo(format(found, warnings), connection, existing);
+    skipsBlankLines = !whole && (found.encodes("key") || found.encodes("value"));
     warnOfIdleOptions(report);
     if (file == null && !connection.json() && StandardStreams.isTyped()) {
       String each = whole ? "All that you type is one record" : "Each line is a record";
@@ -246,8 +251,9 @@ public final class ProduceCommand implements Callable<Integer> {
   private void sendAll(LineFormat format, SendRun run) throws IOException, InterruptedException {
     boolean check = reader instanceof LineReader && formats.value() == DataFormat.AUTO;
     for (; !run.isBroken(); check = false) {
+      Optional<byte[]> line = Optional.empty();
       try {
-        Optional<byte[]> line = reader.next();
+        line = reader.next();
         if (line.isEmpty()) {
           return;
         }
@@ -257,7 +263,11 @@ public final class ProduceCommand implements Callable<Integer> {
         }
         run.send(reader.place(), line.get().length, format.read(line.get()));
       } catch (BadLineException bad) {
-        run.fail(reader.place(), bad);
+        if (!skipsBlankLines
+            || line.isEmpty()
+            || !new String(line.get(), StandardCharsets.UTF_8).isBlank()) {
+          run.fail(reader.place(), bad);
+        }
       }
     }
   }

@@ -67,16 +67,17 @@ public record RecordDecoder(
   }
 
   private Optional<Candidate> key(KafkaRecord<byte[], byte[]> record) {
-    return candidate(keyFormat, record.topic(), "key", record.key());
+    return candidate(keyFormat, record, "key", record.key());
   }
 
   private Optional<Candidate> value(KafkaRecord<byte[], byte[]> record) {
-    return candidate(valueFormat, record.topic(), "value", record.value());
+    return candidate(valueFormat, record, "value", record.value());
   }
 
-  private Optional<Candidate> candidate(DataFormat format, String topic, String part, byte[] data) {
+  private Optional<Candidate> candidate(
+      DataFormat format, KafkaRecord<?, ?> record, String part, byte[] data) {
     return schemas.isPresent() && (format == DataFormat.AUTO || format == DataFormat.JSON)
-        ? Candidate.of(topic, part, data)
+        ? Candidate.of(record.topic(), part, data, record.headers())
         : Optional.empty();
   }
 }

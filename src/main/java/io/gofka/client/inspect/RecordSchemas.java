@@ -1,10 +1,14 @@
 package io.gofka.client.inspect;
 
+import io.gofka.client.Header;
+import io.gofka.client.inspect.SchemaText.Problem;
+import io.gofka.client.value.SchemaIdHeader;
 import io.gofka.common.Clock;
+import io.gofka.schema.Envelope;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
+import io.gofka.schema.SchemaId;
 import io.gofka.schema.SubjectVersion;
-import io.gofka.schema.WireFormat;
 import io.gofka.schema.language.ParsedSchema;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +26,8 @@ import java.util.function.Supplier;
  * The schemas that one reader of records has met. Thread-safe.
  *
  * <p>Other data begins with a zero byte too. So eight bytes, which may be an int64, are only read
- * with a schema of the subject TOPIC-key or TOPIC-value. They, and data with a very large id, are
- * doubtful: few such ids are looked up in vain, and none is called unknown.
+ * with a schema of the subject TOPIC-key or TOPIC-value. They, and data that begins with a very
+ * large id or a GUID, are doubtful: few such ids are looked up in vain, and none is called unknown.
  */
 public final class RecordSchemas {
   static final int MAX_MISSES = 100;
@@ -42,25 +46,29 @@ public final class RecordSchemas {
   private static final int MAX_IDS = 10_000;
 
   /**
-   * A key or value that begins as the wire format does.
+   * A key or value that has the id of a schema, or seems to.
    *
    * @param part key or value
    */
-  @SuppressWarnings("ArrayRecordComponent") // Not compared.
-  record Candidate(String topic, String part, int id, byte[] data) {
-    static Optional<Candidate> of(String topic, String part, byte[] data) {
-      int id = WireFormat.id(data);
-      return id <= 0 || topic.startsWith("__")
-          ? Optional.empty()
-          : Optional.of(new Candidate(topic, part, id, data));
+  record Candidate(String topic, String part, Envelope envelope) {
+    static Optional<Candidate> of(String topic, String part, byte[] data, List<Header> headers) {
+      return Envelope.of(data, SchemaIdHeader.of(part).valueIn(headers))
+          .filter(found -> !topic.startsWith("__") && !found.id().equals(new SchemaId.Id(0)))
+          .map(found -> new Candidate(topic, part, found));
+    }
+
+    SchemaId id() {
+      return envelope.id();
     }
 
     boolean mayBeNumber() {
-      return data.length == Long.BYTES;
+      return !envelope.inHeader() && envelope.bytes().length == Long.BYTES;
     }
 
     boolean isDoubtful() {
-      return mayBeNumber() || id >= MAX_USUAL_ID;
+      boolean isUsual =
+          envelope.inHeader() || (id() instanceof SchemaId.Id number && number.id() < MAX_USUAL_ID);
+      return mayBeNumber() || !isUsual;
     }
 
     /** Of its own subject if that has the id, and there the last version. */
@@ -77,8 +85,9 @@ public final class RecordSchemas {
 
   private final Supplier<Future<SchemaCache>> source;
   private final Clock clock;
-  private final Map<Integer, List<SubjectVersion>> uses = new HashMap<>();
-  private final Map<Kind, Set<Integer>> misses = new HashMap<>();
+  private final Map<SchemaId, List<SubjectVersion>> uses = new HashMap<>();
+  private final Map<SchemaId, Problem> unparsable = new HashMap<>();
+  private final Map<Kind, Set<SchemaId>> misses = new HashMap<>();
   private long missesSinceMs;
   private long pausedUntilMs = Long.MIN_VALUE;
   private volatile Future<SchemaCache> cache;
@@ -102,14 +111,15 @@ public final class RecordSchemas {
     if (entry(data).isPresent() || clock.nowMs() < pausedUntilMs) {
       return true;
     }
-    Set<Integer> missed = missed(data);
+    Set<SchemaId> missed = missed(data);
     return missed.contains(data.id())
         || missed.size() >= (data.isDoubtful() ? MAX_DOUBTFUL_MISSES : MAX_MISSES);
   }
 
-  private Set<Integer> missed(Candidate data) {
+  private Set<SchemaId> missed(Candidate data) {
     if (misses.isEmpty() || clock.nowMs() - missesSinceMs >= MISSES_MS) {
       misses.clear();
+      unparsable.clear();
       missesSinceMs = clock.nowMs();
     }
     return misses.computeIfAbsent(new Kind(data.part(), data.isDoubtful()), no -> new HashSet<>());
@@ -145,8 +155,11 @@ public final class RecordSchemas {
 
   /** Not every registry tells the subjects of an id. */
   private static Future<List<SubjectVersion>> lookUp(SchemaCache schemas, Candidate data) {
-    return schemas
-        .usesOf(data.id())
+    Future<Integer> id =
+        data.id() instanceof SchemaId.Id number
+            ? Future.succeededFuture(number.id())
+            : schemas.byId(data.id()).map(SchemaCache.Entry::id);
+    return id.compose(schemas::usesOf)
         .recover(
             cause ->
                 isMissing(cause) ? Future.succeededFuture(List.of()) : Future.failedFuture(cause))
@@ -181,6 +194,9 @@ public final class RecordSchemas {
     }
     if (entry(data).isEmpty() && (isAboutThisId || data.isDoubtful())) {
       missed(data).add(data.id());
+      if (failure instanceof RegistryException e && e.status() == 422) {
+        unparsable.put(data.id(), new Problem("can't be parsed", e.getMessage()));
+      }
     }
   }
 
@@ -194,22 +210,25 @@ public final class RecordSchemas {
   Optional<SchemaText> read(Candidate data) {
     Optional<SchemaCache.Entry> entry;
     Optional<SubjectVersion> name;
+    Optional<Problem> problem;
     synchronized (this) {
+      problem = Optional.ofNullable(unparsable.get(data.id()));
       entry = entry(data);
       name = entry.flatMap(known -> data.nameAmong(uses.get(data.id())));
     }
-    Optional<String> misfit = Optional.empty();
+    SchemaId id = entry.<SchemaId>map(known -> new SchemaId.Id(known.id())).orElse(data.id());
+    Envelope envelope = data.envelope();
     try {
       if (entry.isPresent()) {
         ParsedSchema schema = entry.get().parsed();
-        String json = line(schema.toJson(data.data(), WireFormat.PAYLOAD_OFFSET));
-        Optional<String> message = schema.messageIn(data.data(), WireFormat.PAYLOAD_OFFSET);
-        return Optional.of(new SchemaText(data.id(), name, Optional.of(json), message, misfit));
+        String json = line(schema.toJson(envelope.bytes(), envelope.payloadOffset()));
+        Optional<String> message = schema.messageIn(envelope.bytes(), envelope.payloadOffset());
+        return Optional.of(new SchemaText(id, name, Optional.of(json), message, Optional.empty()));
       }
     } catch (IllegalArgumentException | BadDataException other) {
-      misfit = Optional.of(String.valueOf(other.getMessage()));
+      problem = Optional.of(new Problem("doesn't fit", String.valueOf(other.getMessage())));
     }
-    return Optional.of(new SchemaText(data.id(), name, Optional.empty(), Optional.empty(), misfit))
+    return Optional.of(new SchemaText(id, name, Optional.empty(), Optional.empty(), problem))
         .filter(unread -> !data.isDoubtful());
   }
 

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /** Reads points in time as people write them. */
 public final class TimeText {
   private static final Pattern TIME =
-      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[Tt ]([\\d:.]+) ?(Z|[+-][\\d:]+)?)?");
+      Pattern.compile(
+          "((?:\\d{4}|\\+\\d{5,9})-\\d\\d-\\d\\d)(?:[Tt ]([\\d:.]+) ?(Z|[+-][\\d:]+)?)?");
 
   /** Milliseconds since 1970 have so many digits between the years 2001 and 2286. */
   private static final Pattern EPOCH_MS = Pattern.compile("@\\d{13}");

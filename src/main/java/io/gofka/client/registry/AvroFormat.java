@@ -1,7 +1,7 @@
 package io.gofka.client.registry;
 
+import io.gofka.schema.Envelope;
 import io.gofka.schema.SchemaType;
-import io.gofka.schema.WireFormat;
 import io.gofka.schema.avro.AvroSchema;
 import io.gofka.schema.language.ParsedSchema;
 import java.io.ByteArrayOutputStream;
@@ -105,15 +105,15 @@ public final class AvroFormat<T> implements Format<Schema, T> {
   }
 
   @Override
-  public Function<byte[], T> reader(ParsedSchema writer) {
+  public Function<Envelope, T> reader(ParsedSchema writer) {
     Schema written = ((AvroSchema) writer).avro();
     // Which branch of a union a record has taken shows only when it is read.
     if (reader.isPresent() && !written.isUnion()) {
       text(reader.get()).requireToRead(writer);
     }
     DatumReader<?> datums = model.createDatumReader(written, reader.orElse(written));
-    return bytes -> {
-      Object value = read(datums, bytes, WireFormat.PAYLOAD_OFFSET);
+    return data -> {
+      Object value = read(datums, data.bytes(), data.payloadOffset());
       return type.cast(value instanceof CharSequence text ? text.toString() : value);
     };
   }

@@ -1,5 +1,6 @@
 package io.gofka.client.registry;
 
+import io.gofka.schema.Envelope;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.language.ParsedSchema;
 import java.util.function.Function;
@@ -33,9 +34,9 @@ public interface Format<S, T> {
   UnaryOperator<byte[]> writer(S own, ParsedSchema registered, boolean isOwn);
 
   /**
-   * Reads whole keys or values, with their ids. Not called on an event loop.
+   * Reads keys or values. Not called on an event loop.
    *
    * @throws IllegalArgumentException when it can't read what was written with that schema
    */
-  Function<byte[], T> reader(ParsedSchema writer);
+  Function<Envelope, T> reader(ParsedSchema writer);
 }

@@ -1,8 +1,8 @@
 package io.gofka.client.registry;
 
 import io.gofka.client.Codec;
+import io.gofka.schema.Envelope;
 import io.gofka.schema.SchemaType;
-import io.gofka.schema.WireFormat;
 import io.gofka.schema.language.ParsedSchema;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
@@ -65,7 +65,8 @@ public final class JsonFormat<T> implements Format<String, T> {
   }
 
   @Override
-  public Function<byte[], T> reader(ParsedSchema writer) {
-    return bytes -> json.decode(Arrays.copyOfRange(bytes, WireFormat.PAYLOAD_OFFSET, bytes.length));
+  public Function<Envelope, T> reader(ParsedSchema writer) {
+    return data ->
+        json.decode(Arrays.copyOfRange(data.bytes(), data.payloadOffset(), data.bytes().length));
   }
 }

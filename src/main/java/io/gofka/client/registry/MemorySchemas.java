@@ -2,6 +2,7 @@ package io.gofka.client.registry;
 
 import io.gofka.client.GofkaException;
 import io.gofka.schema.SchemaCache.Entry;
+import io.gofka.schema.SchemaId;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.language.Languages;
 import io.gofka.schema.language.SchemaSource;
@@ -17,9 +18,9 @@ final class MemorySchemas implements Schemas {
   private final Map<SchemaSource, Entry> bySource = new HashMap<>();
 
   @Override
-  public synchronized CompletableFuture<Entry> byId(int id, SchemaType type) {
-    return id >= 1 && id <= entries.size()
-        ? CompletableFuture.completedFuture(entries.get(id - 1))
+  public synchronized CompletableFuture<Entry> byId(SchemaId id, SchemaType type) {
+    return id instanceof SchemaId.Id number && number.id() >= 1 && number.id() <= entries.size()
+        ? CompletableFuture.completedFuture(entries.get(number.id() - 1))
         : CompletableFuture.failedFuture(
             new GofkaException.BadData("the registry in memory has no schema " + id, null));
   }

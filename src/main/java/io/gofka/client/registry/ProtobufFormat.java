@@ -6,8 +6,8 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.gofka.schema.Envelope;
 import io.gofka.schema.SchemaType;
-import io.gofka.schema.WireFormat;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.protobuf.MessageIndexes;
 import io.gofka.schema.protobuf.ProtobufSchema;
@@ -133,14 +133,14 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
   }
 
   @Override
-  public Function<byte[], T> reader(ParsedSchema writer) {
+  public Function<Envelope, T> reader(ParsedSchema writer) {
     MessageIndexes indexes = ((ProtobufSchema) writer).indexes();
-    return bytes -> {
-      MessageIndexes.Found found = messageIn(indexes, bytes, WireFormat.PAYLOAD_OFFSET);
+    return data -> {
+      MessageIndexes.Found found = messageIn(indexes, data.bytes(), data.payloadOffset());
       try {
         return parsers
             .apply(found.type())
-            .parseFrom(bytes, found.offset(), bytes.length - found.offset());
+            .parseFrom(data.bytes(), found.offset(), data.bytes().length - found.offset());
       } catch (InvalidProtocolBufferException failure) {
         throw new IllegalArgumentException(
             "the bytes are no " + found.type().getFullName() + ": " + failure.getMessage(),

@@ -6,9 +6,12 @@ import io.gofka.client.SchemaRegistry;
 import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.PreparingCodec;
 import io.gofka.client.value.RecordContext;
+import io.gofka.client.value.SchemaIdHeader;
 import io.gofka.common.Clock;
 import io.gofka.common.OptionalLibrary;
+import io.gofka.schema.Envelope;
 import io.gofka.schema.SchemaCache.Entry;
+import io.gofka.schema.SchemaId;
 import io.gofka.schema.WireFormat;
 import io.gofka.schema.language.ParsedSchema;
 import java.util.Objects;
@@ -41,7 +44,7 @@ public final class RegistryCodec<S, T> implements SchemaCodec<T>, PreparingCodec
   private final Answers<Use<S>, UnaryOperator<byte[]>> writers =
       new Answers<>(this::writer, Clock.SYSTEM);
 
-  private final Answers<Integer, Function<byte[], T>> readers =
+  private final Answers<SchemaId, Function<Envelope, T>> readers =
       new Answers<>(this::reader, Clock.SYSTEM);
 
   public RegistryCodec(SchemaRegistry registry, Format<S, T> format) {
@@ -95,6 +98,8 @@ public final class RegistryCodec<S, T> implements SchemaCodec<T>, PreparingCodec
   @Override
   public byte[] encodeFor(CodecContext context, T value) {
     RecordContext ours = context instanceof RecordContext known ? known : null;
+    // Readers would prefer a header that was copied from another record to the prefix.
+    context.headers().removeIf(SchemaIdHeader.of(context)::matches);
     byte[] payload = format.payload(value);
     var use =
         new Use<>(
@@ -151,21 +156,35 @@ public final class RegistryCodec<S, T> implements SchemaCodec<T>, PreparingCodec
 
   @Override
   public T decode(byte[] bytes) {
-    int id = WireFormat.id(bytes);
-    if (id == WireFormat.NO_ID) {
-      throw new IllegalArgumentException(
-          "it doesn't begin with a zero byte and the id of a schema: it was written without a registry");
-    }
-    return readers.await(id).apply(bytes);
+    return decode(bytes, null);
   }
 
   @Override
-  public CompletableFuture<?> prepare(byte[] bytes) {
-    int id = WireFormat.id(bytes);
-    return id == WireFormat.NO_ID ? CodecWaits.NONE : readers.get(id);
+  public T decodeFrom(CodecContext context, byte[] bytes) {
+    // In an internal topic of Streams, the headers describe the input record.
+    boolean isInternal =
+        context instanceof RecordContext ours && ours.ownTopic().equals(Optional.of(ours.topic()));
+    return decode(bytes, isInternal ? null : SchemaIdHeader.of(context).valueIn(context.headers()));
   }
 
-  private CompletableFuture<Function<byte[], T>> reader(int id) {
+  private T decode(byte[] bytes, byte[] header) {
+    Optional<Envelope> data = Envelope.of(bytes, header);
+    if (data.isEmpty()) {
+      throw new IllegalArgumentException(
+          header == null
+              ? "it doesn't begin with a zero byte and the id of a schema: it was written without a registry"
+              : "the header for the id of its schema has neither an id nor a GUID");
+    }
+    return readers.await(data.get().id()).apply(data.get());
+  }
+
+  @Override
+  public CompletableFuture<?> prepare(byte[] bytes, byte[] header) {
+    Optional<Envelope> data = Envelope.of(bytes, header);
+    return data.isEmpty() ? CodecWaits.NONE : readers.get(data.get().id());
+  }
+
+  private CompletableFuture<Function<Envelope, T>> reader(SchemaId id) {
     return schemas
         .byId(id, format.type())
         .thenApplyAsync(entry -> format.reader(parsed(entry)), RemoteSchemas.THREADS);
@@ -173,7 +192,7 @@ public final class RegistryCodec<S, T> implements SchemaCodec<T>, PreparingCodec
 
   private ParsedSchema parsed(Entry entry) {
     if (entry.type() != format.type()) {
-      throw Schemas.otherLanguage(entry.id(), entry.type(), format.type());
+      throw Schemas.otherLanguage(new SchemaId.Id(entry.id()), entry.type(), format.type());
     }
     return entry.parsed();
   }

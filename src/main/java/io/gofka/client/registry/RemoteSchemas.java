@@ -9,6 +9,7 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SchemaCache.Entry;
+import io.gofka.schema.SchemaId;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
 import io.gofka.schema.rest.RegistryAddress;
@@ -78,7 +79,7 @@ final class RemoteSchemas implements Schemas {
   }
 
   @Override
-  public CompletableFuture<Entry> byId(int id, SchemaType type) {
+  public CompletableFuture<Entry> byId(SchemaId id, SchemaType type) {
     return ask(
         "schema " + id,
         schemas ->
@@ -93,15 +94,15 @@ final class RemoteSchemas implements Schemas {
 
   /** The library of another language needn't be there: the record is to blame. */
   private static Future<Entry> withoutLibrary(
-      Registry registry, int id, SchemaType type, Throwable missing) {
-    return registry
-        .schema(id)
-        .compose(
-            schema ->
-                Future.failedFuture(
-                    schema.type() == type
-                        ? missing
-                        : Schemas.otherLanguage(id, schema.type(), type)));
+      Registry registry, SchemaId id, SchemaType type, Throwable missing) {
+    Future<Schema> found =
+        id instanceof SchemaId.Guid guid
+            ? registry.schema(guid.guid())
+            : registry.schema(((SchemaId.Id) id).id());
+    return found.compose(
+        schema ->
+            Future.failedFuture(
+                schema.type() == type ? missing : Schemas.otherLanguage(id, schema.type(), type)));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.gofka.client.registry;
 
 import io.gofka.client.GofkaException;
 import io.gofka.schema.SchemaCache.Entry;
+import io.gofka.schema.SchemaId;
 import io.gofka.schema.SchemaType;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,13 +28,13 @@ interface Schemas {
   /**
    * @param type of the codec that asks
    */
-  CompletableFuture<Entry> byId(int id, SchemaType type);
+  CompletableFuture<Entry> byId(SchemaId id, SchemaType type);
 
   CompletableFuture<Found> find(Wanted wanted);
 
   void close();
 
-  static GofkaException otherLanguage(int id, SchemaType found, SchemaType ofCodec) {
+  static GofkaException otherLanguage(SchemaId id, SchemaType found, SchemaType ofCodec) {
     return new GofkaException.BadData(
         "schema %s is %s, and this codec is for %s".formatted(id, found, ofCodec), null);
   }

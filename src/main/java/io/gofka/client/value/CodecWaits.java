@@ -74,15 +74,16 @@ public final class CodecWaits {
       Codec<?> key, Codec<?> value, List<StoredRecord> records) {
     Set<CompletableFuture<?>> open = new HashSet<>();
     for (StoredRecord record : records) {
-      prepare(key, record.key(), open);
-      prepare(value, record.value(), open);
+      prepare(key, record.key(), SchemaIdHeader.KEY.valueIn(record.headers()), open);
+      prepare(value, record.value(), SchemaIdHeader.VALUE.valueIn(record.headers()), open);
     }
     return open.isEmpty() ? NONE : CompletableFuture.allOf(open.toArray(CompletableFuture[]::new));
   }
 
-  private static void prepare(Codec<?> codec, byte[] bytes, Set<CompletableFuture<?>> open) {
+  private static void prepare(
+      Codec<?> codec, byte[] bytes, byte[] header, Set<CompletableFuture<?>> open) {
     if (bytes != null && codec instanceof PreparingCodec<?> preparing) {
-      CompletableFuture<?> ready = preparing.prepare(bytes);
+      CompletableFuture<?> ready = preparing.prepare(bytes, header);
       if (!ready.isDone()) {
         open.add(ready);
       }

@@ -2,6 +2,7 @@ package io.gofka.client.value;
 
 import io.gofka.client.Codec;
 import io.gofka.client.CodecContext;
+import io.gofka.client.SchemaCodec;
 import io.gofka.common.OptionalLibrary;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -125,5 +126,12 @@ public final class Codecs {
           "a number of " + size + " bytes can't be read from " + bytes.length + " bytes");
     }
     return ByteBuffer.wrap(bytes);
+  }
+
+  /** Whether a codec is a {@link SchemaCodec}, also behind {@link Codec#map}. */
+  public static boolean hasSchema(Codec<?> codec) {
+    return codec instanceof MappedCodec<?, ?> mapped
+        ? hasSchema(mapped.base())
+        : codec instanceof SchemaCodec;
   }
 }

@@ -29,7 +29,9 @@ record MappedCodec<T, R>(Codec<T> base, Function<T, R> fromBase, Function<R, T> 
   }
 
   @Override
-  public CompletableFuture<?> prepare(byte[] bytes) {
-    return base instanceof PreparingCodec<T> preparing ? preparing.prepare(bytes) : CodecWaits.NONE;
+  public CompletableFuture<?> prepare(byte[] bytes, byte[] header) {
+    return base instanceof PreparingCodec<T> preparing
+        ? preparing.prepare(bytes, header)
+        : CodecWaits.NONE;
   }
 }

@@ -4,6 +4,7 @@ import static io.gofka.coordinator.schema.Queries.refusal;
 import static io.gofka.schema.RegistryException.INVALID_SCHEMA;
 
 import io.gofka.schema.Reference;
+import io.gofka.schema.ReferenceNames;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.Version;
@@ -11,9 +12,8 @@ import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaLimits;
 import io.gofka.schema.language.SchemaSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Parses a schema together with the stored versions that it refers to. */
@@ -28,7 +28,7 @@ final class Sources {
 
   ParsedSchema parse(Schema schema) {
     List<SchemaSource.Named> referenced = new ArrayList<>();
-    collect(schema, new HashSet<>(), referenced);
+    collect("", schema, new ReferenceNames(schema), referenced);
     long chars = referenced.stream().mapToLong(each -> each.text().length()).sum();
     if (chars + schema.text().length() > SchemaLimits.MAX_BYTES_WITH_REFERENCES) {
       throw refusal(
@@ -39,16 +39,17 @@ final class Sources {
     return parser.apply(new SchemaSource(schema.type(), schema.text(), referenced));
   }
 
-  /** Of two references with one name, the first counts. */
-  private void collect(Schema schema, Set<String> names, List<SchemaSource.Named> referenced) {
+  private void collect(
+      String path, Schema schema, ReferenceNames names, List<SchemaSource.Named> referenced) {
     for (Reference each : schema.references()) {
-      if (names.add(each.name())) {
+      Optional<String> name = names.add(path, each);
+      if (name.isPresent()) {
         if (names.size() > SchemaLimits.MAX_REFERENCES) {
           throw tooManyReferences();
         }
         Schema target = target(each).schema();
-        collect(target, names, referenced);
-        referenced.add(new SchemaSource.Named(each.name(), target.text()));
+        collect(ReferenceNames.path(path, each), target, names, referenced);
+        referenced.add(new SchemaSource.Named(name.get(), target.text()));
       }
     }
   }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaSource;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -111,9 +110,11 @@ public final class AvroSchema implements ParsedSchema {
   }
 
   @Override
-public boolean allowsNumbers() { return Unions.hasNumber(schema); }
+  public boolean allowsNumbers() {
+    return Unions.hasNumber(schema);
+  }
 
-@Override
+  @Override
   public byte[] fromJson(byte[] json, Optional<String> message) {
     if (message.isPresent()) {
       throw new IllegalArgumentException(

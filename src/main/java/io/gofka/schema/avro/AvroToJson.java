@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.time.DateTimeException;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -33,10 +32,10 @@ final class AvroToJson {
   private static final int MAX_VALUES_PER_BYTE = 100;
 
   /** The arguments of {@link Unions#needsName}. */
-private record Case(int branch, boolean isSpecial) {}
+  private record Case(int branch, boolean isSpecial) {}
 
-private final byte[] record;
-private final ByteArrayOutputStream json = new ByteArrayOutputStream();
+  private final byte[] record;
+  private final ByteArrayOutputStream json = new ByteArrayOutputStream();
   private final IdentityHashMap<Schema, Map<Case, Boolean>> needsName = new IdentityHashMap<>();
   private final BinaryDecoder in;
   private final JsonGenerator out;
@@ -44,7 +43,7 @@ private final ByteArrayOutputStream json = new ByteArrayOutputStream();
 
   private AvroToJson(byte[] bytes, int offset) throws IOException {
     record = bytes;
-in = DecoderFactory.get().binaryDecoder(bytes, offset, bytes.length - offset, null);
+    in = DecoderFactory.get().binaryDecoder(bytes, offset, bytes.length - offset, null);
     out = JsonText.generator(json);
     valuesLeft = MAX_EMPTY_VALUES + (long) MAX_VALUES_PER_BYTE * remaining();
   }
@@ -153,7 +152,9 @@ in = DecoderFactory.get().binaryDecoder(bytes, offset, bytes.length - offset, nu
     if (Unions.isSimple(union)
         || !needsName
             .computeIfAbsent(union, any -> new HashMap<>())
-            .computeIfAbsent(new Case(index, isNextSpecial(branch)), found -> Unions.needsName(union, branch, found.isSpecial()))) {
+            .computeIfAbsent(
+                new Case(index, isNextSpecial(branch)),
+                found -> Unions.needsName(union, branch, found.isSpecial()))) {
       value(branch);
       return;
     }
@@ -164,28 +165,31 @@ in = DecoderFactory.get().binaryDecoder(bytes, offset, bytes.length - offset, nu
   }
 
   private boolean isNextSpecial(Schema branch) throws IOException {
-  return switch (branch.getType()) {
-    case FLOAT -> !Float.isFinite(ahead().readFloat());
-    case DOUBLE -> !Double.isFinite(ahead().readDouble());
-    case INT, LONG -> {
-      long value = ahead().readLong();
-      Logical logical = Logical.of(branch);
-      yield logical == null ? value == (int) value : !logical.hasText(branch, value);
-    }
-    default -> false;
-  };
-}
+    return switch (branch.getType()) {
+      case FLOAT -> !Float.isFinite(ahead().readFloat());
+      case DOUBLE -> !Double.isFinite(ahead().readDouble());
+      case INT, LONG -> {
+        long value = ahead().readLong();
+        Logical logical = Logical.of(branch);
+        yield logical == null ? value == (int) value : !logical.hasText(branch, value);
+      }
+      default -> false;
+    };
+  }
 
-/** Reads the next value, and leaves it in the input. */
-private BinaryDecoder ahead() throws IOException {
-  return DecoderFactory.get().binaryDecoder(record, record.length - remaining(), remaining(), null);
-}
+  /** Reads the next value, and leaves it in the input. */
+  private BinaryDecoder ahead() throws IOException {
+    return DecoderFactory.get()
+        .binaryDecoder(record, record.length - remaining(), remaining(), null);
+  }
 
-private void whole(Schema schema, long value) throws IOException {
+  private void whole(Schema schema, long value) throws IOException {
     Logical logical = Logical.of(schema);
     if (logical != null && logical.hasText(schema, value)) {
-out.writeString(logical.format(schema, value));
-} else { out.writeNumber(value); }
+      out.writeString(logical.format(schema, value));
+    } else {
+      out.writeNumber(value);
+    }
   }
 
   private void bytes(Schema schema, byte[] bytes) throws IOException {

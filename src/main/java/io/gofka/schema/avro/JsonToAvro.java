@@ -158,13 +158,16 @@ final class JsonToAvro {
 
   /** A way to read the JSON of a union. */
   private record Choice(Schema branch, JsonNode json, boolean isNamed) {
-/** Avro's own JSON names the branch, and has the bytes of a decimal in a string. */
-void requireOneMeaning() {
-  if (isNamed && json.isTextual() && Logical.of(branch) == Logical.DECIMAL) {
-    throw new Misfit("is a decimal, and " + JsonText.quoted(json) + " could be its digits or its bytes; write a number without quotes");
+    /** Avro's own JSON names the branch, and has the bytes of a decimal in a string. */
+    void requireOneMeaning() {
+      if (isNamed && json.isTextual() && Logical.of(branch) == Logical.DECIMAL) {
+        throw new Misfit(
+            "is a decimal, and "
+                + JsonText.quoted(json)
+                + " could be its digits or its bytes; write a number without quotes");
+      }
+    }
   }
-}
-}
 
   private void union(Schema union, JsonNode json, int depth) throws IOException {
     steps += union.getTypes().size();
@@ -174,7 +177,6 @@ void requireOneMeaning() {
       if (json.isNull() == (branch.getType() == Schema.Type.NULL)) {
         plain.add(new Choice(branch, json, false));
       }
-      
     }
     if (!inDefault) {
       plain.sort(Comparator.comparingInt(choice -> preference(choice.branch(), json)));
@@ -197,18 +199,20 @@ void requireOneMeaning() {
   }
 
   /** The branches that the only key of an object names. A full name goes before a short name. */
-private static List<Choice> named(Schema union, JsonNode json) {
-  if (!json.isObject() || json.size() != 1) {
-    return List.of();
+  private static List<Choice> named(Schema union, JsonNode json) {
+    if (!json.isObject() || json.size() != 1) {
+      return List.of();
+    }
+    String name = json.fieldNames().next();
+    Integer index = union.getIndexNamed(name);
+    return (index == null ? union.getTypes() : List.of(union.getTypes().get(index)))
+        .stream()
+            .filter(branch -> Unions.isCalled(branch, name))
+            .map(branch -> new Choice(branch, json.get(name), true))
+            .toList();
   }
-  String name = json.fieldNames().next();
-  Integer index = union.getIndexNamed(name);
-  return (index == null ? union.getTypes() : List.of(union.getTypes().get(index))).stream()
-      .filter(branch -> Unions.isCalled(branch, name))
-      .map(branch -> new Choice(branch, json.get(name), true)).toList();
-}
 
-/** Writes the first choice that fits, unless another fits as well and is as good. */
+  /** Writes the first choice that fits, unless another fits as well and is as good. */
   private boolean choose(Schema union, List<Choice> choices, int depth, List<Misfit> misfits)
       throws IOException {
     Choice chosen = null;
@@ -223,7 +227,7 @@ private static List<Choice> named(Schema union, JsonNode json) {
       int start = payload.size();
       try {
         choice.requireOneMeaning();
-out.writeIndex(union.getIndexNamed(choice.branch().getFullName()));
+        out.writeIndex(union.getIndexNamed(choice.branch().getFullName()));
         value(choice.branch(), choice.json(), depth);
       } catch (Misfit misfit) {
         steps += STEPS_PER_BRANCH;
@@ -296,13 +300,13 @@ out.writeIndex(union.getIndexNamed(choice.branch().getFullName()));
   }
 
   private static String unicode(String text) {
-  if (text.codePoints().anyMatch(each -> Character.getType(each) == Character.SURROGATE)) {
-    throw new Misfit("has half of a surrogate pair, which UTF-8 can't store");
+    if (text.codePoints().anyMatch(each -> Character.getType(each) == Character.SURROGATE)) {
+      throw new Misfit("has half of a surrogate pair, which UTF-8 can't store");
+    }
+    return text;
   }
-  return text;
-}
 
-private byte[] bytes(Schema schema, JsonNode json) {
+  private byte[] bytes(Schema schema, JsonNode json) {
     Logical logical = inDefault ? null : Logical.of(schema);
     if (logical == Logical.DECIMAL) {
       return decimal(schema, json);

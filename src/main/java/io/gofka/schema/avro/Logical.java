@@ -1,10 +1,5 @@
 package io.gofka.schema.avro;
 
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.Locale;
-import java.time.format.ResolverStyle;
-import java.time.format.DateTimeFormatterBuilder;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -14,6 +9,11 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 
@@ -32,11 +32,19 @@ enum Logical {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   /** With Z, +01, +0100 or +01:00. */
-private static final DateTimeFormatter WITH_OFFSET = new DateTimeFormatterBuilder().parseCaseInsensitive().append(DateTimeFormatter.ISO_LOCAL_DATE_TIME).appendPattern("[ ]").parseLenient().appendOffset("+HH", "Z").toFormatter(Locale.ROOT).withResolverStyle(ResolverStyle.STRICT);
+  private static final DateTimeFormatter WITH_OFFSET =
+      new DateTimeFormatterBuilder()
+          .parseCaseInsensitive()
+          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+          .appendPattern("[ ]")
+          .parseLenient()
+          .appendOffset("+HH", "Z")
+          .toFormatter(Locale.ROOT)
+          .withResolverStyle(ResolverStyle.STRICT);
 
-private static final Pattern SPACE_AFTER_DATE = Pattern.compile("(?<=-\\d\\d) ");
+  private static final Pattern SPACE_AFTER_DATE = Pattern.compile("(?<=-\\d\\d) ");
 
-final String example;
+  final String example;
 
   Logical(String example) {
     this.example = example;
@@ -59,11 +67,12 @@ final String example;
   }
 
   /** False for a time that is not within a day. */
-boolean hasText(Schema schema, long value) {
-  return this != TIME || (value >= 0 && value < TimeUnit.DAYS.toSeconds(1) * unitsPerSecond(schema));
-}
+  boolean hasText(Schema schema, long value) {
+    return this != TIME
+        || (value >= 0 && value < TimeUnit.DAYS.toSeconds(1) * unitsPerSecond(schema));
+  }
 
-/** For a value that {@link #hasText}. */
+  /** For a value that {@link #hasText}. */
   String format(Schema schema, long value) {
     if (this == DATE) {
       return LocalDate.ofEpochDay(value).toString();
@@ -110,10 +119,10 @@ boolean hasText(Schema schema, long value) {
   }
 
   private static String withT(String text) {
-return SPACE_AFTER_DATE.matcher(text).replaceFirst("T");
-}
+    return SPACE_AFTER_DATE.matcher(text).replaceFirst("T");
+  }
 
-private static long unitsPerSecond(Schema schema) {
+  private static long unitsPerSecond(Schema schema) {
     String name = schema.getLogicalType().getName();
     return name.endsWith("millis") ? 1_000 : name.endsWith("micros") ? 1_000_000 : NANOS_PER_SECOND;
   }

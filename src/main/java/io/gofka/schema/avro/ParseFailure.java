@@ -1,17 +1,20 @@
 package io.gofka.schema.avro;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.io.IOException;
-import io.gofka.schema.language.JsonText;
-import com.fasterxml.jackson.databind.JsonNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gofka.schema.language.JsonText;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Explains why Avro's parser has refused a text. Its messages don't name the field. */
 final class ParseFailure {
   private static final String UNDEFINED = "Undefined schema: ";
-  private static final List<String> TYPES = List.of("null boolean int long float double bytes string record error enum fixed array map".split(" ", -1));
+  private static final List<String> TYPES =
+      List.of(
+          "null boolean int long float double bytes string record error enum fixed array map"
+              .split(" ", -1));
 
   private final String message;
 
@@ -28,7 +31,10 @@ final class ParseFailure {
     }
     String message = String.valueOf(failure.getMessage());
     try {
-      return new ParseFailure(message).unknownTypes(JsonText.schema(text.getBytes(UTF_8)), "It").findFirst().orElse(message);
+      return new ParseFailure(message)
+          .unknownTypes(JsonText.schema(text.getBytes(UTF_8)), "It")
+          .findFirst()
+          .orElse(message);
     } catch (IllegalArgumentException hasComments) {
       return message;
     }
@@ -40,19 +46,29 @@ final class ParseFailure {
     }
     JsonNode type = schema.isObject() ? schema.path("type") : schema;
     if (type.isTextual() && !TYPES.contains(type.asText())) {
-      String unknown = place + " has the unknown type '" + type.asText() + "'. ";
+      String unknown = place + " has the unknown type " + JsonText.quoted(type) + ". ";
       if (schema.isObject() && message.contains("MUST be a primitive")) {
         return Stream.of(unknown + "In braces, the types are " + String.join(", ", TYPES) + ".");
       }
-      return isUndefined(type.asText()) ? Stream.of(unknown + "Correct the name, define the type, or add a reference.") : Stream.empty();
+      return isUndefined(type.asText())
+          ? Stream.of(unknown + "Correct the name, define the type, or add a reference.")
+          : Stream.empty();
     }
     String prefix = "The field " + schema.path("name").asText() + ".";
     return Stream.concat(
-        Stream.of("items", "values").filter(schema::has).flatMap(key -> unknownTypes(schema.get(key), place)),
-        schema.path("fields").valueStream().flatMap(field -> unknownTypes(field.path("type"), prefix + field.path("name").asText())));
+        Stream.of("items", "values")
+            .filter(schema::has)
+            .flatMap(key -> unknownTypes(schema.get(key), place)),
+        schema
+            .path("fields")
+            .valueStream()
+            .flatMap(
+                field -> unknownTypes(field.path("type"), prefix + field.path("name").asText())));
   }
 
   private boolean isUndefined(String name) {
-    return message.contains("UnresolvedSchema") || message.equals(UNDEFINED + name) || (message.startsWith(UNDEFINED) && message.endsWith("." + name));
+    return message.contains("UnresolvedSchema")
+        || message.equals(UNDEFINED + name)
+        || (message.startsWith(UNDEFINED) && message.endsWith("." + name));
   }
 }

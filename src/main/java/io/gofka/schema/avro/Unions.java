@@ -29,36 +29,41 @@ final class Unions {
   }
 
   /**
- * @param isSpecial for a long that fits an int, a time of day outside the day, NaN and infinity
- */
-static boolean needsName(Schema union, Schema branch, boolean isSpecial) {
-  boolean isEarlier = true;
-  for (Schema other : union.getTypes()) {
-    if (other.getFullName().equals(branch.getFullName())) {
-      isEarlier = false;
-    } else if (hides(other, branch) || hidesNumber(other, isEarlier, branch, isSpecial)) {
-      return true;
+   * @param isSpecial for a long that fits an int, a time of day outside the day, NaN and infinity
+   */
+  static boolean needsName(Schema union, Schema branch, boolean isSpecial) {
+    boolean isEarlier = true;
+    for (Schema other : union.getTypes()) {
+      if (other.getFullName().equals(branch.getFullName())) {
+        isEarlier = false;
+      } else if (hides(other, branch) || hidesNumber(other, isEarlier, branch, isSpecial)) {
+        return true;
+      }
     }
+    return looksNamed(branch, branch);
   }
-  return looksNamed(branch, branch);
-}
 
-/** Of int and long, the earlier branch gets a number that fits both. */
-private static boolean hidesNumber(Schema other, boolean isEarlier, Schema branch, boolean isSpecial) {
-  if (isPlainInteger(branch)) {
-    return isEarlier && isPlainInteger(other) && (isSpecial || branch.getType() == Schema.Type.INT);
+  /** Of int and long, the earlier branch gets a number that fits both. */
+  private static boolean hidesNumber(
+      Schema other, boolean isEarlier, Schema branch, boolean isSpecial) {
+    if (isPlainInteger(branch)) {
+      return isEarlier
+          && isPlainInteger(other)
+          && (isSpecial || branch.getType() == Schema.Type.INT);
+    }
+    return isSpecial && (form(branch) == Form.TEXT || form(other) == Form.TEXT);
   }
-  return isSpecial && (form(branch) == Form.TEXT || form(other) == Form.TEXT);
-}
 
-private static boolean isPlainInteger(Schema branch) {
-  return form(branch) == Form.NUMBER && rank(branch) == 0;
-}
+  private static boolean isPlainInteger(Schema branch) {
+    return form(branch) == Form.NUMBER && rank(branch) == 0;
+  }
 
-/** Whether a branch is a record whose only field has the name of a type. */
-private static boolean looksNamed(Schema branch, Schema type) {
-  return branch.getType() == Schema.Type.RECORD && branch.getFields().size() == 1 && isCalled(type, branch.getFields().get(0).name());
-}
+  /** Whether a branch is a record whose only field has the name of a type. */
+  private static boolean looksNamed(Schema branch, Schema type) {
+    return branch.getType() == Schema.Type.RECORD
+        && branch.getFields().size() == 1
+        && isCalled(type, branch.getFields().get(0).name());
+  }
 
   /** Whether the JSON of a branch could be read as the other. */
   private static boolean hides(Schema other, Schema branch) {
@@ -85,12 +90,12 @@ private static boolean looksNamed(Schema branch, Schema type) {
 
   /** Of the branches that a text or a number fits, the one with the lowest rank gets it. */
   static int rank(Schema branch, JsonNode json) {
-  // For instance, a date as a number gives way to a decimal.
-  boolean isOtherForm = form(branch) == (json.isTextual() ? Form.NUMBER : Form.TEXT);
-  return rank(branch) + (isOtherForm ? LAST + 1 : 0);
-}
+    // For instance, a date as a number gives way to a decimal.
+    boolean isOtherForm = form(branch) == (json.isTextual() ? Form.NUMBER : Form.TEXT);
+    return rank(branch) + (isOtherForm ? LAST + 1 : 0);
+  }
 
-private static int rank(Schema branch) {
+  private static int rank(Schema branch) {
     return switch (branch.getType()) {
       case STRING -> 0;
       case INT, LONG -> Logical.of(branch) == null ? 0 : LAST;
@@ -101,11 +106,13 @@ private static int rank(Schema branch) {
   }
 
   /** Whether a schema, or a branch of it, is written as a number. */
-static boolean hasNumber(Schema schema) {
-  return schema.isUnion() ? schema.getTypes().stream().anyMatch(Unions::hasNumber) : form(schema) == Form.NUMBER;
-}
+  static boolean hasNumber(Schema schema) {
+    return schema.isUnion()
+        ? schema.getTypes().stream().anyMatch(Unions::hasNumber)
+        : form(schema) == Form.NUMBER;
+  }
 
-private static Form form(Schema branch) {
+  private static Form form(Schema branch) {
     Logical logical = Logical.of(branch);
     return switch (branch.getType()) {
       case STRING, ENUM -> Form.TEXT;

@@ -17,8 +17,10 @@ final class BoundedPattern implements RegularExpression {
 
   private static final Pattern TOKEN =
       Pattern.compile(
-          "(?s)(?<choice>\\||(?:[?*+]|\\{(?<min>\\d{1,9})(?:,\\d*)?})[?+]?)" + "|(?<open>\\(\\?<|\\\\k<)(?<name>[\\p{L}_$][\\p{L}\\d_$]*+)>|\\(\\?[a-zA-Z-]*"
-              + "|(?<set>\\[(?:[^]\\\\]++|\\\\.)*+])|" + JavaSyntax.CHARACTER);
+          "(?s)(?<choice>\\||(?:[?*+]|\\{(?<min>\\d{1,9})(?:,\\d*)?})[?+]?)"
+              + "|(?<open>\\(\\?<|\\\\k<)(?<name>[\\p{L}_$][\\p{L}\\d_$]*+)>|\\(\\?[a-zA-Z-]*"
+              + "|(?<set>\\[(?:[^]\\\\]++|\\\\.)*+])|"
+              + JavaSyntax.CHARACTER);
 
   private final Pattern pattern;
 
@@ -42,8 +44,10 @@ final class BoundedPattern implements RegularExpression {
             Math.max(repeats, token.group("min") == null ? 0 : Long.parseLong(token.group("min")));
         java.append(part).append(COUNTED);
       } else if (token.group("name") != null) {
-java.append(token.group("open")).append(JavaSyntax.ofGroupName(token.group("name"))).append('>');
-} else if (part.equals("\\Q") || (part.startsWith("(?") && part.contains("x"))) {
+        java.append(token.group("open"))
+            .append(JavaSyntax.ofGroupName(token.group("name")))
+            .append('>');
+      } else if (part.equals("\\Q") || (part.startsWith("(?") && part.contains("x"))) {
         throw new PatternSyntaxException(part + " is not part of ECMA 262", text, -1);
       } else {
         java.append(token.group("set") == null ? JavaSyntax.of(part) : JavaSyntax.ofSet(part));

@@ -1,6 +1,5 @@
 package io.gofka.schema.json;
 
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /**
  * A schema with its references, compiled, and with every $ref resolved. It is the validator's only
@@ -55,12 +55,12 @@ final class Documents extends SchemaLoader {
   private static final String BASE = "reference://schema/";
 
   /** In folders, so that "../a.json" and "a.json" have different addresses. */
-private static final String ROOT = BASE + "_/".repeat(8);
+  private static final String ROOT = BASE + "_/".repeat(8);
 
-/** The library reads digits in a pointer as an int, which loses these names. */
-private static final Pattern DIGITS_AS_NAME = Pattern.compile("/(?=(0\\d++|\\d{10,}+)(/|$))");
+  /** The library reads digits in a pointer as an int, which loses these names. */
+  private static final Pattern DIGITS_AS_NAME = Pattern.compile("/(?=(0\\d++|\\d{10,}+)(/|$))");
 
-private static final Pattern META_SCHEMA =
+  private static final Pattern META_SCHEMA =
       Pattern.compile(
           "https?://json-schema\\.org/draft(-0[467]|/2019-09|/2020-12)/(schema|meta/[a-z-]+)#?");
   private static final List<String> TYPES =
@@ -97,8 +97,8 @@ private static final Pattern META_SCHEMA =
   private final IdentityHashMap<JsonNode, JsonNode> targets = new IdentityHashMap<>();
   private Queue<RefValidator> unresolved = new ArrayDeque<>();
 
-/** The document of the $ref that is being resolved, as it is written there. */
-private String written = "";
+  /** The document of the $ref that is being resolved, as it is written there. */
+  private String written = "";
 
   /**
    * @throws IllegalArgumentException when it is not valid
@@ -121,15 +121,16 @@ private String written = "";
         resolve(unresolved.remove());
       }
     } catch (SchemaException e) {
-      throw new IllegalArgumentException(e.getMessage().replace(ROOT, "").replaceAll(BASE + "(_/)*", ""), e);
+      throw new IllegalArgumentException(
+          e.getMessage().replace(ROOT, "").replaceAll(BASE + "(_/)*", ""), e);
     }
     unresolved = null;
   }
 
   private void resolve(RefValidator ref) {
     JsonNode text = ref.getParentSchema().getSchemaNode().path("$ref");
-written = text.asText().split("#", 2)[0];
-String place = "The $ref " + text + " at " + ref.getSchemaLocation();
+    written = text.asText().split("#", 2)[0];
+    String place = "The $ref " + text + " at " + ref.getSchemaLocation();
     Schema target;
     try {
       target = ref.getSchemaRef().getSchema();
@@ -181,21 +182,31 @@ String place = "The $ref " + text + " at " + ref.getSchemaLocation();
   }
 
   /** An $id counts where no name fits, and among references with the same file name. */
-private Optional<SchemaSource.Named> find(String address) {
-  Optional<SchemaSource.Named> byName = referenced.stream()
-     .filter(other -> address.equals(other.name()) || address.endsWith("/" + tail(other)))
-     .max(Comparator.comparingInt((SchemaSource.Named other) -> tail(other).length()).thenComparing(other -> other.name().equals(written)));
-  String file = address.substring(Math.max(0, address.lastIndexOf('/')));
-  List<SchemaSource.Named> others = referenced.stream().filter(other -> byName.isEmpty() || ("/" + other.name()).endsWith(file)).toList();
-  return byName.isPresent() && others.size() < 2 ? byName
-     : Stream.concat(byName.stream(), others.stream()).filter(other -> address.equals(id(other))).findFirst().or(() -> byName);
-}
+  private Optional<SchemaSource.Named> find(String address) {
+    Optional<SchemaSource.Named> byName =
+        referenced.stream()
+            .filter(other -> address.equals(other.name()) || address.endsWith("/" + tail(other)))
+            .max(
+                Comparator.comparingInt((SchemaSource.Named other) -> tail(other).length())
+                    .thenComparing(other -> other.name().equals(written)));
+    String file = address.substring(Math.max(0, address.lastIndexOf('/')));
+    List<SchemaSource.Named> others =
+        referenced.stream()
+            .filter(other -> byName.isEmpty() || ("/" + other.name()).endsWith(file))
+            .toList();
+    return byName.isPresent() && others.size() < 2
+        ? byName
+        : Stream.concat(byName.stream(), others.stream())
+            .filter(other -> address.equals(id(other)))
+            .findFirst()
+            .or(() -> byName);
+  }
 
-private static String tail(SchemaSource.Named document) {
-  return document.name().replaceFirst("^[./]*/", "");
-}
+  private static String tail(SchemaSource.Named document) {
+    return document.name().replaceFirst("^[./]*/", "");
+  }
 
-private static String id(SchemaSource.Named document) {
+  private static String id(SchemaSource.Named document) {
     Effort.current().spend(document.text().length());
     JsonNode tree = JsonText.schema(document.text().getBytes(UTF_8));
     return tree.path(tree.has("$id") ? "$id" : "id").asText().replaceFirst("#$", "");
@@ -276,13 +287,15 @@ private static String id(SchemaSource.Named document) {
 
     /** The library finds nothing at "other.json#". */
     private JsonNode respelled(JsonNode value) {
-  if (!getValue().equals("$ref")) { return value; }
-  String[] parts = value.asText().replaceFirst("(?<=.)#$", "").split("#", 2);
-  if (parts.length == 2) {
-    parts[1] = DIGITS_AS_NAME.matcher(parts[1]).replaceAll("/%3"); // The digit 7 is %37.
-  }
-  return TextNode.valueOf(String.join("#", parts));
-}
+      if (!getValue().equals("$ref")) {
+        return value;
+      }
+      String[] parts = value.asText().replaceFirst("(?<=.)#$", "").split("#", 2);
+      if (parts.length == 2) {
+        parts[1] = DIGITS_AS_NAME.matcher(parts[1]).replaceAll("/%3"); // The digit 7 is %37.
+      }
+      return TextNode.valueOf(String.join("#", parts));
+    }
   }
 
   /**

@@ -1,12 +1,12 @@
 package io.gofka.schema.json;
 
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Map;
-import java.util.HexFormat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Spells the parts of an ECMA 262 pattern for Java's engine. */
 final class JavaSyntax {
@@ -14,7 +14,8 @@ final class JavaSyntax {
   static final String CHARACTER = "\\\\[pPxu]\\{[\\w=]+}|\\\\0[0-7]?|\\\\c[a-zA-Z]|\\\\.|.";
 
   private static final Pattern IN_SET = Pattern.compile(CHARACTER, Pattern.DOTALL);
-  private static final Pattern PROPERTY = Pattern.compile("(\\\\[pP])\\{(?:gc=|General_Category=)?(\\w+)}");
+  private static final Pattern PROPERTY =
+      Pattern.compile("(\\\\[pP])\\{(?:gc=|General_Category=)?(\\w+)}");
   private static final String SPACES = "\\s\\x{FEFF}\\p{Z}";
 
   /** Java knows Unicode's general categories only by their short names. */
@@ -32,7 +33,8 @@ final class JavaSyntax {
               Paragraph_Separator=Zp Other=C Control=Cc Format=Cf Surrogate=Cs Private_Use=Co
               Unassigned=Cn
               """)
-          .results().collect(Collectors.toUnmodifiableMap(pair -> pair.group(1), pair -> pair.group(2)));
+          .results()
+          .collect(Collectors.toUnmodifiableMap(pair -> pair.group(1), pair -> pair.group(2)));
 
   private JavaSyntax() {}
 
@@ -50,7 +52,11 @@ final class JavaSyntax {
     return switch (set) {
       case "[]" -> "[^\\s\\S]";
       case "[^]" -> "[\\s\\S]";
-      default -> "[" + IN_SET.matcher(set.substring(1)).replaceAll(part -> Matcher.quoteReplacement(inSet(part.group())));
+      default ->
+          "["
+              + IN_SET
+                  .matcher(set.substring(1))
+                  .replaceAll(part -> Matcher.quoteReplacement(inSet(part.group())));
     };
   }
 
@@ -80,7 +86,10 @@ final class JavaSyntax {
       case "\\v" -> "\\x0B";
       case "\\c" -> "\\\\c";
       case "\\S" -> "[^" + SPACES + "]";
-      default -> part.startsWith("\\c") ? "\\c" + Character.toUpperCase(part.charAt(2)) : part.replace("\\u{", "\\x{");
+      default ->
+          part.startsWith("\\c")
+              ? "\\c" + Character.toUpperCase(part.charAt(2))
+              : part.replace("\\u{", "\\x{");
     };
   }
 }

@@ -75,9 +75,11 @@ public final class JsonSchema implements ParsedSchema {
   }
 
   @Override
-public boolean allowsNumbers() { return Effort.bounded(bytes, () -> Rules.of(documents).allowsNumbers(), () -> true); }
+  public boolean allowsNumbers() {
+    return Effort.bounded(bytes, () -> Rules.of(documents).allowsNumbers(), () -> true);
+  }
 
-@Override
+  @Override
   public byte[] toJson(byte[] record, int payloadOffset) {
     return JsonText.compact(record, payloadOffset);
   }

@@ -137,12 +137,16 @@ final class Rules {
   }
 
   /** By types and lists of values, and not by bounds. */
-boolean allowsNumbers() {
-  return isChoice() ? each(node).stream().anyMatch(Rules::allowsNumbers)
-    : !allowsNothing() && allowsType("integer") && (values() == null || values().stream().anyMatch(JsonNode::isNumber)) && parts().stream().allMatch(Rules::allowsNumbers);
-}
+  boolean allowsNumbers() {
+    return isChoice()
+        ? each(node).stream().anyMatch(Rules::allowsNumbers)
+        : !allowsNothing()
+            && allowsType("integer")
+            && (values() == null || values().stream().anyMatch(JsonNode::isNumber))
+            && parts().stream().allMatch(Rules::allowsNumbers);
+  }
 
-/** Whether its unevaluatedProperties and unevaluatedItems depend on the value. */
+  /** Whether its unevaluatedProperties and unevaluatedItems depend on the value. */
   boolean isConditional() {
     return withParts().stream().anyMatch(part -> CONDITIONAL.stream().anyMatch(part::has));
   }

@@ -175,8 +175,9 @@ public final class JsonText {
       why =
           json.getOriginalMessage()
                   .replaceAll(", from `.*`| \\((start marker|for \\w+ starting) at .*", "")
- .replaceAll("Non-standard token '(.*?)'.*", "JSON has no $1; write it in quotes")
- .replaceAll(": enable `.*| \\((not recognized as one since|consider enabling) .*", "")
+                  .replaceAll("Non-standard token '(.*?)'.*", "JSON has no $1; write it in quotes")
+                  .replaceAll(
+                      ": enable `.*| \\((not recognized as one since|consider enabling) .*", "")
               + (at == null
                   ? ""
                   : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")");

@@ -79,10 +79,17 @@ public interface ParsedSchema {
     return Optional.empty();
   }
 
-  /** Whether a whole key or value can be a number. */
-default boolean allowsNumbers() { return false; }
+  /** The length of the indexes of the Protobuf message at the start of a valid payload. */
+  default int indexBytes(byte[] payload) {
+    return 0;
+  }
 
-/**
+  /** Whether a whole key or value can be a number. */
+  default boolean allowsNumbers() {
+    return false;
+  }
+
+  /**
    * The payload for JSON as {@link #toJson} writes it, or as people do.
    *
    * @param message of a Protobuf schema; empty for its first

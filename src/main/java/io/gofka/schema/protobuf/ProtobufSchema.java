@@ -213,6 +213,11 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   @Override
+  public int indexBytes(byte[] payload) {
+    return indexes().candidates(payload, 0).get(0).offset();
+  }
+
+  @Override
   public byte[] fromJson(byte[] json, Optional<String> message) {
     Descriptor type = message(message.or(this::name).orElse(""));
     return ByteString.copyFrom(indexes.of(type))

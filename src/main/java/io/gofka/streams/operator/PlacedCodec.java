@@ -5,6 +5,8 @@ import io.gofka.client.CodecContext;
 import io.gofka.client.Header;
 import io.gofka.client.value.Codecs;
 import io.gofka.client.value.RecordContext;
+import io.gofka.client.value.SchemaIdHeader;
+import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedTopic;
 import java.util.List;
 import java.util.function.Function;
@@ -66,6 +68,19 @@ public record PlacedCodec<T>(Codec<T> codec, String topic, boolean isKey, String
         return outer.apply(value(inner, context.topic())).decode(bytes);
       }
     };
+  }
+
+  /**
+   * An input record with the ids of its schemas as prefixes. State keeps no headers, and a header
+   * would outlive the value that it describes.
+   */
+  public static StoredRecord withIdsInData(StoredRecord record, TypedTopic<?, ?> topic) {
+    StoredRecord keyed = hasSchema(topic.key()) ? SchemaIdHeader.KEY.movedIntoData(record) : record;
+    return hasSchema(topic.value()) ? SchemaIdHeader.VALUE.movedIntoData(keyed) : keyed;
+  }
+
+  private static boolean hasSchema(Codec<?> codec) {
+    return codec instanceof PlacedCodec<?> placed && Codecs.hasSchema(placed.codec);
   }
 
   /** To decode a record that has these headers. */

@@ -5,6 +5,7 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.Checkpoint;
 import io.gofka.streams.state.StateEntry;
@@ -38,7 +39,8 @@ public final class GlobalRows {
   public static List<StateWrite> writes(
       TypedTopic<?, ?> topic, int partition, List<StoredRecord> records, Checkpoint checkpoint) {
     List<StateEntry> rows = new ArrayList<>(records.size());
-    for (StoredRecord record : records) {
+    for (StoredRecord fetched : records) {
+      StoredRecord record = PlacedCodec.withIdsInData(fetched, topic);
       if (record.key() != null) {
         rows.add(new StateEntry(new Bytes(keyOf(record, topic)), record.value()));
       }

@@ -9,6 +9,7 @@ import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.operator.Envelope;
+import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.operator.Update;
 import io.gofka.streams.topology.Source;
@@ -287,15 +288,17 @@ final class Input<K, V> {
     }
 
     private void decode(Envelope.Data data) {
+      StoredRecord read =
+          source.isInternal() ? record : PlacedCodec.withIdsInData(record, source.topic());
       Codec<K> keyCodec = source.topic().key();
       Datum<K> key =
           source.isInternal()
               ? Datum.storedKey(record.key(), keyCodec)
-              : Datum.inputKey(record.key(), keyCodec, record.headers());
+              : Datum.inputKey(read.key(), keyCodec, read.headers());
       Datum<V> after =
           source.isInternal()
               ? Datum.received(data.after(), source.topic().value(), record.headers())
-              : Datum.inputValue(data.after(), source.topic().value(), record.headers());
+              : Datum.inputValue(read.value(), source.topic().value(), read.headers());
       V value = Datum.valueOf(after);
       long atMs =
           source.timestamp().isEmpty()
@@ -311,9 +314,9 @@ final class Input<K, V> {
                 key,
                 new Update<>(Datum.stored(data.before(), source.topic().value()), after),
                 atMs,
-                record.headers());
+                read.headers());
       } else if (value != null) {
-        element = new Element<>(key, value, atMs, record.headers());
+        element = new Element<>(key, value, atMs, read.headers());
       }
     }
 

@@ -3,6 +3,7 @@ package io.gofka.client.inspect;
 import static io.gofka.client.inspect.Samples.record;
 import static io.gofka.client.inspect.Samples.utf8;
 import static io.gofka.schema.SchemaType.AVRO;
+import static io.gofka.schema.SchemaType.JSON;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
 import io.gofka.common.ManualClock;
+import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SchemasInMemory;
@@ -123,5 +125,47 @@ class RecordSchemasTest {
     clock.advance(RecordSchemas.MIN_PAUSE_MS);
 
     assertEquals("orders-value, version 1", label(WireFormat.write(1, new byte[] {2})));
+  }
+
+  @Test
+  void schemaThatCannotBeParsedIsNotCalledUnknown() {
+    byte[] data = WireFormat.write(stored.add("orders-value", AVRO, "\"strng\""), new byte[1]);
+
+    assertEquals("schema 1, can't be parsed", label(data));
+    String problem = read(null, data).valueSchema().orElseThrow().about().getString("problem");
+    assertTrue(problem.contains("strng"), problem);
+  }
+
+  @Test
+  void numberIsTakenForAStringOnlyIfTheSchemaAllowsNoNumbers() throws BadDataException {
+    stored.add("either", JSON, "{\"type\":[\"integer\",\"string\"],\"minimum\":0}");
+    stored.add("union", AVRO, "[\"int\",\"string\"]");
+    int codes = stored.add("codes", JSON, "{\"enum\":[\"-1\"]}");
+
+    assertThrows(BadDataException.class, () -> encode("either", "-1"));
+    assertThrows(BadDataException.class, () -> encode("union", "3000000000"));
+    assertArrayEquals(WireFormat.write(1, utf8("\"-1a\"")), encode("either", "-1a"));
+    assertArrayEquals(WireFormat.write(codes, utf8("\"-1\"")), encode("codes", "-1"));
+  }
+
+  @Test
+  void jsonSchemasInDifferentFoldersHaveTheirOwnReferences() throws BadDataException {
+    for (String type : List.of("string", "integer", "null")) {
+      stored.add(type, JSON, "{\"type\":\"" + type + "\"}");
+      stored.add(
+          type + "-part", JSON, "{\"$ref\":\"types.json\"}", new Reference("types.json", type, 1));
+    }
+    int id =
+        stored.add(
+            "all",
+            JSON,
+            "{\"items\":[{\"$ref\":\"a/part.json\"},{\"$ref\":\"b/part.json\"},{\"$ref\":\"types.json\"}]}",
+            new Reference("a/part.json", "string-part", 1),
+            new Reference("b/part.json", "integer-part", 1),
+            new Reference("types.json", "null", 1));
+
+    assertArrayEquals(
+        WireFormat.write(id, utf8("[\"x\",1,null]")), encode("all", "[\"x\",1,null]"));
+    assertThrows(BadDataException.class, () -> encode("all", "[\"x\",\"x\"]"));
   }
 }

@@ -14,6 +14,7 @@ import io.gofka.client.AvroCodec;
 import io.gofka.client.Codec;
 import io.gofka.client.CodecContext;
 import io.gofka.client.GofkaException;
+import io.gofka.client.Header;
 import io.gofka.client.JsonSchemaCodec;
 import io.gofka.client.ProtobufCodec;
 import io.gofka.client.SchemaRegistry;
@@ -150,5 +151,44 @@ class SchemaCodecsTest {
     assertEquals(
         List.of(Map.entry("p-1", DAY.toString())),
         driver.scan(days).collect().asList().await().atMost(LIMIT));
+  }
+
+  @Test
+  void idIsReadFromAHeaderWhichIsNotSentWithAnotherValue() {
+    Codec<Timestamp> times = ProtobufCodec.of(registry, Timestamp.getDefaultInstance());
+    Timestamp time = Timestamp.newBuilder().setSeconds(3).build();
+    byte[] idAndIndexes = Arrays.copyOf(encode(times, time), 6);
+    CodecContext context = CodecContext.ofValue("t");
+    context.headers().add(new Header("__value_schema_id", idAndIndexes));
+
+    assertEquals(time, times.decodeFrom(context, time.toByteArray()));
+
+    parcels.encodeFor(context, new Parcel("p", DAY));
+    assertEquals(List.of(), context.headers());
+  }
+
+  @Test
+  void streamsKeepsReadingValuesWhoseIdsWereInHeaders() {
+    Codec<String> texts = AvroCodec.of(registry, String.class);
+    byte[] id = Arrays.copyOf(encode(texts, ""), 5);
+    var ids = List.of(new Header("__key_schema_id", id), new Header("__value_schema_id", id));
+    var out = Topic.ofStrings("out");
+    Streams app = Streams.named("post");
+    var global = app.globalTable(Topic.of("global", texts, texts));
+    var table = app.table(Topic.of("table", texts, texts));
+    app.stream(Topic.of("in", texts, texts))
+        .grace(Duration.ZERO)
+        .repartition("again")
+        .join(table, String::concat)
+        .join(global, value -> "k", String::concat)
+        .to(out);
+
+    TestDriver driver = TestDriver.start(app, Instant.EPOCH);
+    for (String topic : List.of("global", "table", "in")) {
+      driver.send(Topic.ofStrings(topic).record("\2k", "\2" + topic.charAt(0)).headers(ids));
+    }
+
+    assertEquals(
+        List.of(new StreamRecord<>("k", "itg", Instant.EPOCH, List.of())), driver.take(out));
   }
 }

@@ -1,22 +1,22 @@
 package io.gofka.schema.avro;
 
-import org.apache.avro.io.EncoderFactory;
-import org.apache.avro.generic.GenericDatumWriter;
-import org.apache.avro.Schema;
-import java.util.function.Supplier;
-import java.io.ByteArrayOutputStream;
-import io.gofka.schema.language.SchemaSource;
-import io.gofka.schema.SchemaType;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.List;
-import io.gofka.schema.language.ParsedSchema;
-import io.gofka.support.Seeds;
-import org.junit.jupiter.api.Test;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.language.SchemaSource;
+import io.gofka.support.Seeds;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.EncoderFactory;
+import org.junit.jupiter.api.Test;
 
 class AvroRoundTripTest {
   private static final int VALUES_PER_SCHEMA = 20;
@@ -26,10 +26,12 @@ class AvroRoundTripTest {
     for (long seed : Seeds.of(500, 3_000, 100_000)) {
       var random = new RandomAvro(seed);
       Schema schema = Schema.createArray(random.schema(2));
-      ParsedSchema parsed = new AvroSchema(new SchemaSource(SchemaType.AVRO, schema.toString(), List.of()));
+      ParsedSchema parsed =
+          new AvroSchema(new SchemaSource(SchemaType.AVRO, schema.toString(), List.of()));
       for (int i = 0; i < VALUES_PER_SCHEMA; i++) {
         var written = new ByteArrayOutputStream();
-        new GenericDatumWriter<>(schema).write(random.value(schema), EncoderFactory.get().directBinaryEncoder(written, null));
+        new GenericDatumWriter<>(schema)
+            .write(random.value(schema), EncoderFactory.get().directBinaryEncoder(written, null));
 
         byte[] json = parsed.toJson(written.toByteArray(), 0);
         Supplier<String> input = () -> new String(json, UTF_8) + " of " + schema;

@@ -1,27 +1,29 @@
 package io.gofka.schema.avro;
 
-import org.apache.avro.generic.GenericData;
-import org.apache.avro.Schema;
-import org.apache.avro.LogicalTypes;
-import org.apache.avro.LogicalType;
-import org.apache.avro.Conversions.DecimalConversion;
-import java.util.stream.Stream;
-import java.util.UUID;
-import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.Random;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.HashSet;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import java.math.BigDecimal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.avro.Conversions.DecimalConversion;
+import org.apache.avro.LogicalType;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericData;
 
-/** Random schemas and values. Names and texts are few, so that the branches of unions look alike. */
+/**
+ * Random schemas and values. Names and texts are few, so that the branches of unions look alike.
+ */
 final class RandomAvro {
   private static final List<String> NAMES = List.of("A", "B", "NaN", "id", "int", "map");
   private static final List<String> TEXTS =
@@ -29,8 +31,13 @@ final class RandomAvro {
   private static final List<String> PRIMITIVES =
       List.of("null", "boolean", "int", "long", "float", "double", "string", "bytes");
   private static final List<LogicalType> OF_LONG =
-      List.of(LogicalTypes.timeMicros(), LogicalTypes.timestampMillis(), LogicalTypes.timestampMicros(),
-          LogicalTypes.timestampNanos(), LogicalTypes.localTimestampMillis(), LogicalTypes.localTimestampNanos());
+      List.of(
+          LogicalTypes.timeMicros(),
+          LogicalTypes.timestampMillis(),
+          LogicalTypes.timestampMicros(),
+          LogicalTypes.timestampNanos(),
+          LogicalTypes.localTimestampMillis(),
+          LogicalTypes.localTimestampNanos());
 
   private final Random random;
   private final Set<String> typeNames = new HashSet<>();
@@ -54,16 +61,26 @@ final class RandomAvro {
   private Schema branch(int depth) {
     return switch (random.nextInt(depth == 0 ? 11 : 17)) {
       case 0, 1, 2, 3, 4 -> primitive(anyOf(PRIMITIVES));
-      case 5 -> anyOf(List.of(LogicalTypes.date(), LogicalTypes.timeMillis())).addToSchema(primitive("int"));
+      case 5 ->
+          anyOf(List.of(LogicalTypes.date(), LogicalTypes.timeMillis()))
+              .addToSchema(primitive("int"));
       case 6 -> anyOf(OF_LONG).addToSchema(primitive("long"));
-      case 7 -> LogicalTypes.decimal(19, random.nextInt(3)).addToSchema(random.nextBoolean() ? primitive("bytes") : fixed(9));
-      case 8 -> LogicalTypes.uuid().addToSchema(random.nextBoolean() ? primitive("string") : fixed(16));
+      case 7 ->
+          LogicalTypes.decimal(19, random.nextInt(3))
+              .addToSchema(random.nextBoolean() ? primitive("bytes") : fixed(9));
+      case 8 ->
+          LogicalTypes.uuid().addToSchema(random.nextBoolean() ? primitive("string") : fixed(16));
       case 9 -> fixed(random.nextInt(4));
       case 10 -> Schema.createEnum(typeName(), null, null, NAMES.subList(random.nextInt(3), 4));
       case 11 -> Schema.createArray(schema(depth - 1));
       case 12 -> Schema.createMap(schema(depth - 1));
-      default -> Schema.createRecord(typeName(), null, null, false,
-          names().stream().map(name -> field(name, depth)).toList());
+      default ->
+          Schema.createRecord(
+              typeName(),
+              null,
+              null,
+              false,
+              names().stream().map(name -> field(name, depth)).toList());
     };
   }
 
@@ -101,13 +118,19 @@ final class RandomAvro {
       case LONG -> whole();
       case FLOAT -> (float) fraction();
       case DOUBLE -> fraction();
-      case STRING -> schema.getLogicalType() == null ? anyOf(TEXTS) : new UUID(whole(), whole()).toString();
-      case BYTES -> schema.getLogicalType() instanceof LogicalTypes.Decimal type
-          ? new DecimalConversion().toBytes(BigDecimal.valueOf(whole(), type.getScale()), schema, type)
-          : ByteBuffer.wrap(anyOf(TEXTS).getBytes(UTF_8));
-      case FIXED -> schema.getLogicalType() instanceof LogicalTypes.Decimal type
-          ? new DecimalConversion().toFixed(BigDecimal.valueOf(whole(), type.getScale()), schema, type)
-          : new GenericData.Fixed(schema, Arrays.copyOf(anyOf(TEXTS).getBytes(UTF_8), schema.getFixedSize()));
+      case STRING ->
+          schema.getLogicalType() == null ? anyOf(TEXTS) : new UUID(whole(), whole()).toString();
+      case BYTES ->
+          schema.getLogicalType() instanceof LogicalTypes.Decimal type
+              ? new DecimalConversion()
+                  .toBytes(BigDecimal.valueOf(whole(), type.getScale()), schema, type)
+              : ByteBuffer.wrap(anyOf(TEXTS).getBytes(UTF_8));
+      case FIXED ->
+          schema.getLogicalType() instanceof LogicalTypes.Decimal type
+              ? new DecimalConversion()
+                  .toFixed(BigDecimal.valueOf(whole(), type.getScale()), schema, type)
+              : new GenericData.Fixed(
+                  schema, Arrays.copyOf(anyOf(TEXTS).getBytes(UTF_8), schema.getFixedSize()));
       case ENUM -> new GenericData.EnumSymbol(schema, anyOf(schema.getEnumSymbols()));
       case UNION -> value(anyOf(schema.getTypes()));
       case ARRAY -> names().stream().map(any -> value(schema.getElementType())).toList();
@@ -133,7 +156,15 @@ final class RandomAvro {
   private double fraction() {
     return random.nextBoolean()
         ? Math.scalb(random.nextGaussian(), random.nextInt(-160, 160))
-        : anyOf(List.of(0.0, -0.0, 7.0, Double.NaN, Double.NEGATIVE_INFINITY, Double.MIN_VALUE, Double.MAX_VALUE));
+        : anyOf(
+            List.of(
+                0.0,
+                -0.0,
+                7.0,
+                Double.NaN,
+                Double.NEGATIVE_INFINITY,
+                Double.MIN_VALUE,
+                Double.MAX_VALUE));
   }
 
   private <T> T anyOf(List<T> choices) {

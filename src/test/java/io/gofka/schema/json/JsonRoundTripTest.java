@@ -1,35 +1,39 @@
 package io.gofka.schema.json;
 
-import java.util.stream.Stream;
-import java.util.SplittableRandom;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Arrays;
-import java.math.BigInteger;
-import java.math.BigDecimal;
-import com.networknt.schema.SpecificationVersion;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.Schema;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.List;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.support.Seeds;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-
-/** Jackson writes random values, and the validator's library, as it comes, says which of them fit. */
+/**
+ * Jackson writes random values, and the validator's library, as it comes, says which of them fit.
+ */
 class JsonRoundTripTest {
   private static final int VALUES_PER_SCHEMA = 20;
   private static final List<String> NAMES = List.of("a", "b", "", "é/~");
-  private static final List<String> TYPES = List.of("null", "boolean", "integer", "number", "string", "array", "object");
-  private static final ObjectMapper JACKSON = JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+  private static final List<String> TYPES =
+      List.of("null", "boolean", "integer", "number", "string", "array", "object");
+  private static final ObjectMapper JACKSON =
+      JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
   private SplittableRandom random;
 
@@ -50,7 +54,10 @@ class JsonRoundTripTest {
         if (judge.validate(JACKSON.readTree(value)).isEmpty()) {
           assertEquals(value, new String(parsed.fromJson(json, Optional.empty()), UTF_8), text);
         } else {
-          assertThrows(IllegalArgumentException.class, () -> parsed.fromJson(json, Optional.empty()), value + " of " + text);
+          assertThrows(
+              IllegalArgumentException.class,
+              () -> parsed.fromJson(json, Optional.empty()),
+              value + " of " + text);
         }
       }
     }
@@ -62,14 +69,19 @@ class JsonRoundTripTest {
       switch (random.nextInt(depth == 0 ? 6 : 11)) {
         case 0 -> schema.put("type", TYPES.subList(random.nextInt(4), random.nextInt(4, 8)));
         case 1 -> schema.put(anyOf(List.of("minimum", "exclusiveMinimum", "maximum")), number());
-        case 2 -> schema.put(anyOf(List.of("maxLength", "minItems", "maxProperties")), random.nextInt(3));
+        case 2 ->
+            schema.put(anyOf(List.of("maxLength", "minItems", "maxProperties")), random.nextInt(3));
         case 3 -> schema.put("required", List.of(anyOf(NAMES)));
         case 4 -> schema.put("pattern", anyOf(List.of("^a", "[^\\w-]", "\\d+|\\s", "^\\p{L}")));
         case 5 -> schema.put("enum", Arrays.asList(value(0), value(0), value(1)));
         case 6 -> schema.put("properties", Map.of(anyOf(NAMES), schema(depth - 1)));
         case 7 -> schema.put("items", Map.of("$ref", "#"));
-        case 8 -> schema.put(anyOf(List.of("allOf", "anyOf", "oneOf")), List.of(schema(depth - 1), schema(depth - 1)));
-        default -> schema.put(anyOf(List.of("items", "additionalProperties", "not")), schema(depth - 1));
+        case 8 ->
+            schema.put(
+                anyOf(List.of("allOf", "anyOf", "oneOf")),
+                List.of(schema(depth - 1), schema(depth - 1)));
+        default ->
+            schema.put(anyOf(List.of("items", "additionalProperties", "not")), schema(depth - 1));
       }
     }
     return schema;
@@ -83,14 +95,26 @@ class JsonRoundTripTest {
       case 3 -> Stream.generate(() -> value(depth - 1)).limit(random.nextInt(3)).toList();
       default -> {
         Map<String, Object> object = new LinkedHashMap<>();
-        random.ints(random.nextInt(4), 0, NAMES.size()).forEach(i -> object.put(NAMES.get(i), value(depth - 1)));
+        random
+            .ints(random.nextInt(4), 0, NAMES.size())
+            .forEach(i -> object.put(NAMES.get(i), value(depth - 1)));
         yield object;
       }
     };
   }
 
   private Number number() {
-    return anyOf(List.<Number>of(0, -0.0, 1, 1.0, 1e300, new BigDecimal("1.50"), BigInteger.TEN.pow(30), random.nextLong(), random.nextGaussian()));
+    return anyOf(
+        List.<Number>of(
+            0,
+            -0.0,
+            1,
+            1.0,
+            1e300,
+            new BigDecimal("1.50"),
+            BigInteger.TEN.pow(30),
+            random.nextLong(),
+            random.nextGaussian()));
   }
 
   private <T> T anyOf(List<T> choices) {

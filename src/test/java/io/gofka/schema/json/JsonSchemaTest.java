@@ -148,8 +148,11 @@ class JsonSchemaTest {
 
   @Test
   void referenceInTheParentFolderIsNotItsNamesake() {
-    ParsedSchema schema = parse("{'items':[{'$ref':'types.json'},{'$ref':'../types.json'}]}",
-        new Named("types.json", json("{'type':'string'}")), new Named("../types.json", json("{'type':'integer'}")));
+    ParsedSchema schema =
+        parse(
+            "{'items':[{'$ref':'types.json'},{'$ref':'../types.json'}]}",
+            new Named("types.json", json("{'type':'string'}")),
+            new Named("../types.json", json("{'type':'integer'}")));
 
     assertEquals("['x',1]", write(schema, "['x',1]"));
   }

@@ -12,6 +12,7 @@ import io.gofka.client.Topic;
 import io.gofka.client.inspect.BadDataException;
 import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.inspect.SchemaEncoder;
+import io.gofka.client.value.SchemaIdHeader;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Refused;
 import io.vertx.core.json.JsonObject;
@@ -91,26 +92,31 @@ final class WrittenRecord {
 
   /** The key of the record with this number; null when it has none. */
   byte[] key(long number) {
-    return kept("key").isPresent() ? source.get().key() : bytes("key", "keyFormat", number);
+    return key(number, new ArrayList<>(headers));
+  }
+
+  private byte[] key(long number, List<Header> sent) {
+    return kept("key").isPresent() ? source.get().key() : bytes("key", "keyFormat", number, sent);
   }
 
   /**
    * @throws Refused when the key or the value isn't of its format
    */
   NewRecord numbered(long number) {
+    List<Header> sent = new ArrayList<>(headers);
     byte[] value =
-        kept("value").isPresent() ? source.get().value() : bytes("value", "format", number);
+        kept("value").isPresent() ? source.get().value() : bytes("value", "format", number, sent);
     NewRecord record =
         Topic.of(wanted.text("topic"), Codec.bytes(), Codec.bytes())
-            .record(key(number), value)
-            .headers(headers);
+            .record(key(number, sent), value)
+            .headers(sent);
     OptionalLong partition = wanted.optionalWhole("partition");
     return partition.isPresent()
         ? record.partition(Math.toIntExact(partition.getAsLong()))
         : record;
   }
 
-  private byte[] bytes(String part, String formatField, long number) {
+  private byte[] bytes(String part, String formatField, long number, List<Header> sent) {
     try {
       Optional<SchemaEncoder> schema = part.equals("key") ? keySchema : valueSchema;
       DataFormat format =
@@ -123,7 +129,10 @@ final class WrittenRecord {
       }
       text = source.isPresent() ? text : text.replace(NUMBER, Long.toString(number));
       if (schema.isPresent()) {
-        return schema.get().encode(text.getBytes(StandardCharsets.UTF_8));
+        return schema
+            .get()
+            .encodeAgain(
+                text.getBytes(StandardCharsets.UTF_8), null, SchemaIdHeader.of(part), sent);
       }
       if (format == DataFormat.JSON) {
         checkJson(part, text);

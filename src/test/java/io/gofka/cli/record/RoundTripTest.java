@@ -1,0 +1,185 @@
+package io.gofka.cli.record;
+
+import static io.gofka.schema.SchemaType.AVRO;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Header;
+import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.JsonPrinter;
+import io.gofka.client.inspect.RecordDecoder;
+import io.gofka.client.inspect.RecordSchemas;
+import io.gofka.client.inspect.SchemaEncoder;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.client.value.TypedRecord;
+import io.gofka.common.ManualClock;
+import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaCache;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.SchemasInMemory;
+import io.gofka.schema.Version;
+import io.gofka.schema.WireFormat;
+import io.gofka.support.Seeds;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code consume --json | produce --json}. */
+class RoundTripTest {
+  private static final Vertx VERTX = Vertx.vertx();
+  private static final HexFormat HEX = HexFormat.of();
+  private static final String SUBJECT = "orders-value";
+
+  private final SchemasInMemory stored = new SchemasInMemory();
+  private final ManualClock clock = new ManualClock();
+  private final SchemaCache cache = new SchemaCache(VERTX, stored.registry(), clock);
+  private final RecordDecoder decoder =
+      RecordDecoder.AUTO.with(new RecordSchemas(() -> Future.succeededFuture(cache), clock));
+
+  @AfterAll
+  static void close() {
+    VERTX.close().await();
+  }
+
+  @Test
+  void randomRecordsComeBackAsTheyWere() throws BadLineException {
+    for (long seed : Seeds.of(500, 5_000, 200_000)) {
+      var random = new SplittableRandom(seed);
+      List<Header> headers =
+          Stream.generate(() -> new Header(text(random), data(random)))
+              .limit(random.nextInt(4))
+              .toList();
+      long timestampMs = random.nextLong() >>> random.nextInt(1, Long.SIZE);
+      var record =
+          new StoredRecord("orders", 3, 0, timestampMs, data(random), data(random), headers);
+
+      EncodedRecord copy = produce(consume(record), LineSchemas.NONE);
+
+      assertArrayEquals(record.key(), copy.key());
+      assertArrayEquals(record.value(), copy.value());
+      assertEquals(timestampMs, copy.timestampMs());
+      assertEquals(shown(headers), shown(copy.headers()));
+    }
+  }
+
+  @Test
+  void recordWithoutTimestampGetsTheCurrentTime() throws BadLineException {
+    String line = consume(new StoredRecord("orders", 3, 0, -1, null, null, List.of()));
+
+    assertEquals(Records.NOW + 1, produce(line, LineSchemas.NONE).timestampMs());
+  }
+
+  /** Array blocks, a padded decimal, another NaN, spaces in JSON, and fields in another order. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      AVRO | {"type":"array","items":"int"} | '' | 0202020400
+      AVRO | {"type":"bytes","logicalType":"decimal","precision":4} | '' | 00000001
+      AVRO | "double" | '' | 010000000000f87f
+      JSON | {} | '' | 5b312c20325d
+      PROTOBUF | syntax = "proto3"; message A {} message B { int32 x = 1; int32 y = 2; } | 0202 | 10010801
+      """)
+  void uneditedValueKeepsItsBytesAndThePlaceOfItsId(
+      SchemaType type, String text, String indexes, String payload) throws BadLineException {
+    byte[] prefixed =
+        WireFormat.write(stored.add(SUBJECT, type, text), HEX.parseHex(indexes + payload));
+    Header id = header(type, text, indexes);
+
+    assertArrayEquals(prefixed, produce(consume(prefixed), schemas(SUBJECT)).value());
+
+    EncodedRecord copy = produce(consume(HEX.parseHex(payload), id), schemas(SUBJECT));
+    assertEquals(payload, HEX.formatHex(copy.value()));
+    assertEquals(shown(List.of(id)), shown(copy.headers()));
+  }
+
+  @Test
+  void headerNamesTheSchemaThatHasEncodedAnEditedValue() throws BadLineException {
+    stored.add(SUBJECT, AVRO, "\"int\"");
+    stored.add("other", AVRO, "\"long\"");
+    String line = consume(new byte[] {2}, header(AVRO, "\"int\"", ""));
+
+    EncodedRecord copy =
+        produce(line.replace("\"valueJson\":1", "\"valueJson\":2"), schemas("other"));
+
+    assertArrayEquals(new byte[] {4}, copy.value());
+    assertEquals(shown(List.of(header(AVRO, "\"long\"", ""))), shown(copy.headers()));
+  }
+
+  @Test
+  void valueThatCouldNotBeDecodedIsNotEncodedAsAString() {
+    stored.add(SUBJECT, AVRO, "\"string\"");
+    String line = consume(WireFormat.write(9, new byte[] {2, 'a'}));
+
+    var refusal = assertThrows(BadLineException.class, () -> produce(line, schemas(SUBJECT)));
+
+    assertTrue(refusal.getMessage().contains("leave out --value-schema"), refusal.getMessage());
+  }
+
+  private static Header header(SchemaType type, String text, String indexes) {
+    String guid = Schema.of(type, text, List.of()).guid().toString().replace("-", "");
+    return new Header("__value_schema_id", HEX.parseHex("01" + guid + indexes));
+  }
+
+  private LineSchemas schemas(String subject) {
+    var encoder = SchemaEncoder.of(cache, subject, Version.LATEST, Optional.empty()).await();
+    return new LineSchemas(Optional.empty(), Optional.of(encoder), () -> {});
+  }
+
+  private String consume(byte[] value, Header... headers) {
+    return consume(new StoredRecord("orders", 3, 0, 0, null, value, List.of(headers)));
+  }
+
+  private String consume(StoredRecord fetched) {
+    var record = new TypedRecord<>(fetched, Codec.bytes(), Codec.bytes());
+    decoder.fetch(record).await();
+    return Records.printed(new JsonPrinter(decoder), record);
+  }
+
+  private static EncodedRecord produce(String line, LineSchemas schemas) throws BadLineException {
+    var lines =
+        new JsonLines(
+            Records.TOPIC,
+            DataFormat.AUTO,
+            DataFormat.AUTO,
+            true,
+            Optional.empty(),
+            schemas,
+            warning -> {});
+    return Records.sent(lines.read(Records.utf8(line)));
+  }
+
+  private static List<String> shown(List<Header> headers) {
+    return headers.stream().map(each -> each.name() + Arrays.toString(each.value())).toList();
+  }
+
+  private static byte[] data(SplittableRandom random) {
+    byte[] bytes = new byte[random.nextInt(20)];
+    random.nextBytes(bytes);
+    return Arrays.asList(null, bytes, Records.utf8(text(random))).get(random.nextInt(3));
+  }
+
+  private static String text(SplittableRandom random) {
+    String[] parts =
+        "null| |\\|u00|\"|{|}|[|,|:|1|\r|\n|\0|é|😀|\ufeff|\ufffd|\u2028".split("\\|", -1);
+    return random
+        .ints(random.nextInt(6), 0, parts.length)
+        .mapToObj(i -> parts[i])
+        .collect(Collectors.joining());
+  }
+}

@@ -434,10 +434,16 @@ final class Input<K, V> {
               TaskEffect.Subject.WRONG_PARTITION,
               null,
               () ->
-                  "%s has a key at offset %s that belongs to partition %s, so joins and queries may miss it. Its producer chooses partitions in another way: tell how by Topic.partitionedBy, or add .repartition(name)"
-                      .formatted(partition, record.offset(), expected));
+                  "%s has a key at offset %s that belongs to partition %s, so joins and queries may miss it. %s"
+                      .formatted(partition, record.offset(), expected, partitionRemedy(key)));
         }
       }
+    }
+
+    private String partitionRemedy(Datum<K> key) {
+      return source.topic().partitioner().isPresent() || Arrays.equals(key.bytes(), record.key())
+          ? "Its producer chooses partitions in another way: tell how by Topic.partitionedBy, or add .repartition(name)"
+          : "The key's codec writes other bytes than the producer did: add .repartition(name)";
     }
 
     @Override

@@ -11,6 +11,8 @@ public record TimeWait(Reason reason, String text) {
     PRODUCER,
     CLOCK,
     SENDER,
+    /** Time follows a clock, so it is known when the next window or timer is due. */
+    DEADLINE,
     PAUSE
   }
 
@@ -48,7 +50,7 @@ public record TimeWait(Reason reason, String text) {
 
   TimeWait withDeadline(Node node, long timestampMs) {
     return new TimeWait(
-        reason,
+        Reason.DEADLINE,
         "%s. Without new records, %s is next due at about %s"
             .formatted(text, node, toSecond(timestampMs)));
   }

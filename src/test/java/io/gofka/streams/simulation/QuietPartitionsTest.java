@@ -7,6 +7,10 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.TopicPartition;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
@@ -23,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** When windows close with default settings, and which records are late. */
 @InCi
@@ -275,6 +280,26 @@ class QuietPartitionsTest {
     runUntil("23:08");
     assertContains("in-1 is quiet", task(app, 1).waiting());
     assertContains("next due at about 2026-01-02T00:02:3", ownerOf(app, 0).status());
+  }
+
+  @Test
+  void logSaysWhenAWindowIsDue() {
+    var logger = (Logger) LoggerFactory.getLogger("io.gofka.streams.instance.Warnings");
+    var lines = new ListAppender<ILoggingEvent>();
+    lines.start();
+    logger.addAppender(lines);
+    logger.setLevel(Level.INFO);
+    try {
+      var app = startAt("23:00", ofHours(1));
+      runUntil("23:01");
+      send(app, 0, now());
+      runUntil("23:06");
+    } finally {
+      logger.setLevel(null);
+      logger.detachAppender(lines);
+    }
+
+    assertContains("next due at about 2026-01-02T00:02:3", lines.list);
   }
 
   @Test

@@ -310,6 +310,20 @@ class InputTest {
   }
 
   @Test
+  void warningOfAWrongPartitionNamesTheCodecIfItWritesOtherBytesThanTheProducer() {
+    Codec<String> unwrapping = Codec.string().map(key -> key.replace("id:", ""), id -> id);
+    app.table(Topic.of("in", unwrapping, Codec.string())).to(OUT);
+    var task = new OwnedTask(app, 0, 3);
+    task.fetch("in", "id:a=x@1");
+
+    assertEquals(list("a=x@1"), task.output());
+    assertEquals(
+        List.of(
+            "in-0 has a key at offset 0 that belongs to partition 1, so joins and queries may miss it. The key's codec writes other bytes than the producer did: add .repartition(name)"),
+        warnings(task));
+  }
+
+  @Test
   void keyInTheWrongPartitionIsLoggedWhereItReachesStateAndStillCounts() {
     app.table(IN.partitionedBy((key, partitions) -> Integer.parseInt(key))).to(OUT);
     var task = new OwnedTask(app, 0, 3);

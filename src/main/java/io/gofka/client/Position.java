@@ -26,7 +26,10 @@ public interface Position {
     return new Place.Ago(duration);
   }
 
-  /** This offset; the nearest one that exists, when it is out of range. */
+  /**
+   * This offset; the nearest one that exists, when it is out of range. A plan to reset a group or
+   * to delete records refuses a number that is far beyond the end and looks like a time.
+   */
   static Position offset(long offset) {
     return new Place.AtOffset(offset);
   }

@@ -278,6 +278,19 @@ class CommandLineIT {
   }
 
   @Test
+  void timeIsNotTakenForAnOffset() throws Exception {
+    String topic = numbers("timed", 3);
+    for (String command :
+        List.of(
+            "groups reset g --yes --to=%s --topic ",
+            "records delete --yes --before=%s ", "consume --from=%s ")) {
+      var refused = shell.run("gofka " + command.formatted(1735707600) + topic);
+      assertTrue(refused.err().contains("@1735707600000"), refused.err());
+    }
+    assertEquals(3, shell.out("gofka consume --from @1735707600000 " + topic).lines().count());
+  }
+
+  @Test
   void deletedRecordsAreNotCountedAsSkipped() throws Exception {
     String topic = numbers("pruned", 30);
     String reset = "gofka groups reset " + fresh("late") + " --topic " + topic;

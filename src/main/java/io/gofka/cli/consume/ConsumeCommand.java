@@ -17,6 +17,7 @@ import io.gofka.client.inspect.RecordFilter;
 import io.gofka.client.inspect.RecordPrinter;
 import io.gofka.client.inspect.RecordSchemas;
 import io.gofka.client.value.Place;
+import io.gofka.client.value.TimeAsOffset;
 import io.gofka.common.Clock;
 import io.gofka.common.HeapShare;
 import io.smallrye.mutiny.Multi;
@@ -44,7 +45,8 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "A POSITION is earliest, latest, an offset such as 4711, an age such as 1h, or a",
-      "time such as 2026-01-01T09:14. With --json, each record is an object in a line.",
+      "time such as 2026-01-01T09:14 or @1767258840000 (milliseconds since 1970).",
+      "With --json, each record is an object in a line.",
       "Keys and values that have a schema in a registry are printed as JSON.",
       "",
       "Examples:",
@@ -181,6 +183,8 @@ public final class ConsumeCommand implements Callable<Integer> {
     List<PartitionLayout> partitions = topics.find(connection, kafka);
     PartitionOffsets found = lookup.find(partitions, start, stop);
     OffsetRanges ranges = found.ranges();
+    TimeAsOffset.refuse(start, ranges.starts().values());
+    TimeAsOffset.refuse(stop, ranges.ends().values());
     boolean endless = follow || (group != null && !end);
     // Without an end, an offline partition is waited for; a wrong address would never answer.
     if (ranges.starts().isEmpty()

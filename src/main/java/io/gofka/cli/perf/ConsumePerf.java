@@ -5,6 +5,8 @@ import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
+import io.gofka.client.value.Place;
+import io.gofka.client.value.TimeAsOffset;
 import io.smallrye.mutiny.Multi;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -41,6 +43,11 @@ final class ConsumePerf implements Callable<Integer> {
   }
 
   private void read(Gofka kafka, Position start, Measurement measurement) {
+    if (start instanceof Place.AtOffset offset) {
+      TimeAsOffset.refuse(
+          offset,
+          options.connection().await(kafka.admin().offsets(options.topic(), start)).values());
+    }
     Topic<byte[], byte[]> topic = Topic.of(options.topic(), Codec.bytes(), Codec.bytes());
     Multi<KafkaRecord<byte[], byte[]>> all = kafka.read(topic, start, Position.latest());
     (records == null ? all : all.select().first(records))

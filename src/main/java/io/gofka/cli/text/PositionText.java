@@ -12,7 +12,7 @@ public final class PositionText {
   /** The forms, for the descriptions of options. */
   public static final String FORMS =
       "earliest, latest, an offset such as 4711, an age such as 1h, or a time such as"
-          + " 2026-01-01T09:14";
+          + " 2026-01-01T09:14 or @1767258840000 (milliseconds since 1970)";
 
   private static final Pattern OFFSET = Pattern.compile("\\d{1,18}");
 

@@ -6,6 +6,7 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
+import io.gofka.client.value.TimeAsOffset;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
@@ -56,6 +57,8 @@ final class OffsetResets {
                       lookup.latest(chosen))
                   .compose(
                       found -> {
+                        Map<TopicPartition, Long> targets = found.resultAt(2);
+                        TimeAsOffset.refuse(place, targets.values());
                         GroupProgress planned = found.resultAt(0);
                         Map<TopicPartition, Long> committed = planned.positions(found.resultAt(3));
                         committed.keySet().retainAll(chosen);
@@ -66,7 +69,7 @@ final class OffsetResets {
                                 place,
                                 numbered(committed),
                                 numbered(found.resultAt(1)),
-                                numbered(found.resultAt(2)));
+                                numbered(targets));
                         return next(preview, numbered(found.resultAt(3)))
                             .map(time -> reset(layout, planned, preview, time));
                       });

@@ -7,6 +7,7 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
+import io.gofka.client.value.TimeAsOffset;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
@@ -47,7 +48,12 @@ final class RecordDeletion {
                       .filter(it -> partitions.isEmpty() || partitions.contains(it.partition()))
                       .toList();
               return Future.all(lookup.earliest(all), lookup.find(all, place))
-                  .map(found -> plan(layout, found.resultAt(0), found.resultAt(1)));
+                  .map(
+                      found -> {
+                        Map<TopicPartition, Long> targets = found.resultAt(1);
+                        TimeAsOffset.refuse(place, targets.values());
+                        return plan(layout, found.resultAt(0), targets);
+                      });
             });
   }
 

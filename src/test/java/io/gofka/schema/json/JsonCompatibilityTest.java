@@ -74,6 +74,16 @@ class JsonCompatibilityTest {
   }
 
   @Test
+  void ruleThatAllowsTheSameValuesMayChange() {
+    for (String rule :
+        List.of("{'additionalItems':{'type':'T'}}", "{'dependencies':{'a':{'type':'T'}}}")) {
+      assertEquals(
+          List.of(),
+          parse(rule.replace("T", "null")).whyItCantRead(parse(rule.replace("T", "array"))));
+    }
+  }
+
+  @Test
   void changeInAReferenceIsSeen() {
     String text = "{'properties':{'age':{'$ref':'age.json'}}}";
     ParsedSchema reader = parse(text, new Named("age.json", json("{'type':'integer'}")));

@@ -9,6 +9,7 @@ import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.Reader;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.value.Place;
+import io.gofka.client.value.TimeAsOffset;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.message.Lane.Window;
@@ -99,6 +100,7 @@ final class TopicReads {
         .compose(found -> ends(partitions))
         .map(
             ends -> {
+              TimeAsOffset.refuse(Place.of(selection.from()), from.result().values());
               SortedMap<Integer, Range> ranges = new TreeMap<>();
               long heldBack = 0;
               for (int partition : partitions) {

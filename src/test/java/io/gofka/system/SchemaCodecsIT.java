@@ -10,12 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.DynamicMessage;
 import io.gofka.client.*;
+import io.gofka.client.CodecContext;
 import io.gofka.client.connection.VertxContext;
 import io.gofka.client.registry.Parcel;
 import io.gofka.client.value.CodecWaits;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.language.SchemaSource;
+import io.gofka.schema.protobuf.OrderFile;
 import io.gofka.schema.protobuf.ProtobufSchema;
 import io.gofka.schema.rest.RegistryAddress;
 import io.gofka.schema.rest.RemoteRegistry;
@@ -37,7 +39,9 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -313,6 +317,28 @@ class SchemaCodecsIT {
     var bills = Topic.of(name, Codec.string(), ProtobufCodec.dynamic(registry()));
     var read = kafka.read(bills, earliest()).map(record -> record.value().toString());
     assertEquals("id: \"b\"\n", read.toUni().await().atMost(LIMIT));
+  }
+
+  @Test
+  void protobufMessageBehindAMapIsIndexedAsTheRegisteredTextCounts() {
+    var type = OrderFile.descriptor().getMessageTypes().get(0).findNestedTypeByName("Cancelled");
+    var cancelled = DynamicMessage.getDefaultInstance(type);
+    var any = ProtobufCodec.dynamic(registry());
+    var own = CodecContext.ofValue("own-form");
+    byte[] counted = any.encodeFor(own, cancelled);
+    assertEquals("040004", HexFormat.of().formatHex(counted).substring(10));
+    assertEquals("Cancelled", any.decode(counted).getDescriptorForType().getName());
+
+    var withMap = io.gofka.schema.Schema.of(SchemaType.PROTOBUF, OrderFile.WITH_MAP, List.of());
+    ofNode
+        .register("map-form-value", withMap, false, OptionalInt.empty(), OptionalInt.empty())
+        .await();
+    byte[] uncounted =
+        any.withoutRegistering().encodeFor(CodecContext.ofValue("map-form"), cancelled);
+    assertEquals("040002", HexFormat.of().formatHex(uncounted).substring(10));
+    assertEquals(cancelled, ProtobufCodec.of(registry(), cancelled).decode(uncounted));
+    String refusal = assertThrows(RuntimeException.class, () -> any.decode(uncounted)).getMessage();
+    assertTrue(refusal.contains("Cancelled {\"reason\":\"\"} or shop.Order.Paid"), refusal);
   }
 
   @Test

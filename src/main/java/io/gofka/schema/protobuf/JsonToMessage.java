@@ -30,13 +30,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The message for JSON in Protobuf's mapping. A field has its name in the schema, or that in JSON.
@@ -79,6 +77,9 @@ final class JsonToMessage {
   }
 
   private Message message(Descriptor type) throws IOException {
+    if (WellKnown.of(type) != WellKnown.NONE && hasBytesAhead()) {
+      return ofBytes(type);
+    }
     require(
         depth++ <= SchemaLimits.MAX_DEPTH, "it is nested deeper than " + SchemaLimits.MAX_DEPTH);
     memory.takeMessage(type);
@@ -92,14 +93,7 @@ final class JsonToMessage {
         set(message, 1, seconds.longValue());
         set(message, 2, seconds.remainder(BigDecimal.ONE).movePointRight(9).intValue());
       }
-      case FIELD_MASK ->
-          set(
-              message,
-              1,
-              Stream.of(string().split(",", -1))
-                  .filter(one -> !one.isEmpty())
-                  .map(one -> one.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT))
-                  .toList());
+      case FIELD_MASK -> set(message, 1, WellKnown.paths(string()));
       case WRAPPER -> field(message, type.findFieldByNumber(1));
       case VALUE ->
           field(
@@ -117,6 +111,36 @@ final class JsonToMessage {
     }
     depth--;
     return message.buildPartial();
+  }
+
+  private boolean hasBytesAhead() throws IOException {
+    if (!in.hasToken(JsonToken.START_OBJECT)) {
+      return false;
+    }
+    try (JsonParser ahead = ahead()) {
+      return WellKnown.BYTES.equals(ahead.nextFieldName())
+          && ahead.nextToken() == JsonToken.VALUE_STRING
+          && ahead.nextToken() == JsonToken.END_OBJECT;
+    }
+  }
+
+  private Message ofBytes(Descriptor type) throws IOException {
+    in.nextValue();
+    ByteString bytes = bytes();
+    in.nextToken();
+    try {
+      return MessageToJson.parse(symbols, type, bytes, memory);
+    } catch (IOException invalid) {
+      throw failure("these bytes are no " + type.getFullName());
+    }
+  }
+
+  /** A second parser at the start of the current object. */
+  private JsonParser ahead() throws IOException {
+    int from = (int) in.currentTokenLocation().getCharOffset();
+    JsonParser ahead = MessageToJson.JSON.createParser(json, from, json.length - from);
+    ahead.nextToken();
+    return ahead;
   }
 
   private static void set(Message.Builder message, int number, Object value) {
@@ -342,9 +366,7 @@ final class JsonToMessage {
 
   /** The type of an Any may follow its fields. */
   private String typeUrlAhead() throws IOException {
-    int start = (int) in.currentTokenLocation().getCharOffset();
-    try (JsonParser ahead = MessageToJson.JSON.createParser(json, start, json.length - start)) {
-      ahead.nextToken();
+    try (JsonParser ahead = ahead()) {
       for (String name = ahead.nextFieldName(); name != null; name = ahead.nextFieldName()) {
         ahead.nextToken();
         if (name.equals(WellKnown.TYPE)) {

@@ -1,5 +1,7 @@
 package io.gofka.schema.protobuf;
 
+import static io.gofka.schema.protobuf.WellKnown.get;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
@@ -33,16 +35,17 @@ final class MessageToJson {
   private final Symbols symbols;
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final JsonGenerator out = JSON.createGenerator(bytes);
-  private final MemoryBudget memory = new MemoryBudget();
+  private final MemoryBudget memory;
   private long measuredValues;
 
-  private MessageToJson(Symbols symbols) throws IOException {
+  private MessageToJson(Symbols symbols, MemoryBudget memory) throws IOException {
+    this.memory = memory;
     this.symbols = symbols;
   }
 
   static byte[] convert(Symbols symbols, Descriptor type, ByteString payload) {
     try {
-      MessageToJson converter = new MessageToJson(symbols);
+      MessageToJson converter = new MessageToJson(symbols, new MemoryBudget());
       converter.message(converter.parse(type, payload, 0), 0);
       converter.checkSize();
       converter.out.close();
@@ -57,7 +60,7 @@ final class MessageToJson {
   /** Whether the payload is a valid message of this type, without unknown fields at any level. */
   static boolean knowsAllFields(Symbols symbols, Descriptor type, ByteString payload) {
     try {
-      return !hasUnknownFields(new MessageToJson(symbols).parse(type, payload, 0));
+      return !hasUnknownFields(parse(symbols, type, payload, new MemoryBudget()));
     } catch (IOException | IllegalArgumentException misfit) {
       return false;
     }
@@ -70,6 +73,11 @@ final class MessageToJson {
     }
     return value instanceof List<?> items
         && items.stream().anyMatch(MessageToJson::hasUnknownFields);
+  }
+
+  static Message parse(Symbols symbols, Descriptor type, ByteString payload, MemoryBudget memory)
+      throws IOException {
+    return new MessageToJson(symbols, memory).parse(type, payload, 0);
   }
 
   private Message parse(Descriptor type, ByteString payload, int depth) throws IOException {
@@ -114,6 +122,11 @@ final class MessageToJson {
         int outerLimit = in.pushLimit(in.readRawVarint32());
         measure(inner, in, depth + 1);
         in.popLimit(outerLimit);
+      } else if (field != null && field.getType() == FieldDescriptor.Type.STRING) {
+        // In proto2, the library would replace such bytes without a word.
+        if (!in.readBytes().isValidUtf8()) {
+          throw new IOException(field.getFullName() + " is not UTF-8");
+        }
       } else {
         int length = in.readRawVarint32();
         in.skipRawBytes(length);
@@ -152,11 +165,13 @@ final class MessageToJson {
   private void message(Message message, int depth) throws IOException {
     checkDepth(depth);
     Descriptor type = message.getDescriptorForType();
-    WellKnown form = WellKnown.of(type);
-    if (form != WellKnown.NONE) {
-      checkAllKnown(message);
+    if (!WellKnown.fitsForm(message)) {
+      out.writeStartObject();
+      out.writeBinaryField(WellKnown.BYTES, message.toByteArray());
+      out.writeEndObject();
+      return;
     }
-    switch (form) {
+    switch (WellKnown.of(type)) {
       case ANY -> any((String) get(message, 1), (ByteString) get(message, 2), depth);
       case TIMESTAMP ->
           out.writeString(timestamp((Long) get(message, 1), (Integer) get(message, 2)));
@@ -170,11 +185,7 @@ final class MessageToJson {
       case WRAPPER -> field(type.findFieldByNumber(1), get(message, 1), depth);
       case VALUE -> {
         FieldDescriptor kind = message.getOneofFieldDescriptor(type.getOneofs().get(0));
-        if (kind == null) {
-          out.writeNull();
-        } else {
-          value(kind, message.getField(kind), depth);
-        }
+        value(kind, message.getField(kind), depth);
       }
       case NONE -> {
         out.writeStartObject();
@@ -192,10 +203,6 @@ final class MessageToJson {
               + " has the unknown fields "
               + message.getUnknownFields().asMap().keySet());
     }
-  }
-
-  private static Object get(Message message, int number) {
-    return message.getField(message.getDescriptorForType().findFieldByNumber(number));
   }
 
   private void fields(Message message, int depth) throws IOException {
@@ -266,7 +273,7 @@ final class MessageToJson {
       case ENUM -> {
         int number = ((EnumValueDescriptor) value).getNumber();
         EnumValueDescriptor known = field.getEnumType().findValueByNumber(number);
-        if (WellKnown.isNull(field)) {
+        if (WellKnown.isNull(field) && known != null) {
           out.writeNull();
         } else if (known == null) {
           out.writeNumber(number);
@@ -294,11 +301,7 @@ final class MessageToJson {
     out.writeEndObject();
   }
 
-  private static String timestamp(long seconds, int nanos) throws IOException {
-    if (!WellKnown.isTimestamp(seconds, nanos)) {
-      throw new IOException(
-          "a Timestamp of " + seconds + " s and " + nanos + " ns is out of range");
-    }
+  private static String timestamp(long seconds, int nanos) {
     return Instant.ofEpochSecond(seconds, nanos).toString();
   }
 

@@ -5,7 +5,9 @@ import static io.gofka.schema.protobuf.ProtobufSchemaTest.parse;
 import static io.gofka.schema.protobuf.ProtobufSchemaTest.proto3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.protobuf.DynamicMessage;
 import io.gofka.schema.language.SchemaSource;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -84,5 +86,19 @@ class EvolutionTest {
     var reader = parse(text, new SchemaSource.Named("b", "message B { optional float x = 1; }"));
     var writer = parse(text, new SchemaSource.Named("b", "message B { optional double x = 1; }"));
     assertContains("B.x (field 1)", reader.whyItCantRead(writer).get(0));
+  }
+
+  @Test
+  void readerMayDropARequiredFieldAndRepeatANumber() throws IOException {
+    var older = parse("message A { required int32 gone = 1; optional int32 n = 2; }");
+    var newer = parse("message A { repeated int32 n = 2; }");
+    var type = newer.file().findMessageTypeByName("A");
+
+    assertEquals(
+        List.of(7),
+        DynamicMessage.parseFrom(type, new byte[] {8, 1, 16, 7})
+            .getField(type.findFieldByName("n")));
+    assertEquals(List.of(), newer.whyItCantRead(older));
+    assertEquals(2, older.whyItCantRead(newer).size());
   }
 }

@@ -154,4 +154,17 @@ class ProtobufJsonTest {
         proto3("message A { repeated A a = 1; bool " + "b".repeat(500) + " = 2; }");
     assertRefused("MiB as JSON", () -> json(wide, hex("00" + "0a00".repeat(70_000))));
   }
+
+  @Test
+  void stringOfProto2ThatIsNoUtf8IsNotShownAsOtherText() {
+    assertRefused(
+        "A.name is not UTF-8",
+        () -> json(parse("message A { optional string name = 1; }"), hex("000a01e9")));
+  }
+
+  @Test
+  void wellKnownMessageThatItsFormCannotHoldIsShownAsBytes() {
+    // The mask "aB", which would come back as "a_b".
+    assertContains("'mask':{'@bytes':'CgJhQg=='}", json(SCHEMA, hex("007a040a026142")));
+  }
 }

@@ -6,6 +6,7 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.inspect.RecordSchemas;
 import io.gofka.client.inspect.SchemaText;
+import io.gofka.schema.SchemaId;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,7 @@ final class SchemaNotes {
   private final boolean namesSchemas;
   private final Consumer<String> notes;
   private final Set<String> told = new HashSet<>();
+  private final Set<SchemaId> ambiguous = new HashSet<>();
   private boolean hasToldTrouble;
 
   /**
@@ -31,6 +33,16 @@ final class SchemaNotes {
     this.decoder = decoder;
     this.namesSchemas = namesSchemas;
     this.notes = notes;
+    decoder.schemas().ifPresent(schemas -> schemas.onAmbiguous(this::tellAmbiguity));
+  }
+
+  private void tellAmbiguity(SchemaText text) {
+    if (ambiguous.size() < MAX_NOTES && ambiguous.add(text.id())) {
+      notes.accept(
+          Printable.of(
+              "A record with schema %s is ambiguous, and such records are printed and searched as bytes. %s"
+                  .formatted(text.id(), text.problem().orElseThrow().reason())));
+    }
   }
 
   void prepare(KafkaRecord<byte[], byte[]> record) {
@@ -53,7 +65,9 @@ final class SchemaNotes {
 
   private void tell(KafkaRecord<?, ?> record, String part, Supplier<Optional<SchemaText>> schema) {
     Optional<SchemaText> found = told.size() < MAX_NOTES ? schema.get() : Optional.empty();
-    if (found.isPresent() && told.add(part + found.get().id())) {
+    if (found.isPresent()
+        && !ambiguous.contains(found.get().id())
+        && told.add(part + found.get().id())) {
       String why = found.get().problem().map(problem -> " (" + problem.reason() + ")").orElse("");
       notes.accept(
           Printable.of(

@@ -9,6 +9,7 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SchemaId;
 import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.language.AmbiguousMessageException;
 import io.gofka.schema.language.ParsedSchema;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -91,6 +93,7 @@ public final class RecordSchemas {
   private long missesSinceMs;
   private long pausedUntilMs = Long.MIN_VALUE;
   private volatile Future<SchemaCache> cache;
+  private volatile Consumer<SchemaText> ambiguities = text -> {};
   private volatile Optional<Throwable> trouble = Optional.empty();
 
   /**
@@ -99,6 +102,13 @@ public final class RecordSchemas {
   public RecordSchemas(Supplier<Future<SchemaCache>> source, Clock clock) {
     this.source = source;
     this.clock = clock;
+  }
+
+  /**
+   * The listener hears of each key or value that can be several Protobuf messages, as it is read.
+   */
+  public void onAmbiguous(Consumer<SchemaText> listener) {
+    ambiguities = listener;
   }
 
   /** The last reason why a schema could not be fetched, other than that there is none. */
@@ -225,6 +235,16 @@ public final class RecordSchemas {
         Optional<String> message = schema.messageIn(envelope.bytes(), envelope.payloadOffset());
         return Optional.of(new SchemaText(id, name, Optional.of(json), message, Optional.empty()));
       }
+    } catch (AmbiguousMessageException several) {
+      var text =
+          new SchemaText(
+              id,
+              name,
+              Optional.empty(),
+              Optional.empty(),
+              Optional.of(new Problem("ambiguous", several.getMessage())));
+      ambiguities.accept(text);
+      return Optional.of(text);
     } catch (IllegalArgumentException | BadDataException other) {
       problem = Optional.of(new Problem("doesn't fit", String.valueOf(other.getMessage())));
     }

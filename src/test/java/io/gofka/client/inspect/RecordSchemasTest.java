@@ -14,12 +14,15 @@ import io.gofka.common.ManualClock;
 import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
+import io.gofka.schema.SchemaType;
 import io.gofka.schema.SchemasInMemory;
 import io.gofka.schema.Version;
 import io.gofka.schema.WireFormat;
+import io.gofka.schema.protobuf.OrderFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -167,5 +170,16 @@ class RecordSchemasTest {
     assertArrayEquals(
         WireFormat.write(id, utf8("[\"x\",1,null]")), encode("all", "[\"x\",1,null]"));
     assertThrows(BadDataException.class, () -> encode("all", "[\"x\",\"x\"]"));
+  }
+
+  @Test
+  void indexThatCanMeanTwoMessagesIsCalledAmbiguous() {
+    stored.add("orders-value", SchemaType.PROTOBUF, OrderFile.WITH_MAP);
+    List<SchemaText> heard = new ArrayList<>();
+    schemas.onAmbiguous(heard::add);
+
+    assertEquals("orders-value, version 1", label(new byte[] {0, 0, 0, 0, 1, 4, 0, 0}));
+    assertEquals("schema 1, ambiguous", label(new byte[] {0, 0, 0, 0, 1, 4, 0, 2}));
+    assertEquals(1, heard.size());
   }
 }

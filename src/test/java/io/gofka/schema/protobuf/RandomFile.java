@@ -130,7 +130,9 @@ final class RandomFile {
       case 0 -> field.setType(FieldDescriptorProto.Type.TYPE_ENUM).setTypeName(".p.q.Color");
       case 1 -> field.setType(FieldDescriptorProto.Type.TYPE_MESSAGE).setTypeName(any(messages));
       case 2, 3 ->
-          field.setType(FieldDescriptorProto.Type.TYPE_MESSAGE).setTypeName("." + any(WELL_KNOWN).getFullName());
+          field
+              .setType(FieldDescriptorProto.Type.TYPE_MESSAGE)
+              .setTypeName("." + any(WELL_KNOWN).getFullName());
       default -> field.setType(any(SCALARS));
     };
   }

@@ -57,6 +57,7 @@ final class RocksStore implements Store {
   private final Path path;
   private final RocksOptions options;
   private final RocksDB db;
+  private final ReadCache cache;
   private final Map<TopicPartition, Partition> partitions = new ConcurrentHashMap<>();
   private final AtomicInteger lastNumber = new AtomicInteger(LIST);
   private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -79,10 +80,12 @@ final class RocksStore implements Store {
     T call() throws RocksDBException;
   }
 
-  private RocksStore(Path path, RocksOptions options, RocksDB db) {
+  private RocksStore(Path path, RocksOptions options, RocksDB db, long memoryBytes) {
     this.path = path;
     this.options = options;
     this.db = db;
+    long cacheBytes = Math.min(memoryBytes / 8, Runtime.getRuntime().maxMemory() / 32);
+    this.cache = new ReadCache(cacheBytes, key -> guarded(() -> db.get(key.array())));
   }
 
   static Store open(Path path, long memoryBytes, long firstFlushMs) {
@@ -90,7 +93,9 @@ final class RocksStore implements Store {
     var options = new RocksOptions(memoryBytes, !Files.exists(path));
     RocksStore store;
     try {
-      store = new RocksStore(path, options, RocksDB.open(options.database, path.toString()));
+      store =
+          new RocksStore(
+              path, options, RocksDB.open(options.database, path.toString()), memoryBytes);
     } catch (RocksDBException failure) {
       options.close();
       String text = String.valueOf(failure.getMessage());
@@ -167,7 +172,7 @@ final class RocksStore implements Store {
           }
           return null;
         });
-    writes.forEach(write -> partition(write.changelog()).checkpoint = write.checkpoint());
+    writes.forEach(write -> partition(write.changelog()).onWritten(write));
   }
 
   /** Waits while flushes or compactions are behind, unless one of them has failed. */
@@ -221,6 +226,7 @@ final class RocksStore implements Store {
           }
           return null;
         });
+    cache.clear();
     partition.checkpoint = null;
     background.execute(() -> freeSpace(first, end));
   }
@@ -315,6 +321,7 @@ final class RocksStore implements Store {
       return;
     }
     background.shutdownNow();
+    cache.clear();
     try {
       flush();
     } catch (RocksDBException failure) {
@@ -371,9 +378,17 @@ final class RocksStore implements Store {
               .array());
     }
 
+    void onWritten(StateWrite write) {
+      for (StateEntry entry : write.entries()) {
+        cache.onWritten(new Bytes(local(number, entry.key())), entry.value());
+      }
+      checkpoint = write.checkpoint();
+    }
+
     @Override
     public byte[] get(Bytes key) {
-      return guarded(() -> db.get(local(number, key)));
+      requireOpen();
+      return cache.get(new Bytes(local(number, key)));
     }
 
     @Override

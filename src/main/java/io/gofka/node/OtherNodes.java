@@ -157,7 +157,8 @@ final class OtherNodes {
         config.get(NodeKeys.MAX_RECONNECTION_RETRIES),
         config.find(NodeKeys.VISUALIZER_ADDRESS),
         server.secret(),
-        tls);
+        tls,
+        RpcSettings.ANSWER_TIMEOUT_MS);
   }
 
   private Optional<ReplicaShards> replicas() {

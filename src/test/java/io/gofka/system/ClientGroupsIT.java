@@ -296,7 +296,7 @@ class ClientGroupsIT {
 
   private JavaMember javaMember(String assignors) {
     Map<String, String> settings = new TreeMap<>();
-    settings.put("session.timeout.ms", "6000");
+    settings.put("session.timeout.ms", "" + Hang.NEVER_MS);
     settings.put("auto.offset.reset", "latest");
     if (!assignors.isEmpty()) {
       settings.put("partition.assignment.strategy", assignors);

@@ -127,17 +127,7 @@ class KcatIT {
       Kcat.run(FIXTURE.bootstrap(), linesFile(first), "-P", "-t", topic, "-p", "" + partition);
     }
     String[] member = {
-      "-G",
-      group,
-      topic,
-      "-q",
-      "-u",
-      "-X",
-      "auto.offset.reset=earliest",
-      "-X",
-      "session.timeout.ms=6000",
-      "-f",
-      "%p %s\\n"
+      "-G", group, topic, "-q", "-u", "-X", "auto.offset.reset=earliest", "-f", "%p %s\\n"
     };
 
     try (var one = Kcat.start(FIXTURE.bootstrap(), null, member);

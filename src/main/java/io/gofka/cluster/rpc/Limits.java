@@ -71,23 +71,11 @@ public final class Limits {
   /** The same in bytes of payload, unless a single message has more. */
   static final long MAX_QUEUED_BYTES = 32L * 1024 * 1024;
 
-  /** Timeout for opening a connection. */
-  static final int CONNECT_TIMEOUT_MS = 2_000;
-
-  /** Timeout for the answer to a greeting. */
-  static final int HELLO_TIMEOUT_MS = 2_000;
-
   /** Timeout for the greeting on an accepted connection. */
   public static final int GREETING_TIMEOUT_MS = 5_000;
 
   /** Time between two HTTP/2 pings on a connection. */
   static final int PING_INTERVAL_MS = 1_000;
-
-  /** A connection is closed when a ping has no answer after this time. */
-  static final int PING_TIMEOUT_MS = 2_000;
-
-  /** A connection on which nothing has come in for this long is closed: the other side pings. */
-  static final int IDLE_TIMEOUT_MS = 6_000;
 
   /** The longest pause between two attempts to connect to a node. */
   static final int MAX_BACKOFF_MS = 2_000;

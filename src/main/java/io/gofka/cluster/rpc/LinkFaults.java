@@ -49,7 +49,7 @@ final class LinkFaults {
    * try to connect.
    */
   Future<Void> whenWhole(String nodeId) {
-    return whenWhole(nodeId, vertx.timer(Limits.CONNECT_TIMEOUT_MS, TimeUnit.MILLISECONDS));
+    return whenWhole(nodeId, vertx.timer(RpcSettings.ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS));
   }
 
   private Future<Void> whenWhole(String nodeId, Future<Void> late) {

@@ -59,6 +59,7 @@ public final class NodeConnection {
   private final HostPort address;
   private final HttpClientConnection http;
   private final GrpcClient grpc;
+  private final int answerTimeoutMs;
   private final Promise<Void> closed = Promise.promise();
   private final Set<Promise<?>> unanswered = new LinkedHashSet<>();
   private long pingTimer = -1;
@@ -67,10 +68,12 @@ public final class NodeConnection {
   private int version;
   private Map<Integer, VersionRange> commandVersions = Map.of();
 
-  private NodeConnection(Vertx vertx, HostPort address, HttpClientConnection http) {
+  private NodeConnection(
+      Vertx vertx, HostPort address, HttpClientConnection http, int answerTimeoutMs) {
     this.vertx = vertx;
     this.address = address;
     this.http = http;
+    this.answerTimeoutMs = answerTimeoutMs;
     this.grpc =
         new GrpcClientImpl(
             vertx,
@@ -94,6 +97,7 @@ public final class NodeConnection {
       HostPort address,
       Greetings greetings,
       String toNodeId,
+      int answerTimeoutMs,
       Function<NodeConnection, SecretExchange> secrets) {
     return greetings
         .request(toNodeId)
@@ -101,23 +105,23 @@ public final class NodeConnection {
             greeting ->
                 names
                     .lookUp(address.host())
-                    .compose(found -> connect(agent, address, found))
+                    .compose(found -> connect(agent, address, found, answerTimeoutMs))
                     .recover(cause -> Future.failedFuture(new NotConnected(address, cause)))
                     .compose(
                         http ->
-                            new NodeConnection(vertx, address, http)
+                            new NodeConnection(vertx, address, http, answerTimeoutMs)
                                 .greet(greetings, greeting, toNodeId, secrets)));
   }
 
   /** Tries a host's IP addresses in order; the first that accepts the connection is used. */
   private static Future<HttpClientConnection> connect(
-      HttpClientAgent agent, HostPort address, List<InetAddress> found) {
-    Future<HttpClientConnection> first = connect(agent, address, found.get(0));
+      HttpClientAgent agent, HostPort address, List<InetAddress> found, int answerTimeoutMs) {
+    Future<HttpClientConnection> first = connect(agent, address, found.get(0), answerTimeoutMs);
     return found.size() == 1
         ? first
         : first.recover(
             cause ->
-                connect(agent, address, found.subList(1, found.size()))
+                connect(agent, address, found.subList(1, found.size()), answerTimeoutMs)
                     .recover(last -> Future.failedFuture(ofBoth(cause, last))));
   }
 
@@ -138,16 +142,15 @@ public final class NodeConnection {
    * settings arrive.
    */
   private static Future<HttpClientConnection> connect(
-      HttpClientAgent agent, HostPort address, InetAddress ip) {
+      HttpClientAgent agent, HostPort address, InetAddress ip, int answerTimeoutMs) {
     HttpConnectOptions options =
         new HttpConnectOptions()
             .setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(ip, address.port())))
             .setHost(address.host())
             .setPort(address.port())
-            .setConnectTimeout(Limits.CONNECT_TIMEOUT_MS);
+            .setConnectTimeout(answerTimeoutMs);
     Future<HttpClientConnection> connected = agent.connect(options);
-    Future<HttpClientConnection> inTime =
-        connected.timeout(Limits.CONNECT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    Future<HttpClientConnection> inTime = connected.timeout(answerTimeoutMs, TimeUnit.MILLISECONDS);
     inTime.onFailure(late -> connected.onSuccess(HttpClientConnection::close));
     return inTime;
   }
@@ -160,9 +163,7 @@ public final class NodeConnection {
     SecretExchange exchange = secrets.apply(this);
     return exchange
         .before(greeting)
-        .compose(
-            proved ->
-                call(NodeMethods.HELLO, greeting, Limits.HELLO_TIMEOUT_MS, greetings.headers()))
+        .compose(proved -> call(NodeMethods.HELLO, greeting, answerTimeoutMs, greetings.headers()))
         .map(exchange::checked)
         .compose(reply -> greetings.onReply(address, toNodeId, reply).map(reply))
         .map(this::welcomed)
@@ -180,8 +181,12 @@ public final class NodeConnection {
 
   /** TCP alone would take a quarter of an hour to notice that a cable was cut. */
   private void ping() {
-    long deadline = vertx.setTimer(Limits.PING_TIMEOUT_MS, late -> close());
+    long deadline = vertx.setTimer(answerTimeoutMs, late -> close());
     http.ping(PING).onComplete(done -> vertx.cancelTimer(deadline));
+  }
+
+  int answerTimeoutMs() {
+    return answerTimeoutMs;
   }
 
   /** The other node, as it described itself in the greeting. */

@@ -46,18 +46,18 @@ public final class NodeDialer {
     this.ofSessions = tlsMaterial();
     this.agent =
         vertx.createHttpClient(
-            settings.tls().map(tls -> tls.applyTo(options())).orElseGet(NodeDialer::options));
+            settings.tls().map(tls -> tls.applyTo(options())).orElseGet(this::options));
     this.names = new HostNames(vertx);
     this.faults = new LinkFaults(vertx);
   }
 
-  private static HttpClientOptions options() {
+  private HttpClientOptions options() {
     return new HttpClientOptions()
         .setProtocolVersion(HttpVersion.HTTP_2)
         .setHttp2ClearTextUpgrade(false)
         .setTcpNoDelay(true)
-        .setConnectTimeout(Limits.CONNECT_TIMEOUT_MS)
-        .setReadIdleTimeout(Limits.IDLE_TIMEOUT_MS)
+        .setConnectTimeout(settings.answerTimeoutMs())
+        .setReadIdleTimeout(settings.idleTimeoutMs())
         .setIdleTimeoutUnit(java.util.concurrent.TimeUnit.MILLISECONDS)
         .setHttp2KeepAliveTimeout(0)
         .setHttp2ConnectionWindowSize(Limits.WINDOW_BYTES)
@@ -103,6 +103,7 @@ public final class NodeDialer {
             address,
             greetings,
             toNodeId,
+            settings.answerTimeoutMs(),
             connection -> new SecretExchange(settings.secret(), connection, refusals))
         .onSuccess(
             connection -> {

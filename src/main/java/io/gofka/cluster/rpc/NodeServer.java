@@ -126,10 +126,7 @@ public final class NodeServer {
     http =
         vertx
             .createHttpServer(
-                settings
-                    .tls()
-                    .map(tls -> tls.applyTo(httpOptions()))
-                    .orElseGet(NodeServer::httpOptions))
+                settings.tls().map(tls -> tls.applyTo(httpOptions())).orElseGet(this::httpOptions))
             .connectionHandler(this::onConnection)
             .requestHandler(this::onRequest)
             .exceptionHandler(this::onNotServed);
@@ -141,11 +138,11 @@ public final class NodeServer {
     settings.tls().flatMap(used -> NodeTls.problem(broken)).ifPresent(refusals::handshakeFailed);
   }
 
-  private static HttpServerOptions httpOptions() {
+  private HttpServerOptions httpOptions() {
     return new HttpServerOptions()
         .setHttp2ClearTextEnabled(true)
         .setTcpNoDelay(true)
-        .setReadIdleTimeout(Limits.IDLE_TIMEOUT_MS)
+        .setReadIdleTimeout(settings.idleTimeoutMs())
         .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
         .setMaxHeaderSize(Limits.MAX_HEADER_BYTES)
         .setHttp2RstFloodMaxRstFramePerWindow(Limits.MAX_CANCELLATIONS)
@@ -243,7 +240,7 @@ public final class NodeServer {
     }
     ConnectedNode node = new ConnectedNode(new SecretCheck(settings.secret()));
     connected.put(connection, node);
-    node.greetingTimer = vertx.setTimer(Limits.GREETING_TIMEOUT_MS, late -> connection.close());
+    node.greetingTimer = vertx.setTimer(settings.greetingTimeoutMs(), late -> connection.close());
     connection.exceptionHandler(
         broken -> LOG.debug("The connection to {} broke", connection.remoteAddress(), broken));
     connection.closeHandler(

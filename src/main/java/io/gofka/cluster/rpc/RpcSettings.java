@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param visualizer a dashboard outside the cluster, to which this node makes itself known
  * @param secret what nodes prove to each other before the greeting
  * @param tls empty for connections without encryption
+ * @param answerTimeoutMs for opening a connection, and for the answer to a greeting or a ping
  */
 public record RpcSettings(
     HostPort bind,
@@ -27,8 +28,21 @@ public record RpcSettings(
     int maxReconnectionRetries,
     Optional<HostPort> visualizer,
     ClusterSecret secret,
-    Optional<NodeTls> tls) {
+    Optional<NodeTls> tls,
+    int answerTimeoutMs) {
+  public static final int ANSWER_TIMEOUT_MS = 2_000;
+
   public RpcSettings {
     controllers = List.copyOf(controllers);
+  }
+
+  /** A connection on which nothing has come in for this long is closed: the other side pings. */
+  int idleTimeoutMs() {
+    return 3 * answerTimeoutMs;
+  }
+
+  /** Timeout for the greeting on an accepted connection. */
+  int greetingTimeoutMs() {
+    return Math.max(Limits.GREETING_TIMEOUT_MS, answerTimeoutMs);
   }
 }

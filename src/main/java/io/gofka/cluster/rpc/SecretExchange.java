@@ -73,7 +73,7 @@ final class SecretExchange {
   }
 
   private Future<ProofReply> call(ProofRequest request) {
-    return connection.call(NodeMethods.PROVE, request, Limits.HELLO_TIMEOUT_MS);
+    return connection.call(NodeMethods.PROVE, request, connection.answerTimeoutMs());
   }
 
   /**

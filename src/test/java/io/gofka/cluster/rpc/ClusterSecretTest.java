@@ -18,6 +18,7 @@ import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.vertx.core.http.HttpServer;
 import io.vertx.grpc.server.GrpcServer;
@@ -70,7 +71,8 @@ class ClusterSecretTest {
         3,
         Optional.empty(),
         secret,
-        Optional.empty());
+        Optional.empty(),
+        Hang.NEVER_MS);
   }
 
   private TalkingNode node(String name, ClusterSecret secret) {

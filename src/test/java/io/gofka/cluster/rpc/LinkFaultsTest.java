@@ -32,8 +32,9 @@ import org.junit.jupiter.api.Test;
 class LinkFaultsTest {
   private static final BrokerHeartbeat HEARTBEAT = new BrokerHeartbeat(1, 2, 3, false, false);
 
-  private final TalkingNode broker = new TalkingNode("broker", "one");
-  private final TalkingNode controller = new TalkingNode("controller", "one");
+  private final TalkingNode broker = new TalkingNode("broker", "one", TalkingNode.WITH_TIMEOUTS);
+  private final TalkingNode controller =
+      new TalkingNode("controller", "one", TalkingNode.WITH_TIMEOUTS);
   private final BlockingQueue<BrokerHeartbeat> arrived = new LinkedBlockingQueue<>();
 
   @BeforeEach

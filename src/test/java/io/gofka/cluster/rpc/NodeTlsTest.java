@@ -15,6 +15,7 @@ import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.TlsMaterial;
 import io.gofka.common.tls.TlsSettings;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
@@ -101,7 +102,8 @@ class NodeTlsTest {
         3,
         Optional.empty(),
         ClusterSecret.NONE,
-        tls);
+        tls,
+        Hang.NEVER_MS);
   }
 
   /** On a busy machine a handshake may be too late, so this tries until the outcome is logged. */

@@ -112,7 +112,7 @@ class RaftMessagesTest {
   /** The kernel takes its connections, as after kill -STOP. */
   @Test
   void aProbeOfAProcessThatStandsStillHearsNothing() throws IOException {
-    try (TalkingNode a = new TalkingNode("a", "one");
+    try (TalkingNode a = new TalkingNode("a", "one", TalkingNode.WITH_TIMEOUTS);
         ServerSocket still = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var there = new HostPort("127.0.0.1", still.getLocalPort());
       assertEquals(

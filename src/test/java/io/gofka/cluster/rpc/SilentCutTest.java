@@ -31,8 +31,8 @@ class SilentCutTest {
 
   @Test
   void aConnectionThatCarriesNothingAnyMoreIsGivenUpWellWithinASession() {
-    try (TalkingNode broker = new TalkingNode("broker", "one");
-        TalkingNode controller = new TalkingNode("controller", "one")) {
+    try (TalkingNode broker = new TalkingNode("broker", "one", TalkingNode.WITH_TIMEOUTS);
+        TalkingNode controller = new TalkingNode("controller", "one", TalkingNode.WITH_TIMEOUTS)) {
       HostPort detour = detour(broker, controller);
       broker.announce(
           RaftAddresses.PEER_ADDRESSES,
@@ -62,7 +62,7 @@ class SilentCutTest {
                       new BrokerHeartbeat(1, 2, 3, false, false)));
       assertEquals(ErrorCode.NETWORK_EXCEPTION, lost.errorCode());
       Duration bound = Duration.ofMillis(4_500);
-      assertTrue(Limits.PING_INTERVAL_MS + Limits.PING_TIMEOUT_MS < bound.toMillis());
+      assertTrue(Limits.PING_INTERVAL_MS + RpcSettings.ANSWER_TIMEOUT_MS < bound.toMillis());
       Hang.assertWithin(bound, cutNanos, "noticing the cut");
       TalkingNode.await(noticed.future()); // The other side, too, hears nothing any more.
     }

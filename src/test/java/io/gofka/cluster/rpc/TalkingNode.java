@@ -20,6 +20,7 @@ import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
 import io.gofka.platform.bus.Bus;
+import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -47,6 +48,13 @@ public final class TalkingNode implements AutoCloseable {
   /** For a node that follows nobody's metadata. */
   public static final RpcSettings SETTINGS = settings(List.of(), false, 50);
 
+  /**
+   * For a test that waits for a timeout. With the other settings, a slow answer breaks no
+   * connection.
+   */
+  public static final RpcSettings WITH_TIMEOUTS =
+      settings(List.of(), false, 50, RpcSettings.ANSWER_TIMEOUT_MS);
+
   private static final AtomicBoolean CLASSES_LOADED = new AtomicBoolean();
 
   public final Vertx vertx;
@@ -66,7 +74,7 @@ public final class TalkingNode implements AutoCloseable {
     this(nodeId, clusterId, SETTINGS);
   }
 
-  TalkingNode(String nodeId, String clusterId, RpcSettings settings) {
+  public TalkingNode(String nodeId, String clusterId, RpcSettings settings) {
     this(nodeId, clusterId, settings, node -> {});
   }
 
@@ -182,6 +190,14 @@ public final class TalkingNode implements AutoCloseable {
 
   private static RpcSettings settings(
       List<HostPort> controllers, boolean followsMetadata, long initialBackoffMs) {
+    return settings(controllers, followsMetadata, initialBackoffMs, Hang.NEVER_MS);
+  }
+
+  private static RpcSettings settings(
+      List<HostPort> controllers,
+      boolean followsMetadata,
+      long initialBackoffMs,
+      int answerTimeoutMs) {
     return new RpcSettings(
         new HostPort("127.0.0.1", 0),
         controllers,
@@ -190,7 +206,8 @@ public final class TalkingNode implements AutoCloseable {
         3,
         Optional.empty(),
         ClusterSecret.NONE,
-        Optional.empty());
+        Optional.empty(),
+        answerTimeoutMs);
   }
 
   /** Does something on this node's loop. */

@@ -46,7 +46,7 @@ class HostileInputTest {
       "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] EMPTY_SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
 
-  private final TalkingNode node = new TalkingNode("node", "one");
+  private final TalkingNode node = new TalkingNode("node", "one", TalkingNode.WITH_TIMEOUTS);
   private final TalkingNode friend = new TalkingNode("friend", "one");
 
   /** Whatever has happened, the node still talks to others. */

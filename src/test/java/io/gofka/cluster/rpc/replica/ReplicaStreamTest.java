@@ -55,8 +55,8 @@ class ReplicaStreamTest {
   private static final int LEADER = 1;
   private static final int FOLLOWER = 2;
 
-  private final ReplicatingNode leader = new ReplicatingNode(LEADER, 10);
-  private final ReplicatingNode follower = new ReplicatingNode(FOLLOWER, 20);
+  private ReplicatingNode leader = new ReplicatingNode(LEADER, 10);
+  private ReplicatingNode follower = new ReplicatingNode(FOLLOWER, 20);
 
   @AfterEach
   void stop() {
@@ -181,6 +181,9 @@ class ReplicaStreamTest {
 
   @Test
   void packetsThatVanishAreNoticedOnBothSides() {
+    stop();
+    leader = new ReplicatingNode(LEADER, 10, TalkingNode.WITH_TIMEOUTS);
+    follower = new ReplicatingNode(FOLLOWER, 20, TalkingNode.WITH_TIMEOUTS);
     Detour detour = new Detour(follower.node.vertx, leader.node::address);
     leader.isAt(detour.address());
     connect();

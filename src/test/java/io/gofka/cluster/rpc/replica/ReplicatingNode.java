@@ -58,10 +58,14 @@ final class ReplicatingNode implements AutoCloseable {
   private HostPort address;
 
   ReplicatingNode(int brokerId, long epoch) {
+    this(brokerId, epoch, TalkingNode.SETTINGS);
+  }
+
+  ReplicatingNode(int brokerId, long epoch, RpcSettings settings) {
     this.brokerId = brokerId;
     this.epoch = epoch;
     ReplicaShards shards = new ReplicaShards(SHARDS, one -> one.partition() % SHARDS);
-    RpcSettings settings = TalkingNode.SETTINGS;
+
     this.node =
         new TalkingNode(
             "node-" + brokerId, "one", settings, Optional.of(shards), LOOPS, this::serve);

@@ -29,6 +29,11 @@ final class SchemaMutants {
             "the id of a deleted schema can be imported after compaction",
             FOLDER + "Subjects.java",
             "known.add(retired.id(), retired.fingerprint());",
+            ""),
+        new Mutant(
+            "the ids of a deleted topic are forgotten at a restart",
+            FOLDER + "RegistryVerticle.java",
+            "known.raiseTo(HighestSchemaId.ofDeletedTopics(image));",
             ""));
   }
 }

@@ -9,6 +9,7 @@ import io.gofka.coordinator.schema.Words;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.shard.SimulatedShard;
+import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.record.RecordBatchBuilder;
@@ -37,7 +38,8 @@ import java.util.function.Function;
 /**
  * The schema registries of all brokers among the faults of {@link ReplicationWorkload}, with late
  * and repeated calls. Clients register, import, read and delete through any broker, while {@code
- * _schemas} is compacted and somebody else writes to it now and then.
+ * _schemas} is compacted and somebody else writes to it now and then. Some runs delete the topic
+ * instead, and then restart all brokers.
  */
 final class SchemaWorkload extends ReplicationWorkload {
   private final World world;
@@ -53,6 +55,12 @@ final class SchemaWorkload extends ReplicationWorkload {
   /** Each registry once for each call that it hasn't answered. */
   private final List<Registry> calling = new ArrayList<>();
 
+  /**
+   * Then only the meaning of ids is checked. Nothing is imported, since an import may choose the id
+   * of a lost schema.
+   */
+  private final boolean deletesTopic;
+
   private int nextName;
   private int numChecks;
   private boolean registeredAfterHealing;
@@ -61,6 +69,7 @@ final class SchemaWorkload extends ReplicationWorkload {
     super(cluster);
     this.world = cluster.world();
     this.lateCalls = new LateCalls(this, world.chance(0.3) ? 0 : 0.05);
+    this.deletesTopic = world.chance(0.3);
     watchOnly(Map.of(TopicImage.SCHEMAS, List.of()));
   }
 
@@ -70,6 +79,12 @@ final class SchemaWorkload extends ReplicationWorkload {
 
   @Override
   void startClients() {
+    createTopic();
+    new DataAdmin(dataClients(), Set.of(TopicImage.SCHEMAS)).start();
+    actSoon();
+  }
+
+  private void createTopic() {
     // The registry would create it with segments that are too large to be compacted.
     Map<String, String> configs = new HashMap<>(topicConfigs());
     configs.put("cleanup.policy", "compact");
@@ -77,8 +92,6 @@ final class SchemaWorkload extends ReplicationWorkload {
     configs.put("min.cleanable.dirty.ratio", "0");
     configs.put("delete.retention.ms", String.valueOf(world.between(0, sessionTimeoutMs())));
     dataClients().createTopic(Requests.topic(TopicImage.SCHEMAS, 1, 3, configs));
-    new DataAdmin(dataClients(), Set.of(TopicImage.SCHEMAS)).start();
-    actSoon();
   }
 
   @Override
@@ -101,14 +114,39 @@ final class SchemaWorkload extends ReplicationWorkload {
         () -> {
           if (!dataClients().isStopped() || !registeredAfterHealing) {
             for (long left = world.between(1, 3); left > 0; left--) {
-              topic(TopicImage.SCHEMAS).ifPresent(topic -> act(topic.partition(0)));
+              topic(TopicImage.SCHEMAS)
+                  .ifPresentOrElse(topic -> act(topic.partition(0)), this::createTopic);
             }
             actSoon();
           }
         });
   }
 
+  private void deleteTopic(SimulatedBroker broker) {
+    broker
+        .services()
+        .ask(Commands.DELETE_TOPICS, Requests.delete(TopicImage.SCHEMAS), patienceMs())
+        .onSuccess(
+            done ->
+                world.after(
+                    0,
+                    () -> {
+                      if (!isHealed() && world.chance(0.7)) {
+                        brokers().forEach(this::crash);
+                      }
+                    }));
+  }
+
   private void act(TopicIdPartition partition) {
+    if (deletesTopic) {
+      register();
+      if (!isHealed() && world.chance(0.05)) {
+        anyOf(brokers())
+            .filter(broker -> replicas(broker).isPresent())
+            .ifPresent(this::deleteTopic);
+      }
+      return;
+    }
     switch ((int) world.between(0, 9)) {
       case 0, 1, 2 -> register();
       case 3 -> importWithALowId();
@@ -185,8 +223,10 @@ final class SchemaWorkload extends ReplicationWorkload {
 
   private void onRegistered(Version version, Schema schema) {
     expectMeaning(version.id(), schema);
-    kept.add(version);
-    expectKept(version);
+    if (!deletesTopic) {
+      kept.add(version);
+      expectKept(version);
+    }
   }
 
   private void delete() {

@@ -26,6 +26,9 @@ final class TopicDeletion {
   private static final Set<ErrorCode> GONE =
       Set.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_ID);
 
+  private static final String LOST_SCHEMAS =
+      ", and so all schemas of the registry; records that use them become unreadable";
+
   private final AdminCalls calls;
 
   TopicDeletion(AdminCalls calls) {
@@ -51,8 +54,8 @@ final class TopicDeletion {
                                   + Counted.of(all.size(), "partition")
                                   + " with "
                                   + Counted.of(
-                                      sum(offsets.resultAt(1)) - sum(offsets.resultAt(0)),
-                                      "record"),
+                                      sum(offsets.resultAt(1)) - sum(offsets.resultAt(0)), "record")
+                                  + (name.equals("_schemas") ? LOST_SCHEMAS : ""),
                               () -> delete(topic)));
             });
   }

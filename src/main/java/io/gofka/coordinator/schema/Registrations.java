@@ -206,9 +206,10 @@ final class Registrations {
     }
   }
 
+  /** A stored schema may be registered under further subjects, as for a new topic. */
   private void checkFlaws() {
     List<String> flaws = newFlaws();
-    if (!flaws.isEmpty()) {
+    if (!flaws.isEmpty() && subjects.idOf(given.withText(text(parsed()))).isEmpty()) {
       throw refusal(
           INVALID_SCHEMA,
           "Invalid %s schema: %s Correct that, or set validateNewSchemas to false in the subject's config.",

@@ -13,7 +13,9 @@ import io.gofka.coordinator.schema.SchemaAddresses.Exchange;
 import io.gofka.metadata.decision.InternalTopics;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.metadata.image.HighestSchemaId;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -64,11 +66,13 @@ public final class RegistryVerticle extends VerticleBase {
   private final BrokerConfig config;
   private final EffectiveConfigs configs;
   private final LongSupplier changeIds;
+  private final HighestIdShell highestId;
   private final KnownIds known = new KnownIds();
   private final Deque<Call<?>> calls = new ArrayDeque<>();
   private volatile Optional<LoadedTopic> loaded = Optional.empty();
   private volatile Runnable afterTakeOver = () -> {};
   private long numRequests;
+  private boolean hasLoadedForIds;
 
   /** Tried once for each promoted topic; if that fails, the next change takes it over. */
   private UUID takenOver = LoadedTopic.NO_TOPIC;
@@ -112,18 +116,53 @@ public final class RegistryVerticle extends VerticleBase {
     this.config = config;
     this.configs = new EffectiveConfigs(config, brokerId);
     this.changeIds = changeIds;
+    this.highestId = new HighestIdShell(bus);
   }
 
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image())),
+        bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange),
         handlers.serve(
-            SchemaAddresses.SCHEMAS_KNOWN_IDS, id -> Future.succeededFuture(known.tell(id))));
+            SchemaAddresses.SCHEMAS_KNOWN_IDS, id -> image().map(image -> known.tell(id))));
   }
 
-  private void onImage(ClusterImage image) {
+  /** Also learns the highest id of deleted topics. */
+  private Future<ClusterImage> image() {
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .map(
+            image -> {
+              known.raiseTo(HighestSchemaId.ofDeletedTopics(image));
+              return image;
+            });
+  }
+
+  /** The ids of a topic that release 0.2.0 has written are not in the metadata yet. */
+  private void recordIdsAfterUpgrade(TopicImage topic, ClusterImage image) {
+    if (HighestSchemaId.in(image).id() > 0
+        || topic.partitions().get(0).leader() != brokerId
+        || !InternalTopics.hasOwnSchemasTopic(image)) {
+      return;
+    }
+    if (!hasLoadedForIds) {
+      hasLoadedForIds = true;
+      submit(read -> Decision.unchanged(null), Promise.promise());
+    }
+    highestId.catchUp(image, known.highest());
+  }
+
+  private void onChange(ImageChange change) {
+    ClusterImage image = change.image();
+    if (change.deletedTopics().stream()
+        .anyMatch(deleted -> deleted.name().equals(TopicImage.SCHEMAS))) {
+      LOG.warn(
+          "The topic _schemas was deleted with all schemas. New ids will be above {}.",
+          Math.max(known.highest(), HighestSchemaId.in(image).id()));
+    }
     TopicImage topic = image.topic(TopicImage.SCHEMAS).orElse(null);
+    if (topic != null) {
+      recordIdsAfterUpgrade(topic, image);
+    }
     if (topic == null || image.mirrors().topic(topic.id()).isEmpty()) {
       return;
     }
@@ -176,7 +215,7 @@ public final class RegistryVerticle extends VerticleBase {
     }
     Call<?> call = calls.peek();
     if (call != null) {
-      bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+      image()
           .compose(image -> step(call, image))
           .onComplete(
               done -> {
@@ -316,8 +355,12 @@ public final class RegistryVerticle extends VerticleBase {
       return askBrokers(id, image);
     }
     long changeId = changeIds.getAsLong();
-    return vertx
-        .executeBlocking(() -> topic.entries(decision.records(), changeId), false)
+    int newId = topic.subjects().schema(id).isPresent() ? 0 : id;
+    return highestId
+        .raise(image, topic.topicId(), newId)
+        .compose(
+            recorded ->
+                vertx.executeBlocking(() -> topic.entries(decision.records(), changeId), false))
         .onSuccess(
             entries ->
                 call.proposal =
@@ -392,6 +435,9 @@ public final class RegistryVerticle extends VerticleBase {
                 loaded = Optional.empty();
               } else if (progress == Progress.AT_END) {
                 lastComplete = number;
+                if (asked.entries().isEmpty()) {
+                  highestId.catchUp(image, known.highest());
+                }
               } else if (topic.offset() == asked.offset()) {
                 throw new ApiException(
                     ErrorCode.OFFSET_NOT_AVAILABLE, "its leader sends no records");

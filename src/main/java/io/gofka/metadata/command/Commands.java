@@ -40,6 +40,7 @@ import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.FinishRoundReply;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
+import io.gofka.protocol.message.RaiseSchemaIdCommand;
 import io.gofka.protocol.message.RegisterBrokerCommand;
 import io.gofka.protocol.message.RegisterControllerCommand;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
@@ -333,6 +334,18 @@ public final class Commands {
           () -> Form.of(FinishRoundCommand::read),
           () -> Form.of(FinishRoundReply::read));
 
+  /**
+   * Raise the highest schema id in the metadata. Repeating it does no harm. UNKNOWN_TOPIC_ID if
+   * that {@code _schemas} is deleted.
+   */
+  public static final Command<RaiseSchemaIdCommand, Void> RAISE_SCHEMA_ID =
+      Command.ofNodes(
+          FIRST_OWN + 13,
+          "RaiseSchemaId",
+          0,
+          () -> Form.of(RaiseSchemaIdCommand::read),
+          () -> null);
+
   private static final Map<Short, Command<?, ?>> BY_ID = new HashMap<>();
 
   static {
@@ -368,7 +381,8 @@ public final class Commands {
             UPDATE_TIERS,
             RESTORE_TOPIC,
             BEGIN_ROUND,
-            FINISH_ROUND)) {
+            FINISH_ROUND,
+            RAISE_SCHEMA_ID)) {
       BY_ID.put(command.id(), command);
     }
   }

@@ -30,6 +30,7 @@ import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.RaiseSchemaIdCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.RestoreTopicCommand;
 import io.gofka.protocol.message.TokenExpiryCommand;
@@ -164,6 +165,9 @@ public final class MetadataDecisions {
     }
     if (asked instanceof FinishRoundCommand finish) {
       return atOnce(RoundDecisions::finish, finish);
+    }
+    if (asked instanceof RaiseSchemaIdCommand raise) {
+      return atOnce(SchemaIdDecisions::raise, raise);
     }
     if (asked instanceof RestoreTopicCommand restore) {
       return atOnce(

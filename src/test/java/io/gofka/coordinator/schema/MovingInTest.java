@@ -160,6 +160,7 @@ class MovingInTest {
   void storedInvalidDefaultMayStayUntilAReaderNeedsIt() {
     takeOverWith(record("R", ID, INVALID));
     topic.setLevel(Optional.empty(), Compatibility.FULL);
+    assertEquals(7, topic.register("b", record("R", ID, INVALID)).id());
 
     assertEquals(2, topic.register("a", record("R", ID, INVALID, OPTIONAL)).version());
     refused(INCOMPATIBLE, () -> topic.register("a", record("R", ID)));

@@ -23,6 +23,7 @@ import io.gofka.protocol.message.BeginRoundReply.IssuedMark;
 import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.FinishRoundCommand.ListedMark;
 import io.gofka.protocol.message.FinishRoundReply;
+import io.gofka.protocol.message.RaiseSchemaIdCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
 import io.gofka.protocol.message.RestoreTopicCommand;
@@ -134,6 +135,10 @@ class CommandBytesTest {
             "alter-partition",
             Commands.ALTER_PARTITION,
             new AlterPartitionCommand().brokerId(1).brokerEpoch(77).partitions(List.of(change))),
+        arguments(
+            "raise-schema-id",
+            Commands.RAISE_SCHEMA_ID,
+            new RaiseSchemaIdCommand().topicId(TOPIC).highestId(7)),
         arguments(
             "replicas-failed",
             Commands.REPLICAS_FAILED,
@@ -344,7 +349,8 @@ class CommandBytesTest {
     "1009, UpdateTiers",
     "1010, RestoreTopic",
     "1011, BeginRound",
-    "1012, FinishRound"
+    "1012, FinishRound",
+    "1013, RaiseSchemaId"
   })
   void commandHasItsReleasedNumberAndVersion(int id, String name) {
     Command<?, ?> command = Commands.of(id).orElseThrow();

@@ -50,7 +50,9 @@ class MirroredSchemasIT {
 
       assertEquals(1, idOf(register(both.target, "a")));
       assertHas(register(both.target, "c"), "'gofka mirror promote old'");
-      both.mirror("promote", "old", "--force", "--yes");
+      write(both.source, ":.test:d", 1);
+      Await.until("the context is copied", () -> ask(both.target, "/warnings").contains(".test"));
+      assertHas(both.mirror("promote", "old", "--force", "--yes"), "The context .test is skipped");
 
       assertEquals(3, idOf(register(both.target, "c")));
     }

@@ -35,6 +35,7 @@ final class Input<K, V> {
   private final TaskContext task;
   private final boolean needsTime;
   private final boolean checksKeys;
+  private final boolean isOrderedForJoin;
   private final int knownSenders;
   private final Deque<StoredRecord> waiting = new ArrayDeque<>();
   private long waitingBytes;
@@ -43,6 +44,7 @@ final class Input<K, V> {
   private long offset;
   private long lastStableOffset = Long.MAX_VALUE;
   private long fetchedOffset;
+  private boolean hasFetchFailed;
   private long askedAtMs = Long.MIN_VALUE;
 
   private long timeMs;
@@ -76,6 +78,7 @@ final class Input<K, V> {
     this.task = task;
     this.needsTime = task.layout().topology().needsTime(stage.node);
     this.checksKeys = !source.isInternal() && task.layout().reachesState(source);
+    this.isOrderedForJoin = task.layout().topology().joins().isAwaitedByAny(stage.node);
     this.knownSenders = source.isInternal() ? task.layout().senders(source) : 0;
     this.offset = start.offset();
     this.fetchedOffset = start.offset();
@@ -95,6 +98,7 @@ final class Input<K, V> {
       waitingBytes += Fetched.sizeOf(record);
     }
     fetchedOffset = answer.position();
+    hasFetchFailed = false;
     askedAtMs = answer.asked().nowMs();
     lastStableOffset = answer.lastStableOffset();
     if (waiting.isEmpty()) {
@@ -109,6 +113,7 @@ final class Input<K, V> {
   }
 
   void onFetchFailed() {
+    hasFetchFailed = true;
     silence.onFetchFailed();
   }
 
@@ -162,7 +167,8 @@ final class Input<K, V> {
 
   /** Whether none waits, but there may be committed records that haven't been fetched yet. */
   boolean isAwaited() {
-    return waiting.isEmpty() && fetchedOffset < lastStableOffset;
+    return waiting.isEmpty()
+        && (fetchedOffset < lastStableOffset || (hasFetchFailed && isOrderedForJoin));
   }
 
   /**

@@ -273,6 +273,11 @@ public final class JoinPlan {
     return waits.getOrDefault(lane, Set.of());
   }
 
+  /** Whether some lane waits for an input, be it a user's topic or a repartition topic. */
+  public boolean isAwaitedByAny(Node reader) {
+    return awaited.contains(new Read(reader));
+  }
+
   public Set<Calls> callsBefore(Lane lane) {
     return calls.getOrDefault(lane, Set.of());
   }

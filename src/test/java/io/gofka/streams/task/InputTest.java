@@ -56,6 +56,20 @@ class InputTest {
   }
 
   @Test
+  void joinWaitsWhileItsTableCannotBeFetched() {
+    app.stream(IN).join(app.table(OTHER), (value, row) -> row).to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("other", "k=old@10");
+    task.task.onFetchFailed(new TopicPartition("other", 0));
+    task.fetch("in", "k=x@30");
+    assertEquals(List.of(), task.output());
+
+    task.fetch("other", "k=new@20");
+
+    assertEquals(list("k=new@30"), task.output());
+  }
+
+  @Test
   void lookupTableIsReadToItsEndFirst() {
     app.stream(IN).join(app.lookupTable(OTHER), (value, row) -> row).to(OUT);
     var task = new OwnedTask(app);

@@ -40,7 +40,7 @@ public final class Fields {
     }
 
     /** As the last field: topic, partition (4 bytes) and offset (8). Nothing for {@code null}. */
-    Writer origin(Origin origin) {
+    public Writer origin(Origin origin) {
       return origin == null
           ? this
           : bytes(origin.topic().getBytes(StandardCharsets.UTF_8))
@@ -90,7 +90,7 @@ public final class Fields {
     return take(in, in.remaining());
   }
 
-  static Origin origin(ByteBuffer in) {
+  public static Origin origin(ByteBuffer in) {
     byte[] topic = in.hasRemaining() ? bytes(in) : null;
     return topic == null
         ? null

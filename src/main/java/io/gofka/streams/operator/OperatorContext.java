@@ -101,5 +101,5 @@ public interface OperatorContext {
    * The first change of a row that the table has, and this operator isn't to see yet; or {@code
    * null}.
    */
-  <K, V> Update<V> firstUnseen(TableView<K, ?, V> table, Datum<K> key);
+  <K, V> Element<K, Update<V>> firstUnseen(TableView<K, ?, V> table, Datum<K> key);
 }

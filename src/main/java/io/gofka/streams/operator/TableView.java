@@ -56,9 +56,9 @@ public record TableView<K, S, V>(
 
   /** The row of a key in a task; {@code null} when there is none, or no key. */
   public V row(OperatorContext context, Datum<K> key) {
-    Update<V> unseen = key == null ? null : context.firstUnseen(this, key);
+    Element<K, Update<V>> unseen = key == null ? null : context.firstUnseen(this, key);
     if (unseen != null) {
-      return Datum.valueOf(unseen.before());
+      return Datum.valueOf(unseen.value().before());
     }
     return key == null ? null : row(key.value(), context.state(changelog).get(storedKey(key)));
   }

@@ -25,21 +25,16 @@ import java.util.Objects;
  * A table as one operator sees it, while the table itself runs ahead. The changes wait in a stored
  * queue, and the operator reads the rows as they were before these changes.
  *
- * <p>An item of the queue is a {@link Change}. A change that is passed to the operator also has an
+ * <p>The content of an item is a {@link Change}. A change that is passed to the operator also has an
  * {@link EntryKind#HELD} entry under its key, timestamp and number. A key with changes has an
  * {@link EntryKind#STATE} entry with the numbers of its first and last change. With a change's
  * number as the rest, that entry has the number of the key's next change.
  */
-final class DelayedTable<K, V> extends Lane {
+final class DelayedTable<K, V> extends DelayedLane {
   private static final long NO_CHANGE = -1;
 
-  /**
-   * @param timeMs the time of the table before the change
-   */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Change(
-      Place place,
-      long timeMs,
       long timestampMs,
       byte[] key,
       byte[] before,
@@ -47,9 +42,6 @@ final class DelayedTable<K, V> extends Lane {
       List<Header> headers) {
     byte[] encode() {
       return new Fields.Writer()
-          .number(place.orderMs())
-          .number(place.sinceMs())
-          .number(timeMs)
           .number(timestampMs)
           .bytes(key)
           .bytes(before)
@@ -60,8 +52,6 @@ final class DelayedTable<K, V> extends Lane {
 
     static Change read(ByteBuffer in) {
       return new Change(
-          new Place(in.getLong(), in.getLong()),
-          in.getLong(),
           in.getLong(),
           Fields.bytes(in),
           Fields.bytes(in),
@@ -73,20 +63,8 @@ final class DelayedTable<K, V> extends Lane {
   /** The numbers of the first and the last change of a key that the operator hasn't seen. */
   private record Unseen(long first, long last) {}
 
-  final String name;
-  final JoinPlan.Delayed way;
-  final List<Lane> origins = new ArrayList<>();
   private final DescribedTable<K, V> table;
-  private final Stage stage;
-  private final TaskContext task;
-  private final String changelog;
   private final TimedState state;
-  private final StoredQueue queue;
-  private final long openedAtNumber;
-  private final long openedAtMs;
-  private final Backlog.Progress progress = new Backlog.Progress();
-  private Change first;
-  private long firstNumber = NO_CHANGE;
 
   DelayedTable(
       JoinPlan.Delayed way,
@@ -94,17 +72,10 @@ final class DelayedTable<K, V> extends Lane {
       Stage stage,
       Stage keeper,
       TaskContext task) {
-    this.name = task.layout().topology().joins().nameOf(way);
-    this.way = way;
-    this.table = table;
-    this.stage = stage;
-    this.task = task;
-    this.changelog = keeper.node.state().orElseThrow().changelog();
-    this.state = keeper.timedState();
-    this.queue = new StoredQueue(keeper.state(changelog), task.journal, name);
-    this.openedAtNumber = queue.nextNumber();
-    this.openedAtMs = task.now().nowMs();
-  }
+    super(way, stage, keeper, task);
+ this.table = table;
+ this.state = keeper.timedState();
+ }
 
   @SuppressWarnings("unchecked") // The description has checked the types.
   private byte[] bytesOf(Datum<?> key) {
@@ -139,19 +110,17 @@ final class DelayedTable<K, V> extends Lane {
         isNew);
   }
 
-  void add(Element<?, ?> record, long timeMs) {
+  @Override void add(Element<?, ?> record, long timeMs) {
     Update<?> update = (Update<?>) record.value();
     byte[] key = bytesOf(record.key());
     var change =
         new Change(
-            task.placeOf(record.timestampMs()),
-            timeMs,
             record.timestampMs(),
             key,
             Datum.bytesOf(update.before()),
             Datum.bytesOf(update.after()),
             record.headers());
-    long number = queue.add(change.encode());
+    long number = enqueue(record, timeMs, change.encode());
     Unseen unseen = unseen(key);
     if (unseen != null) {
       state.put(successorOf(key, unseen.last()), new Fields.Writer().number(number).done(), true);
@@ -162,22 +131,22 @@ final class DelayedTable<K, V> extends Lane {
     }
   }
 
-  /** The first change of a row that the operator hasn't seen, or {@code null}. */
-  Update<V> firstUnseen(TableView<?, ?, ?> view, Datum<?> key) {
+  @Override Element<K, Update<V>> firstUnseen(TableView<?, ?, ?> view, Datum<?> key) {
     Unseen unseen = queue.isEmpty() || !view.equals(table.view()) ? null : unseen(bytesOf(key));
-    return unseen == null ? null : updateOf(Change.read(queue.get(unseen.first())));
+    return unseen == null ? null : recordOf(Change.read(contentOf(unseen.first())));
   }
 
-  private Update<V> updateOf(Change change) {
-    return new Update<>(
-        Datum.stored(change.before(), table.codec()), Datum.stored(change.after(), table.codec()));
+  private Element<K, Update<V>> recordOf(Change change) {
+    return new Element<>(Datum.stored(change.key(), table.view().keyCodec()),
+      new Update<>(Datum.stored(change.before(), table.codec()), Datum.stored(change.after(), table.codec())),
+      change.timestampMs(), change.headers());
   }
 
   /**
-   * Before the operator gets a record on its other input. If timestamps are out of order, the
+   * If timestamps are out of order, the
    * change that has caused the record may still wait behind a later change, and must go first.
    */
-  void catchUpWith(Element<?, ?> record, boolean isGivenUp) {
+  @Override void catchUpWith(Element<?, ?> record, boolean isGivenUp) {
     if (queue.isEmpty() || way.input().isLookup()) {
       return;
     }
@@ -191,18 +160,13 @@ final class DelayedTable<K, V> extends Lane {
     for (Unseen unseen = unseen(key);
         unseen != null && unseen.first() <= last;
         unseen = unseen(key)) {
-      show(Change.read(queue.get(unseen.first())), unseen.first(), isGivenUp);
+      show(Change.read(contentOf(unseen.first())), unseen.first(), isGivenUp);
     }
   }
 
   private void show(Change change, long number, boolean isGivenUp) {
     if (markSeen(change, number) && !way.input().isLookup()) {
-      var record =
-          new Element<>(
-              Datum.stored(change.key(), table.view().keyCodec()),
-              updateOf(change),
-              change.timestampMs(),
-              change.headers());
+var record = recordOf(change);
       if (isGivenUp) {
         stage.dropResults(record);
       } else {
@@ -231,92 +195,20 @@ final class DelayedTable<K, V> extends Lane {
     return true;
   }
 
-  /** Only between steps, and if a change waits. */
-  private Change first() {
-    if (firstNumber != queue.firstNumber()) {
-      firstNumber = queue.firstNumber();
-      first = Change.read(queue.get(firstNumber));
-    }
-    return first;
-  }
-
-  /** The operator's time must not pass this time, or the changes would be late behind it. */
-  long timeLimitMs() {
-    return queue.isEmpty() || way.input().isLookup() ? Long.MAX_VALUE : first().timeMs();
-  }
-
-  @Override
-  Step look() {
-    next = queue.isEmpty() ? null : first().place();
-    if (next != null && firstNumber < openedAtNumber) {
-      next = new Place(next.orderMs(), openedAtMs);
-    }
-    return null;
-  }
-
   @Override
   Datum<?> key() {
-    return Datum.stored(first().key(), table.view().keyCodec());
-  }
-
-  @Override
-  long storedRecords() {
-    return queue.size();
-  }
-
-  @Override
-  boolean hasBacklog() {
-    return !queue.isEmpty();
-  }
-
-  @Override
-  boolean mayGetEarlier(Lane waiting) {
-    return next == null && origins.stream().anyMatch(origin -> origin.holdsBack(waiting));
-  }
-
-  InputOffset.Waiting waiting() {
-    return new InputOffset.Waiting(name, queue.firstNumber(), queue.nextNumber());
-  }
-
-  @Override
-  long doneAtMs() {
-    long addedAtMs = origins.stream().mapToLong(Lane::doneAtMs).min().orElse(Long.MIN_VALUE);
-    return progress.onCheck(queue.firstNumber(), new Backlog.Report(addedAtMs, queue.nextNumber()));
-  }
-
-  @Override
-  Step readOn(Lane waiting) {
-    return origins.stream()
-        .map(origin -> origin.readOn(waiting))
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
+    return Datum.stored(Change.read(firstContent()).key(), table.view().keyCodec());
   }
 
   @Override
   Step choose() {
-    Change change = first();
-    long number = firstNumber;
-    return new Step() {
-      @Override
-      public Stage stage() {
-        return stage;
-      }
-
-      @Override
-      public Object identity() {
-        return List.of(name, number);
-      }
-
+    Change change = Change.read(firstContent());
+    long number = queue.firstNumber();
+    return new Release() {
       @Override
       public void run() {
         stage.ifGivenUp(() -> show(change, number, false), () -> show(change, number, true));
         show(change, number, false);
-        queue.removeFirst();
-      }
-
-      @Override
-      public void giveUp() {
         queue.removeFirst();
       }
 

@@ -22,7 +22,7 @@ import java.util.Set;
 final class JoinOrder {
   private static final Comparator<Lane> EARLIEST =
       Comparator.<Lane>comparingLong(lane -> lane.next.orderMs())
-          .thenComparingInt(lane -> lane.rank);
+          .thenComparing(lane -> lane.rank);
 
   /** In {@link InputOffset#waiting} while a row has subscribers left to answer. */
   static final String PAGES = "pages";
@@ -32,7 +32,7 @@ final class JoinOrder {
   private final Map<Node, Stage> stages;
   private final Map<JoinPlan.Lane, Lane> lanes = new LinkedHashMap<>();
   private final Map<TopicPartition, InputLane> inputs = new LinkedHashMap<>();
-  private final Map<TopicPartition, List<DelayedTable<?, ?>>> delayed = new HashMap<>();
+  private final Map<TopicPartition, List<DelayedLane>> delayed = new HashMap<>();
   private final List<Lane> candidates = new ArrayList<>();
   private final boolean isUsed;
 
@@ -79,13 +79,13 @@ final class JoinOrder {
 
   private void delay(JoinPlan.Delayed way) {
     Node keeper = plan.keeperOf(way.node()).orElseThrow();
-    DelayedTable<?, ?> table =
-        new DelayedTable<>(way, way.table(), stages.get(way.node()), stages.get(keeper), task);
-    stages.get(way.input().node()).connectDelayed(stages.get(way.node()), table);
-    lanes.put(way, table);
+    DelayedLane lane =
+        way.table() == null ? new DelayedStream<>(way, way.codecs().orElseThrow(), stages.get(way.node()), stages.get(keeper), task) : new DelayedTable<>(way, way.table(), stages.get(way.node()), stages.get(keeper), task);
+    stages.get(way.input().node()).connectDelayed(stages.get(way.node()), lane);
+    lanes.put(way, lane);
     var partition =
         new TopicPartition(keeper.source().orElseThrow().topicName(), task.id.partition());
-    delayed.computeIfAbsent(partition, any -> new ArrayList<>()).add(table);
+    delayed.computeIfAbsent(partition, any -> new ArrayList<>()).add(lane);
   }
 
   private void connect(JoinPlan.Lane planned, Lane lane) {
@@ -94,8 +94,8 @@ final class JoinOrder {
     plan.callsBefore(planned).stream()
         .filter(calls -> stages.containsKey(calls.node()))
         .forEach(lane.calls::add);
-    if (lane instanceof DelayedTable<?, ?> table) {
-      table.origins.addAll(inTask(plan.origins(planned)));
+    if (lane instanceof DelayedLane queued) {
+      queued.origins.addAll(inTask(plan.origins(planned)));
     }
   }
 
@@ -196,6 +196,7 @@ final class JoinOrder {
 
   private Step choose(Lane lane) {
     Step step = lane.choose();
+ if (step == null) { return null; }
     for (JoinPlan.Calls before : lane.calls) {
       CallQueue calls = stages.get(before.node()).calls;
       if (!calls.isEmpty() && (before.ofAnyKey() || calls.mayHave(lane.key()))) {
@@ -245,7 +246,7 @@ final class JoinOrder {
     }
     delayed.getOrDefault(input, List.of()).stream()
         .filter(Lane::hasBacklog)
-        .forEach(table -> queues.add(table.waiting()));
+        .forEach(queued -> queues.add(queued.waiting()));
     Stage answering = paged.get(input.topic());
     if (answering != null && answering.paged().orElseThrow().nextPage().isPresent()) {
       queues.add(new InputOffset.Waiting(PAGES, 0, 0));

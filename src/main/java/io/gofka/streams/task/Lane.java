@@ -32,7 +32,7 @@ abstract class Lane {
 
   final List<Lane> awaited = new ArrayList<>();
   final List<JoinPlan.Calls> calls = new ArrayList<>();
-  int rank;
+  JoinPlan.Rank rank = JoinPlan.Rank.TABLE;
 
   /** Of the next record, after {@link #look}; {@code null} when no record is at hand. */
   Place next;
@@ -43,7 +43,7 @@ abstract class Lane {
   /** Sets {@link #next}. Returns a step that needs no waiting, or {@code null}. */
   abstract Step look();
 
-  /** The step of the next record. */
+  /** The step of the next record; {@code null} while its operator is full. */
   abstract Step choose();
 
   /** The key of the chosen record; may be {@code null}. */
@@ -91,6 +91,6 @@ abstract class Lane {
 
   /** Whether a record of this lane with that timestamp goes before the next record of a lane. */
   final boolean isBefore(long orderMs, Lane other) {
-    return orderMs == other.next.orderMs() ? rank < other.rank : orderMs < other.next.orderMs();
+    return orderMs == other.next.orderMs() ? rank.compareTo(other.rank) < 0 : orderMs < other.next.orderMs();
   }
 }

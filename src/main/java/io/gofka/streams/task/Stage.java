@@ -61,8 +61,8 @@ final class Stage implements OperatorContext {
   /** Only for a table with a time to live. */
   ExpiryLane expiryLane;
 
-  /** The tables whose changes reach it later. */
-  private final List<DelayedTable<?, ?>> delayed = new ArrayList<>(0);
+  /** The inputs whose records reach it later. */
+  private final List<DelayedLane> delayed = new ArrayList<>(0);
 
   private final TaskContext task;
   private final TimedState timedState;
@@ -122,17 +122,17 @@ final class Stage implements OperatorContext {
     to.inputs.add(this);
   }
 
-  /** Its changes pass through {@code table}, also to a stage that only looks rows up. */
-  void connectDelayed(Stage to, DelayedTable<?, ?> table) {
-    to.delayed.add(table);
-    if (table.way.input().isLookup()) {
+  /** Its records pass through {@code lane}, also to a stage that only looks rows up. */
+  void connectDelayed(Stage to, DelayedLane lane) {
+    to.delayed.add(lane);
+    if (lane.way.input().isLookup()) {
       edges = Arrays.copyOf(edges, edges.length + 1);
-      edges[edges.length - 1] = new Edge(table.way.input().output(), to, table.way.port());
+      edges[edges.length - 1] = new Edge(lane.way.input().output(), to, lane.way.port());
     }
   }
 
-  /** {@code null} where changes arrive at once. */
-  private DelayedTable<?, ?> delayedAt(int port) {
+  /** {@code null} where records arrive at once. */
+  private DelayedLane delayedAt(int port) {
     for (int i = 0; i < delayed.size(); i++) {
       if (delayed.get(i).way.port() == port) {
         return delayed.get(i);
@@ -142,12 +142,12 @@ final class Stage implements OperatorContext {
   }
 
   private void receive(int port, Element<?, ?> record, long atTimeMs) {
-    DelayedTable<?, ?> table = delayedAt(port);
-    if (table != null && (task.mayDefer || table.hasBacklog())) {
-      table.add(record, atTimeMs);
+    DelayedLane lane = delayedAt(port);
+    if (lane != null && (task.mayDefer || lane.hasBacklog())) {
+      lane.add(record, atTimeMs);
       return;
     }
-    if (table != null && table.way.input().isLookup()) {
+    if (lane != null && lane.way.input().isLookup()) {
       return;
     }
 
@@ -165,7 +165,7 @@ final class Stage implements OperatorContext {
   /** Only a request or an answer comes straight from an internal topic to a table's follower. */
   private boolean isForeignKeyMessage() {
     return task.stage.node.source().filter(Source::isInternal).isPresent()
-        && !delayed.get(0).way.input().isLookup();
+        && delayed.get(0) instanceof DelayedTable && !delayed.get(0).way.input().isLookup();
   }
 
   private void catchUpWith(Element<?, ?> record, boolean isGivenUp) {
@@ -176,12 +176,12 @@ final class Stage implements OperatorContext {
 
   @Override
   @SuppressWarnings("unchecked") // The change is of this table.
-  public <K, V> Update<V> firstUnseen(TableView<K, ?, V> table, Datum<K> key) {
-    Update<?> change = null;
+  public <K, V> Element<K, Update<V>> firstUnseen(TableView<K, ?, V> table, Datum<K> key) {
+    Element<?, ?> change = null;
     for (int i = 0; i < delayed.size() && change == null; i++) {
       change = delayed.get(i).firstUnseen(table, key);
     }
-    return (Update<V>) change;
+    return (Element<K, Update<V>>) change;
   }
 
   /** Fills {@link #reaches}. To be called for the last stage first. */
@@ -299,7 +299,7 @@ final class Stage implements OperatorContext {
       if (edge.output() == output
           && (task.receivers == Receivers.ALL
               || edge.to().leadsTo(task.receivers)
-              || edge.to().delayedAt(edge.port()) != null)) {
+              || edge.to().delayedAt(edge.port()) instanceof DelayedTable)) {
         edge.to().receive(edge.port(), record, passedOnMs);
       }
     }

@@ -67,7 +67,21 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   }
 
   Node add(String label, Function<OperatorContext, Operator<K, V>> operator) {
-    return app.add(label, List.of(output), operator::apply);
+    return into(app.add(label, List.of(output), operator::apply));
+  }
+
+  /** Notes this stream at the node's inputs that it feeds, and returns the node. */
+  Node into(Node node) {
+    for (int port = 0; port < node.inputs().size(); port++) {
+      if (node.inputs().get(port).equals(output)) {
+        node.streams.put(port, this);
+      }
+    }
+    return node;
+  }
+
+  Optional<StreamCodecs<?, ?>> storingCodecs() {
+    return codec.filter(app.storingCodecs::contains).map(value -> new StreamCodecs<>(keyCodec, value));
   }
 
   /** The stream behind a node that passes these values on. */
@@ -81,6 +95,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   }
 
   Codec<V> codecFor(String call) {
+    codec.ifPresent(app.storingCodecs::add);
     return codec.orElseThrow(
         () ->
             new IllegalStateException(
@@ -208,6 +223,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   @Override
   public KeyedStream<K, V> withCodec(Codec<V> values) {
+ app.storingCodecs.add(values);
     return new DescribedStream<>(
         app, output, keyCodec, Optional.of(Objects.requireNonNull(values, "codec")), hasGrace);
   }
@@ -237,7 +253,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   @Override
   public KeyedStream<K, V> merge(KeyedStream<K, ? extends V> other) {
     DescribedStream<K, ? extends V> second = own(other);
-    Node node = app.addPlain("merge", List.of(output, second.output));
+    Node node = into(second.into(app.addPlain("merge", List.of(output, second.output))));
     return new DescribedStream<>(app, node.output(0), keyCodec, codec, hasGrace && second.hasGrace);
   }
 
@@ -334,7 +350,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     DescribedTable<K, T> rows = DescribedTable.of(table, app);
     app.requireNoExpiringSource(rows.name());
     return newValues(
-        app.add(
+        into(app.add(
             joiner.type().method() + " " + rows.name(),
             List.of(output, new Node.Input(rows.output().node(), rows.output().output(), true)),
             context ->
@@ -342,7 +358,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                     record ->
                         context.emitIfAny(
                             record,
-                            joiner.apply(record.value(), rows.view().rowFor(context, record)))));
+                            joiner.apply(record.value(), rows.view().rowFor(context, record))))));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.gofka.streams.topology;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
@@ -38,6 +40,9 @@ import java.util.regex.Pattern;
 /** {@link Streams}: collects the nodes, and the names that they use. */
 public final class Description implements Streams {
   private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]+");
+
+  /** The codecs that the program has chosen for stored values. An input's codec may only read. */
+  final Set<Codec<?>> storingCodecs = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final String name;
   private final BiFunction<Description, Gofka, InstanceBuilder> instances;

@@ -1,5 +1,6 @@
 package io.gofka.streams.topology;
 
+import java.util.Collections;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <p>No input waits for its own results, which would cost a commit for each record, or deadlock. A
  * table that would have to wait for them runs ahead, and its reader gets the changes {@link
- * Delayed}. A stream that would have to wait for them goes on without them.
+ * Delayed}. A stream runs ahead in the same way, and only its branch to the join is delayed. A branch without a codec goes on without the results.
  */
 public final class JoinPlan {
   /** A sequence of records in a task that can wait while other sequences go on. */
@@ -32,12 +33,18 @@ public final class JoinPlan {
   /** The records of an input. */
   public record Read(Node reader) implements Lane {}
 
-  /** The changes of a table, on their way to one input of a node. */
+  /** The records of a stream or the changes of a table, on their way to one input of a node. */
   public record Delayed(Node node, int port) implements Lane {
     public Node.Input input() {
       return node.inputs().get(port);
     }
 
+    /** Empty for a table, and for a stream whose records can't be stored. */
+    public Optional<StreamCodecs<?, ?>> codecs() {
+      return Optional.ofNullable(node.streams.get(port)).flatMap(DescribedStream::storingCodecs);
+    }
+
+    /** {@code null} for a stream. */
     public DescribedTable<?, ?> table() {
       return input().node().tables.get(input().output());
     }
@@ -49,6 +56,9 @@ public final class JoinPlan {
    * @param ofAnyKey false where only calls with the record's key count
    */
   public record Calls(Node node, boolean ofAnyKey) {}
+
+  /** A record sees rows with its own timestamp, except those that it may have caused. */
+  public enum Rank { TABLE, TABLE_AND_STREAM, DELAYED_STREAM, RESULTS_OF_DELAYED_STREAM, OTHER, STREAM }
 
   /** Of two waits that can't both be had, the wait with the earlier reason is kept. */
   private enum Reason {
@@ -75,7 +85,7 @@ public final class JoinPlan {
     }
   }
 
-  /** Returns a table that has to be delayed, after which the planning begins again. */
+  /** Returns an input that has to be delayed, after which the planning begins again. */
   private Optional<Delayed> plan() {
     List.of(waits, calls).forEach(Map::clear);
     List.of(awaited, streams, tables, wanted).forEach(Set::clear);
@@ -91,10 +101,11 @@ public final class JoinPlan {
       if (!dependsOnResults(wait.awaited(), wait.lane())) {
         waits.computeIfAbsent(wait.lane(), any -> new LinkedHashSet<>()).add(wait.awaited());
         await(wait.awaited());
-      } else if (wait.reason() == Reason.ORDER) {
-        Optional<Delayed> table = tableToDelay(wait.at(), wait);
-        if (table.isPresent()) {
-          return table;
+      } else {
+        Optional<Delayed> table = wait.reason() == Reason.ORDER ? tableToDelay(wait.at(), wait) : Optional.empty();
+        Optional<Delayed> way = table.or(() -> streamToDelay(wait));
+        if (way.isPresent()) {
+          return way;
         }
       }
     }
@@ -139,6 +150,7 @@ public final class JoinPlan {
     }
     if (lane instanceof Delayed table) {
       wantOrder(origins(lane), table.input().node());
+      wantCalls(table.input().node(), true);
       origins(lane).forEach(this::await);
     } else if (isInternal(lane)) {
       wantOrder(origins(lane), writerOf(lane));
@@ -214,6 +226,46 @@ public final class JoinPlan {
     return Optional.empty();
   }
 
+  /** The awaited lane may depend on the waiting lane, or on a stream that is merged with it. */
+  private Optional<Delayed> streamToDelay(Wait wait) {
+    Set<Node> feeding = new HashSet<>();
+    for (Lane lane : withOrigins(wait.awaited())) {
+      if (isInternal(lane)) {
+        addWithAncestors(writerOf(lane), feeding);
+      }
+    }
+    return Stream.concat(Stream.of(wait.lane()), lanesBefore(wait.at()).stream())
+        .filter(lane -> !isLookup(lane) && dependsOnResults(wait.awaited(), lane))
+        .flatMap(lane -> streamToDelay(wait.at(), lane, feeding).stream())
+        .findFirst();
+  }
+
+  /**
+   * The last stream before a node that can be stored, has a lane's records, and none of its results.
+   *
+   * @param feeding the nodes that compute what is awaited, and so must not be delayed
+   */
+  private Optional<Delayed> streamToDelay(Node node, Lane lane, Set<Node> feeding) {
+    for (int port = 0; port < node.inputs().size() && !feeding.contains(node); port++) {
+      var way = new Delayed(node, port);
+      Set<Lane> lanes = lanesInto(node, port, null);
+      if (delayed.contains(way) || way.input().isLookup() || !lanes.contains(lane)) {
+        continue;
+      }
+      boolean fits = way.codecs().isPresent() && keeperOf(node).isPresent()
+          && lanes.stream().noneMatch(other -> dependsOnResults(other, lane));
+      Optional<Delayed> found = fits ? Optional.of(way) : streamToDelay(way.input().node(), lane, feeding);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Set<Lane> withOrigins(Lane lane) {
+    return reached(Stream.of(lane), each -> origins(each).stream());
+  }
+
   /** The lanes of its task whose records reach a node. */
   public Set<Lane> lanesBefore(Node node) {
     return lanesBefore(node, null);
@@ -283,12 +335,28 @@ public final class JoinPlan {
   }
 
   /** Of records with equal timestamps, the record with the lowest rank goes first. */
-  public int rank(Lane lane) {
+  public Rank rank(Lane lane) {
+    if (lane instanceof Delayed way && way.table() == null) {
+      return Rank.DELAYED_STREAM;
+    }
+    if (tables.contains(lane) && hasResultsOfDelayedStream(lane)) {
+      return Rank.RESULTS_OF_DELAYED_STREAM;
+    }
     boolean isTable =
         tables.contains(lane)
             || !(lane instanceof Read read)
             || read.reader().source.kind() != Source.Kind.STREAM;
-    return (isTable ? 0 : 2) + (streams.contains(lane) ? 1 : 0);
+    if (isTable) {
+      return streams.contains(lane) ? Rank.TABLE_AND_STREAM : Rank.TABLE;
+    }
+    return streams.contains(lane) ? Rank.STREAM : Rank.OTHER;
+  }
+
+  private boolean hasResultsOfDelayedStream(Lane lane) {
+    Set<Lane> senders = reached(
+        withOrigins(lane).stream().filter(JoinPlan::isInternal).flatMap(each -> origins(each).stream()),
+        each -> origins(each).stream());
+    return delayed.stream().filter(way -> way.table() == null).anyMatch(way -> !Collections.disjoint(senders, origins(way)));
   }
 
   public List<Delayed> delayed() {
@@ -296,7 +364,20 @@ public final class JoinPlan {
   }
 
   /** Stored with the delayed changes, so it depends on no node's id. */
-  public String nameOf(Delayed table) {
+  public String nameOf(Delayed way) {
+    return way.table() == null ? nameOfStream(way) : nameOfTable(way);
+  }
+
+  /** Another operator on either side gives another name, since the stored values may not fit. */
+  private String nameOfStream(Delayed stream) {
+    Function<Delayed, String> place = way -> way.input().node().label() + ">" + way.node().label() + "/" + way.port();
+    long earlier = delayed.stream()
+        .filter(way -> place.apply(way).equals(place.apply(stream)) && way.node().id() < stream.node().id())
+        .count();
+    return "stream-" + Integer.toHexString(place.apply(stream).hashCode()) + "-" + earlier;
+  }
+
+  private String nameOfTable(Delayed table) {
     if (table.node().state != null) {
       return table.node().state.name() + "/" + table.port();
     }
@@ -305,7 +386,7 @@ public final class JoinPlan {
         + "#"
         + delayed.stream()
             .filter(
-                each -> each.table().name().equals(name) && each.node().id() < table.node().id())
+                each -> each.table() != null && each.table().name().equals(name) && each.node().id() < table.node().id())
             .count();
   }
 

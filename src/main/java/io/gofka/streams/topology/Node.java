@@ -28,6 +28,9 @@ public final class Node {
   /** The outputs that are tables, by their numbers. */
   final Map<Integer, DescribedTable<?, ?>> tables = new HashMap<>();
 
+  /** The inputs that are streams, by their ports. */
+  final Map<Integer, DescribedStream<?, ?>> streams = new HashMap<>();
+
   // Set by the call that adds the node.
   Source<?, ?> source;
   StateSpec state;

@@ -133,11 +133,11 @@ final class StatefulNodes<K, V> {
         timed(
             name,
             Deadlines.within(beforeMs + afterMs),
-            app.add(
+            stream.into(other.into(app.add(
                 call + ", " + distance,
                 List.of(stream.output, other.output),
                 context ->
-                    new StreamJoin<>(context, keyCodec, left, right, beforeMs, afterMs, joiner))));
+                    new StreamJoin<>(context, keyCodec, left, right, beforeMs, afterMs, joiner))))));
   }
 
   <S, R> ProcessedStream<K, S, R> process(
@@ -160,10 +160,10 @@ final class StatefulNodes<K, V> {
         timed(
             name,
             Deadlines.TIMERS,
-            app.add(
+            stream.into(app.add(
                 "process " + name,
                 lookups.after(stream.output),
-                context -> new Processing<K, V, S, R>(context, view, processor, lookups)));
+                context -> new Processing<K, V, S, R>(context, view, processor, lookups))));
     return new Processed<>(
         stream,
         node,

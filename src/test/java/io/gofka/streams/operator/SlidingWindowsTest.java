@@ -113,15 +113,37 @@ class SlidingWindowsTest {
   }
 
   @Test
-  void recordThatNoOpenWindowCoversIsLate() {
+  void recordBehindTheTimeCountsInTheWindowOfALaterRecord() {
+    assertEquals(List.of("-8..2=2"), outputWhenTimeIsZero(-5, 2));
+  }
+
+  @Test
+  void recordsThatNoWindowCoversShareAWindowThatBeginsWithTheFirst() {
+    assertEquals(List.of("-10..0=2", "10..20=1"), outputWhenTimeIsZero(-5, -10, 20));
+  }
+
+  @Test
+  void recordIsLateWhenAllWindowsThatCouldCoverItHaveClosed() {
+    assertEquals(List.of("late"), outputWhenTimeIsZero(-11));
+  }
+
+  /** Windows are 10 ms long, and the application restarts after each record. */
+  private List<String> outputWhenTimeIsZero(int... timestampsMs) {
     var windows =
         app.stream(IN)
             .grace(Duration.ZERO)
+            .filter("counted"::equals)
             .aggregate("w", Windows.sliding(Duration.ofMillis(10)), Aggregate.count());
-    windows.late().to(OUT);
+    windows.late().map(value -> "late").to(OUT);
+    windows.results().map(window -> "%s..%s=%s".formatted(
+        Duration.between(NOW, window.start()).toMillis(), Duration.between(NOW, window.end()).toMillis(), window.value())).to(OUT);
     var driver = TestDriver.start(app, NOW);
-    driver.send(IN.record("other", "new").partition(0).timestamp(NOW));
-    driver.send(IN.record("k", "old").partition(0).timestamp(NOW.minusMillis(5)));
-    assertEquals(List.of("old"), driver.take(OUT).stream().map(StreamRecord::value).toList());
+    driver.send(IN.record("k", "raises the time").timestamp(NOW));
+    for (int timestampMs : timestampsMs) {
+      driver.send(IN.record("k", "counted").timestamp(NOW.plusMillis(timestampMs)));
+      driver.restart(app);
+    }
+    driver.advance(Duration.ofHours(1));
+    return driver.take(OUT).stream().map(StreamRecord::value).toList();
   }
 }

@@ -22,6 +22,10 @@ final class Functions {
     return Values.pair(id(left), id(right));
   }
 
+  static String place(String topic, int partition, long offset) {
+    return topic + "p" + partition + "o" + offset;
+  }
+
   static boolean isGood(String value) {
     return Values.number(value, 3) != 0;
   }

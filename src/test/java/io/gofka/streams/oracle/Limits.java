@@ -14,9 +14,10 @@ import java.util.Map;
  * @param isPunctual no record may be late
  * @param slackMs a join may or may not see a change that is this close to its record
  * @param isHeld the records wait for time to pass, so a table can be ahead of them
- * @param isLookup the records come from a table that is read first, whatever its timestamps
+ * @param isLookup some records come from a table that is read first, whatever its timestamps
+ * @param isOnlyLookup all records do
  */
-record Limits(boolean isPunctual, long slackMs, boolean isHeld, boolean isLookup) {
+record Limits(boolean isPunctual, long slackMs, boolean isHeld, boolean isLookup, boolean isOnlyLookup) {
   /** Longer than any scenario. */
   static final long UNBOUNDED_MS = Duration.ofDays(365).toMillis();
 
@@ -58,15 +59,15 @@ record Limits(boolean isPunctual, long slackMs, boolean isHeld, boolean isLookup
         slackMs = Math.max(slackMs, write.delayMs() + LIVE_SLACK_MS);
       }
     }
-    return new Limits(
-        isPunctual, slackMs, source.expires(), source.kind() == Step.Kind.LOOKUP_TABLE);
+boolean isLookup = source.kind() == Step.Kind.LOOKUP_TABLE;
+return new Limits(isPunctual, slackMs, source.expires(), isLookup, isLookup);
   }
 
   static Limits behind(Step step, List<Limits> inputs) {
     Limits first = inputs.get(0);
     Limits last =
         switch (step.kind()) {
-          case JOIN_GLOBAL, JOIN_TABLE, JOIN_IN_PROCESS -> first;
+          case JOIN_GLOBAL, JOIN_GLOBAL_IN_PROCESS, JOIN_TABLE, JOIN_IN_PROCESS -> first;
           default -> inputs.get(inputs.size() - 1);
         };
     return new Limits(
@@ -75,6 +76,6 @@ record Limits(boolean isPunctual, long slackMs, boolean isHeld, boolean isLookup
             ? UNBOUNDED_MS
             : Math.max(first.slackMs, last.slackMs),
         first.isHeld || last.isHeld || step.waitsForTime(),
-        first.isLookup || last.isLookup);
+        first.isLookup || last.isLookup, first.isOnlyLookup && last.isOnlyLookup);
   }
 }

@@ -73,12 +73,16 @@ final class Oracle {
     switch (step.kind()) {
       case STREAM -> requireInOrder(step, input.stream().filter(record -> record.value() != null));
       case LINK, MAP_ASYNC, REPARTITION -> requireInOrder(step, input.stream());
-      case STREAM_AND_TABLE ->
+      case STREAM_AND_TABLE -> {
+ Mismatch.requireSame(step, input, topic(step.topic(Output.ROWS)));
           requireInOrder(
               step,
               input.stream()
                   .map(record -> record.result(Functions.pair(record.value(), record.value()))));
-      case FILTER -> requireInOrder(step, good(input));
+}
+case STREAM_WITH_ORIGINS -> requireInOrder(step, withOrigins(step).stream());
+case WALL_CLOCK_TIMERS -> timed.checkWallClockTimers(topic(step.topic(Output.UPDATES)));
+case FILTER -> requireInOrder(step, good(input));
       case MAP ->
           requireInOrder(
               step,
@@ -105,10 +109,23 @@ final class Oracle {
               scenario.timing().midnightMs());
       case JOIN_STREAMS -> timed.checkJoin(input(step, 1));
       case JOIN_TABLE, JOIN_IN_PROCESS -> checkLookups(step, record -> visibleRows(step, record));
-      case JOIN_GLOBAL ->
+      case JOIN_GLOBAL, JOIN_GLOBAL_IN_PROCESS ->
           checkLookups(step, record -> table(step, 1).atEnd(Values.key(record.value())));
       default -> throw new IllegalArgumentException(step + " makes no stream");
     }
+  }
+
+  private List<Event> withOrigins(Step source) {
+    Map<Integer, Long> ends = new HashMap<>();
+    List<Event> results = new ArrayList<>();
+    for (Event record : input(source, 0)) {
+      int partition = scenario.cluster().partitionOf(record.in(source.name()));
+      long offset = ends.merge(partition, 1L, Long::sum) - 1;
+      if (record.value() != null) {
+        results.add(record.result(record.value() + Functions.place(source.name(), partition, offset)));
+      }
+    }
+    return results;
   }
 
   private Choices visibleRows(Step join, Event record) {
@@ -117,6 +134,12 @@ final class Oracle {
     if (stream.isLookup() && table.isLookup()) {
       return Choices.ANY; // Both sides are read first.
     }
+    if (table.isOnlyLookup() && !table.isHeld()) {
+      return table(join, 1).atEnd(record.key());
+    }
+    if (stream.isOnlyLookup() && !stream.isHeld()) {
+      return Choices.of((String) null); // The stream is read before any row.
+    }
     long slackMs =
         awaitsTime(scenario.input(join, 1))
             ? Limits.UNBOUNDED_MS
@@ -124,7 +147,7 @@ final class Oracle {
     return table(join, 1)
         .between(
             record.key(),
-            scenario.joinsOwnResults(join) ? 0 : record.timestampMs() - slackMs,
+            record.timestampMs() - slackMs,
             stream.isHeld() ? Rows.END_MS : record.timestampMs() + slackMs);
   }
 

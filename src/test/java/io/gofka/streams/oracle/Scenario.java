@@ -61,25 +61,6 @@ record Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster clu
         .orElseThrow();
   }
 
-  /** Whether a topic that brings the join's records also feeds its table by an internal topic. */
-  boolean joinsOwnResults(Step join) {
-    List<Step> ofStream = upstream(input(join, 0), Step::inputsOfRecordsInTask).toList();
-    return upstream(input(join, 1), step -> step.inputs().size())
-        .filter(Step::passesInternalTopic)
-        .flatMap(hop -> upstream(hop, step -> step.inputs().size()).skip(1))
-        .anyMatch(ofStream::contains);
-  }
-
-  /** This step, then the steps before it in its application. */
-  private Stream<Step> upstream(Step step, ToIntFunction<Step> followedInputs) {
-    int inputs = step.readsTopic() ? 0 : followedInputs.applyAsInt(step);
-    return Stream.concat(
-        Stream.of(step),
-        IntStream.range(0, inputs)
-            .boxed()
-            .flatMap(index -> upstream(input(step, index), followedInputs)));
-  }
-
   long graceMs(Step source) {
     return switch (source.kind()) {
       case LINK -> source.sizeMs();

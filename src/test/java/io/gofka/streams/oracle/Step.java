@@ -42,6 +42,8 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
     EXPIRING_TABLE(Shape.TABLE),
     /** A topic as a stream with tombstones, joined with the same topic as a table. */
     STREAM_AND_TABLE(Shape.STREAM),
+    /** A stream that adds partition and offset of each record behind a repartition topic. */
+    STREAM_WITH_ORIGINS(Shape.STREAM),
     GLOBAL_TABLE(Shape.GLOBAL),
     /** The first application writes a topic, and the second application reads it. */
     LINK(Shape.STREAM, Shape.STREAM),
@@ -56,6 +58,8 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
     REPARTITION(Shape.STREAM, Shape.STREAM),
     SORTED(Shape.STREAM, Shape.STREAM),
     TIMERS(Shape.STREAM, Shape.STREAM),
+    /** Passes its records on. The timers' results go to {@link Output#UPDATES}. */
+    WALL_CLOCK_TIMERS(Shape.STREAM, Shape.STREAM),
     TUMBLING(Shape.STREAM, Shape.STREAM),
     HOPPING(Shape.STREAM, Shape.STREAM),
     DAILY(Shape.STREAM, Shape.STREAM),
@@ -65,6 +69,7 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
     JOIN_TABLE(Shape.STREAM, Shape.STREAM, Shape.TABLE),
     JOIN_IN_PROCESS(Shape.STREAM, Shape.STREAM, Shape.TABLE),
     JOIN_GLOBAL(Shape.STREAM, Shape.STREAM, Shape.GLOBAL),
+    JOIN_GLOBAL_IN_PROCESS(Shape.STREAM, Shape.STREAM, Shape.GLOBAL),
     CHANGES(Shape.STREAM, Shape.TABLE),
     SUM(Shape.TABLE, Shape.STREAM),
     EXPIRING_SUM(Shape.TABLE, Shape.STREAM),
@@ -93,7 +98,7 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
   enum Output {
     /** The records of a stream, or the changes of a table. */
     RECORDS,
-    /** What {@code Table.to} writes. */
+    /** What {@code Table.to} or {@code toWithTombstones} writes. */
     ROWS,
     UPDATES,
     LATE
@@ -110,28 +115,6 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
 
   boolean readsTopic() {
     return inputs.isEmpty() || kind == Kind.LINK;
-  }
-
-  boolean passesInternalTopic() {
-    return switch (kind) {
-      case KEY_BY,
-          FAILING_KEY_BY,
-          REPARTITION,
-          REPARTITION_TABLE,
-          AGGREGATE_BY,
-          FAILING_AGGREGATE_BY,
-          JOIN_FOREIGN_KEY ->
-          true;
-      default -> false;
-    };
-  }
-
-  /** How many of the first inputs cause records here without an internal topic in between. */
-  int inputsOfRecordsInTask() {
-    return switch (kind) {
-      case JOIN_TABLE, JOIN_IN_PROCESS, JOIN_GLOBAL, JOIN_FOREIGN_KEY -> 1;
-      default -> passesInternalTopic() ? 0 : inputs.size();
-    };
   }
 
   boolean waitsForTime() {

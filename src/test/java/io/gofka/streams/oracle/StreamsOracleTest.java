@@ -25,6 +25,11 @@ class StreamsOracleTest {
   }
 
   @Test
+  void randomJoinsWithTheStreamsOwnResultsAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.ofOwnResults(seed)));
+  }
+
+  @Test
   void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() {
     for (long seed : Seeds.of(4, 4, 100)) {
       check(Examples.historyBehindKeyBy().on(new Scenario.Cluster(seed, 3, Set.of(), 1, false)));

@@ -1,5 +1,6 @@
 package io.gofka.streams.oracle;
 
+import java.util.function.BiConsumer;
 import static java.time.Duration.ofMillis;
 
 import io.gofka.client.Codec;
@@ -84,12 +85,19 @@ final class Wiring {
     boolean isInner = step.type() == JoinType.INNER;
     return switch (step.kind()) {
       case STREAM, LINK -> app.stream(Topic.ofStrings(name)).grace(grace);
-      case STREAM_AND_TABLE ->
-          app.streamWithTombstones(Topic.ofStrings(name))
-              .grace(grace)
-              .leftJoin(
-                  app.table(Topic.ofStrings(name)),
-                  (value, row) -> Functions.pair(value.orElse(null), row));
+      case STREAM_AND_TABLE -> {
+  var all = app.streamWithTombstones(Topic.ofStrings(name)).grace(grace);
+  all.toWithTombstones(topic(step, Output.ROWS), value -> value);
+  yield all.leftJoin(app.table(Topic.ofStrings(name)), (value, row) -> Functions.pair(value.orElse(null), row));
+}
+case STREAM_WITH_ORIGINS -> app.stream(Topic.ofStrings(name)).grace(grace).repartition(name + "-moved")
+  .mapWithOrigin((origin, value) -> value + Functions.place(origin.topic(), origin.partition(), origin.offset()));
+case JOIN_GLOBAL_IN_PROCESS -> joinInProcess(step, globals.get(step.inputs().get(1)));
+case WALL_CLOCK_TIMERS -> {
+  var all = stream(step, 0).process(name, Codec.int64(), new Reminders((key, timer) -> key.setWallClockTimer(timer, size)));
+  all.filter(value -> value.startsWith(TimedSteps.REMINDER)).to(topic(step, Output.UPDATES));
+  yield all.filter(value -> !value.startsWith(TimedSteps.REMINDER));
+}
       case JOIN_IN_PROCESS -> joinInProcess(step, table(step, 1));
       case FILTER -> stream(step, 0).filter(Functions::isGood);
       case MAP -> stream(step, 0).mapWithKey(Functions::pair);
@@ -103,7 +111,7 @@ final class Wiring {
       }
       case REPARTITION -> stream(step, 0).repartition(name);
       case SORTED -> stream(step, 0).sorted(name);
-      case TIMERS -> stream(step, 0).process(name, Codec.int64(), new Reminders(size));
+      case TIMERS -> stream(step, 0).process(name, Codec.int64(), new Reminders((key, timer) -> key.setTimer(timer, key.timestamp().plus(size))));
       case TUMBLING -> windows(step, Windows.tumbling(size));
       case HOPPING -> windows(step, Windows.hopping(size, ofMillis(step.shortSizeMs())));
       case DAILY -> windows(step, Windows.daily(zone()));
@@ -180,6 +188,11 @@ final class Wiring {
                 Optional.ofNullable(step.type().join(value, key.row(table))).ifPresent(key::emit));
   }
 
+  private KeyedStream<String, String> joinInProcess(Step step, GlobalTable<String, String> table) {
+    return stream(step, 0).<String, String>process(step.name(), TEXT, (value, key) ->
+        Optional.ofNullable(step.type().join(value, key.row(table, Values.key(value)))).ifPresent(key::emit));
+  }
+
   private void skipFailures() {
     app.onFailure(FailurePolicy.skip().retries(0));
   }
@@ -242,13 +255,13 @@ final class Wiring {
   }
 
   /** Passes each record on, and emits it again after a delay. */
-  private record Reminders(Duration delay) implements Processor<String, String, Long, String> {
+  private record Reminders(BiConsumer<KeyContext<?, ?, ?>, String> setTimer) implements Processor<String, String, Long, String> {
     @Override
     public void onRecord(String value, KeyContext<String, Long, String> key) {
       key.setState(key.state() == null ? 1 : key.state() + 1);
       String timer = key.state().toString();
       key.map("values", TEXT, TEXT).put(timer, value);
-      key.setTimer(timer, key.timestamp().plus(delay));
+      setTimer.accept(key, timer);
       key.emit(Functions.id(value));
     }
 

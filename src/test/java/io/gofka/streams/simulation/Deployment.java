@@ -89,7 +89,14 @@ public final class Deployment {
                   return Description.of(app).finish();
                 });
     applications.add(
-        new Application(instances, start, new Nemesis(own, instances, start, life -> {})));
+        new Application(instances, start, new Nemesis(own, instances, start, this::maybePause)));
+  }
+
+  private void maybePause(Machine.Life life) {
+    if (world.chance(0.05)) {
+      life.running.pause();
+      life.process.after(world.between(1, 15 * SECONDS), life.running::resume);
+    }
   }
 
   private Uni<String> call(SimulatedProcess process, String value) {

@@ -1,5 +1,6 @@
 package io.gofka.streams.simulation;
 
+import io.gofka.client.value.Codecs;
 import static io.gofka.simulation.World.MILLIS;
 import static io.gofka.simulation.World.SECONDS;
 import static java.time.Duration.ofMinutes;
@@ -55,7 +56,12 @@ class JoinOrderTest {
 
   /** An order, with the tables at its time. */
   private record Order(
-      String key, String value, Map<String, String> prices, Map<String, String> makers) {}
+      String key, String value, Map<String, String> prices, Map<String, String> makers, List<String> earlier) {
+    Long earlierOrdersThatNameItsKey() {
+      long count = earlier.stream().filter(other -> key.equals(named(other))).count();
+      return count == 0 ? null : count;
+    }
+  }
 
   private static String named(String value) {
     return value == null ? null : value.substring(0, 1);
@@ -260,15 +266,72 @@ class JoinOrderTest {
   }
 
   @Test
-  void streamThatJoinsItsOwnAggregateGoesOn() {
+  void streamThatJoinsItsOwnAggregateSeesAllEarlierRecordsAndIsNotLate() {
+    history(
+        app -> {
+          var orders = app.stream(ORDERS).grace(Duration.ZERO);
+          var counts = orders.keyBy("by", JoinOrderTest::named, TEXT).aggregate("n", Aggregate.count());
+          var joined = join(orders.map(String::strip), counts);
+          return joined.merge(
+              joined.aggregate("w", Windows.tumbling(ofSeconds(1)), Aggregate.count()).late());
+        },
+        (order, last) -> order.earlierOrdersThatNameItsKey());
+  }
+
+  @Test
+  void streamBehindCallsThatJoinsItsOwnAggregateKeepsItsOrigin() {
     history(
         app -> {
           var orders = app.stream(ORDERS);
+          return join(
+              orders.mapAsync(2, order -> Uni.createFrom().item(order)),
+              moved(orders, "by").aggregate("n", Aggregate.count()))
+              .mapWithOrigin((origin, value) -> both(value, origin.topic()));
+        },
+        (order, last) -> both("" + order.earlierOrdersThatNameItsKey(), ORDERS.name()));
+  }
+
+  @Test
+  void streamThatJoinsItsOwnAggregateIsNotStoredWithACodecThatOnlyReads() {
+    var onlyRead = Topic.of(ORDERS.name(), TEXT, Codecs.<String>of(TEXT::decode, value -> new byte[0]));
+    history(
+        app -> {
+          var orders = app.stream(onlyRead);
           return orders.leftJoin(
               moved(orders, "by").aggregate("n", Aggregate.count()),
               (order, count) -> both(order, "seen"));
         },
         (order, last) -> "seen");
+  }
+
+  @Test
+  void streamMergedWithItsOwnRecordsFromARepartitionTopic() {
+    history(
+        app -> {
+          var orders = app.stream(ORDERS);
+          return join(
+              orders.filter(order -> order.endsWith("1"))
+                  .merge(orders.filter(order -> !order.endsWith("1")).repartition("again")),
+              app.table(PRICES));
+        },
+        (order, last) -> order.prices().get(order.key()));
+  }
+
+  @Test
+  void aggregateWithGraceAndATimeToLiveBeforeAndBehindKeyBy() {
+    history(
+        app -> {
+          var prices =
+              app.streamWithTombstones(PRICES)
+                  .grace(ofSeconds(20))
+                  .map(price -> price.orElse(""))
+                  .withCodec(TEXT)
+                  .aggregate("last", Aggregate.last(), ofSeconds(9))
+                  .filter(price -> !price.isEmpty());
+          return join(moved(join(app.stream(ORDERS), prices), "by"), prices);
+        },
+        (order, last) ->
+            both(youngPrice(order, order.key()), youngPrice(order, named(order.value()))));
   }
 
   @Test
@@ -412,7 +475,7 @@ class JoinOrderTest {
                     trial.anyKey(),
                     trial.anyKey() + "o" + i,
                     new HashMap<>(trial.prices),
-                    new HashMap<>(trial.makers));
+                    new HashMap<>(trial.makers), orders.stream().map(Order::value).toList());
             trial.send(ORDERS, order.key(), order.value(), YESTERDAY_MS + 1_000L * i + i % 2);
             orders.add(order);
           }

@@ -1,0 +1,142 @@
+package io.gofka.streams.task;
+
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.Element;
+import io.gofka.streams.operator.Fields;
+import io.gofka.streams.operator.TableView;
+import io.gofka.streams.state.StoredQueue;
+import io.gofka.streams.topology.JoinPlan;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The records for one input of an operator. They wait in a stored queue while their source runs ahead.
+ *
+ * <p>An item has the {@link Place} (2 × 8 bytes), the source's time before the record (8), and then the subclass's content.
+ */
+abstract class DelayedLane extends Lane {
+  private record Item(long number, Place place, long timeMs, ByteBuffer content) {}
+
+  final String name;
+  final JoinPlan.Delayed way;
+  final List<Lane> origins = new ArrayList<>();
+  final Stage stage;
+  final TaskContext task;
+  final String changelog;
+  final StoredQueue queue;
+  private final long openedAtNumber;
+  private final long openedAtMs;
+  private final Backlog.Progress progress = new Backlog.Progress();
+  private Item first;
+
+  DelayedLane(JoinPlan.Delayed way, Stage stage, Stage keeper, TaskContext task) {
+    this.name = task.layout().topology().joins().nameOf(way);
+    this.way = way;
+    this.stage = stage;
+    this.task = task;
+    this.changelog = keeper.node.state().orElseThrow().changelog();
+    this.queue = new StoredQueue(keeper.state(changelog), task.journal, name);
+    this.openedAtNumber = queue.nextNumber();
+    this.openedAtMs = task.now().nowMs();
+  }
+
+  /** @param timeMs the time of the source before the record */
+  abstract void add(Element<?, ?> record, long timeMs);
+
+  /** Called before the operator gets a record on another input. */
+  void catchUpWith(Element<?, ?> record, boolean isGivenUp) {}
+
+  /** The first change of a row that the operator hasn't seen, or {@code null}. */
+  Element<?, ?> firstUnseen(TableView<?, ?, ?> view, Datum<?> key) {
+    return null;
+  }
+
+  /** Returns the item's number. */
+  final long enqueue(Element<?, ?> record, long timeMs, byte[] content) {
+    Place place = task.placeOf(record.timestampMs());
+    return queue.add(new Fields.Writer().number(place.orderMs()).number(place.sinceMs()).number(timeMs).rest(content).done());
+  }
+
+  private Item read(long number) {
+    ByteBuffer in = queue.get(number);
+    return new Item(number, new Place(in.getLong(), in.getLong()), in.getLong(), in);
+  }
+
+  final ByteBuffer contentOf(long number) {
+    return read(number).content();
+  }
+
+  /** Only between steps, and if an item waits. */
+  final ByteBuffer firstContent() {
+    return first().content().duplicate();
+  }
+
+  private Item first() {
+    if (first == null || first.number() != queue.firstNumber()) {
+      first = read(queue.firstNumber());
+    }
+    return first;
+  }
+
+  /** The operator's time must not pass this time, or the records would be late behind it. */
+  final long timeLimitMs() {
+    return queue.isEmpty() || way.input().isLookup() ? Long.MAX_VALUE : first().timeMs();
+  }
+
+  @Override
+  Step look() {
+    next = queue.isEmpty() ? null : first().place();
+    if (next != null && queue.firstNumber() < openedAtNumber) {
+      next = new Place(next.orderMs(), openedAtMs);
+    }
+    return null;
+  }
+
+  @Override
+  long storedRecords() {
+    return queue.size();
+  }
+
+  @Override
+  boolean hasBacklog() {
+    return !queue.isEmpty();
+  }
+
+  @Override
+  boolean mayGetEarlier(Lane waiting) {
+    return next == null && origins.stream().anyMatch(origin -> origin.holdsBack(waiting));
+  }
+
+  InputOffset.Waiting waiting() {
+    return new InputOffset.Waiting(name, queue.firstNumber(), queue.nextNumber());
+  }
+
+  @Override
+  long doneAtMs() {
+    long addedAtMs = origins.stream().mapToLong(Lane::doneAtMs).min().orElse(Long.MIN_VALUE);
+    return progress.onCheck(queue.firstNumber(), new Backlog.Report(addedAtMs, queue.nextNumber()));
+  }
+
+  @Override
+  Step readOn(Lane waiting) {
+    return origins.stream()
+        .map(origin -> origin.readOn(waiting))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+
+  /** The step that hands the first item to the operator. */
+  abstract class Release implements Step {
+    private final long itemNumber = queue.firstNumber();
+
+    @Override public Stage stage() { return stage; }
+
+    @Override public Object identity() { return List.of(name, itemNumber); }
+
+    @Override public void giveUp() { queue.removeFirst(); }
+  }
+}

@@ -32,7 +32,9 @@ public final class ExpiringRows<K, V, R> implements Operator<K, V> {
   static <K> boolean hasExpired(
       OperatorContext context, TableView<K, ?, ?> table, Element<K, ?> record) {
     var unseen = context.firstUnseen(table, record.key());
-    if (unseen != null && unseen.value().after() == null && unseen.timestampMs() <= record.timestampMs()) {
+    if (unseen != null
+        && unseen.value().after() == null
+        && unseen.timestampMs() <= record.timestampMs()) {
       return true; // The timer is gone, and the deletion waits behind later changes of other rows.
     }
     TimedKey timer = timerOf(context, table, record.key());

@@ -1,16 +1,18 @@
 package io.gofka.streams.operator;
 
-import java.util.ArrayList;
 import io.gofka.streams.state.EntryKind;
 import io.gofka.streams.state.TimedEntry;
 import io.gofka.streams.state.TimedKey;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Each timestamp of a key ends a window. The state has one aggregate for each timestamp, a slice;
  * an open window has no value of its own, but is merged from its slices.
  *
- * <p>A record behind the time ends no window. If no open window covers it, its slice gets an {@link EntryKind#HELD} entry. A later window over the slice deletes that entry. Otherwise the slice begins a window, so that the record still counts.
+ * <p>A record behind the time ends no window. If no open window covers it, its slice gets an {@link
+ * EntryKind#HELD} entry. A later window over the slice deletes that entry. Otherwise the slice
+ * begins a window, so that the record still counts.
  */
 final class SlidingWindows<K, V, A> extends Windowing<K, V, A> {
   private final SliceTree<A> tree;
@@ -32,7 +34,9 @@ final class SlidingWindows<K, V, A> extends Windowing<K, V, A> {
   boolean add(byte[] key, Element<K, V> record) {
     long timestampMs = record.timestampMs();
     if (timestampMs < context.timeMs() && !openWindowsWith(key, timestampMs).iterator().hasNext()) {
-      if (timestampMs + shape.sizeMs() < context.timeMs()) { return false; }
+      if (timestampMs + shape.sizeMs() < context.timeMs()) {
+        return false;
+      }
       TimedKey uncovered = TimedKey.of(EntryKind.HELD, key, timestampMs);
       state.put(uncovered, new byte[0], state.get(uncovered) == null);
       lastUncoveredMs = Math.max(lastUncoveredMs, timestampMs);
@@ -67,7 +71,7 @@ final class SlidingWindows<K, V, A> extends Windowing<K, V, A> {
   public List<Expiry> expiries() {
     return List.of(
         new Expiry(EntryKind.OPEN_WINDOW, 0, window -> mergeAndClose(window.key())),
- new Expiry(EntryKind.HELD, shape.sizeMs(), slice -> closeWindowFrom(slice.key())),
+        new Expiry(EntryKind.HELD, shape.sizeMs(), slice -> closeWindowFrom(slice.key())),
         new Expiry(EntryKind.SLICE, shape.sizeMs(), slice -> tree.onChanged(slice.key())),
         endOfKeep());
   }
@@ -76,7 +80,9 @@ final class SlidingWindows<K, V, A> extends Windowing<K, V, A> {
     if (state.get(slice.as(EntryKind.SLICE)) == null) {
       return; // Release 0.2.0 has had the task, and has deleted the slice.
     }
-    TimedKey window = TimedKey.of(EntryKind.OPEN_WINDOW, slice.key(), slice.timeMs() + shape.sizeMs(), slice.timeMs());
+    TimedKey window =
+        TimedKey.of(
+            EntryKind.OPEN_WINDOW, slice.key(), slice.timeMs() + shape.sizeMs(), slice.timeMs());
     Datum<K> key = Datum.storedKey(slice.key(), windows.keyCodec());
     onUpdated(Element.byTime(key, null, window.timeMs()), window, tree.valueOf(window));
     mergeAndClose(window);
@@ -85,7 +91,8 @@ final class SlidingWindows<K, V, A> extends Windowing<K, V, A> {
   private void mergeAndClose(TimedKey window) {
     if (window.number() <= lastUncoveredMs) {
       List<TimedKey> covered = new ArrayList<>();
-      state.scan(TimedKey.between(EntryKind.HELD, window.key(), window.number(), window.timeMs()))
+      state
+          .scan(TimedKey.between(EntryKind.HELD, window.key(), window.number(), window.timeMs()))
           .forEach(slice -> covered.add(slice.key()));
       covered.forEach(state::delete);
     }

@@ -27,7 +27,10 @@ public enum EntryKind {
   TIMER(19, true),
   /** A timer by the wall clock. The rest is its name. */
   WALL_CLOCK_TIMER(31, true),
-  /** A record that waits in {@code sorted}; the rest is a sequence number. Or a slice that waits for a sliding window. */
+  /**
+   * A record that waits in {@code sorted}; the rest is a sequence number. Or a slice that waits for
+   * a sliding window.
+   */
   HELD(20, true),
   /** A record in a join of streams. The rest is a sequence number. */
   LEFT(21, true),

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The records for one input of an operator. They wait in a stored queue while their source runs ahead.
+ * The records for one input of an operator. They wait in a stored queue while their source runs
+ * ahead.
  *
- * <p>An item has the {@link Place} (2 × 8 bytes), the source's time before the record (8), and then the subclass's content.
+ * <p>An item has the {@link Place} (2 × 8 bytes), the source's time before the record (8), and then
+ * the subclass's content.
  */
 abstract class DelayedLane extends Lane {
   private record Item(long number, Place place, long timeMs, ByteBuffer content) {}
@@ -42,7 +44,9 @@ abstract class DelayedLane extends Lane {
     this.openedAtMs = task.now().nowMs();
   }
 
-  /** @param timeMs the time of the source before the record */
+  /**
+   * @param timeMs the time of the source before the record
+   */
   abstract void add(Element<?, ?> record, long timeMs);
 
   /** Called before the operator gets a record on another input. */
@@ -56,7 +60,13 @@ abstract class DelayedLane extends Lane {
   /** Returns the item's number. */
   final long enqueue(Element<?, ?> record, long timeMs, byte[] content) {
     Place place = task.placeOf(record.timestampMs());
-    return queue.add(new Fields.Writer().number(place.orderMs()).number(place.sinceMs()).number(timeMs).rest(content).done());
+    return queue.add(
+        new Fields.Writer()
+            .number(place.orderMs())
+            .number(place.sinceMs())
+            .number(timeMs)
+            .rest(content)
+            .done());
   }
 
   private Item read(long number) {
@@ -128,15 +138,23 @@ abstract class DelayedLane extends Lane {
         .orElse(null);
   }
 
-
   /** The step that hands the first item to the operator. */
   abstract class Release implements Step {
     private final long itemNumber = queue.firstNumber();
 
-    @Override public Stage stage() { return stage; }
+    @Override
+    public Stage stage() {
+      return stage;
+    }
 
-    @Override public Object identity() { return List.of(name, itemNumber); }
+    @Override
+    public Object identity() {
+      return List.of(name, itemNumber);
+    }
 
-    @Override public void giveUp() { queue.removeFirst(); }
+    @Override
+    public void giveUp() {
+      queue.removeFirst();
+    }
   }
 }

@@ -14,14 +14,20 @@ import java.nio.ByteBuffer;
 /**
  * The branch of a stream that waits for a join, while another branch computes what the join needs.
  *
- * <p>The content of an item is the timestamp (8 bytes), and then origin, key, value and headers as {@link Fields}.
+ * <p>The content of an item is the timestamp (8 bytes), and then origin, key, value and headers as
+ * {@link Fields}.
  */
 final class DelayedStream<K, V> extends DelayedLane {
   private final Codec<K> keyCodec;
   private final Codec<V> codec;
   private Datum<K> chosenKey;
 
-  DelayedStream(JoinPlan.Delayed way, StreamCodecs<K, V> codecs, Stage stage, Stage keeper, TaskContext task) {
+  DelayedStream(
+      JoinPlan.Delayed way,
+      StreamCodecs<K, V> codecs,
+      Stage stage,
+      Stage keeper,
+      TaskContext task) {
     super(way, stage, keeper, task);
     this.keyCodec = codecs.key();
     this.codec = PlacedCodec.value(codecs.value(), changelog + "." + name);
@@ -31,13 +37,16 @@ final class DelayedStream<K, V> extends DelayedLane {
   @SuppressWarnings("unchecked") // The description has checked the types.
   void add(Element<?, ?> record, long timeMs) {
     var typed = (Element<K, V>) record;
-    enqueue(record, timeMs, new Fields.Writer()
-        .number(record.timestampMs())
-        .bytes(new Fields.Writer().origin(task.step.input()).done())
-        .bytes(typed.key() == null ? null : typed.key().bytes(keyCodec))
-        .bytes(Datum.encode(typed.value(), codec))
-        .headers(record.headers())
-        .done());
+    enqueue(
+        record,
+        timeMs,
+        new Fields.Writer()
+            .number(record.timestampMs())
+            .bytes(new Fields.Writer().origin(task.step.input()).done())
+            .bytes(typed.key() == null ? null : typed.key().bytes(keyCodec))
+            .bytes(Datum.encode(typed.value(), codec))
+            .headers(record.headers())
+            .done());
   }
 
   @Override
@@ -53,19 +62,35 @@ final class DelayedStream<K, V> extends DelayedLane {
     ByteBuffer in = firstContent();
     long timestampMs = in.getLong();
     Origin input = Fields.origin(ByteBuffer.wrap(Fields.bytes(in)));
-    var stored = new StoredRecord(changelog, task.id.partition(), -1, timestampMs, Fields.bytes(in), Fields.bytes(in), Fields.headers(in));
+    var stored =
+        new StoredRecord(
+            changelog,
+            task.id.partition(),
+            -1,
+            timestampMs,
+            Fields.bytes(in),
+            Fields.bytes(in),
+            Fields.headers(in));
     Datum<K> key = Datum.storedKey(stored.key(), keyCodec);
     chosenKey = key;
     return new Release() {
       @Override
       public void run() {
-        stage.accept(way.port(), new Element<>(key, Datum.decode(stored.value(), codec), timestampMs, stored.headers()));
+        stage.accept(
+            way.port(),
+            new Element<>(key, Datum.decode(stored.value(), codec), timestampMs, stored.headers()));
         queue.removeFirst();
       }
 
-      @Override public StoredRecord origin() { return stored; }
+      @Override
+      public StoredRecord origin() {
+        return stored;
+      }
 
-      @Override public Origin input() { return input; }
+      @Override
+      public Origin input() {
+        return input;
+      }
     };
   }
 }

@@ -9,7 +9,6 @@ import io.gofka.streams.operator.TableView;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.operator.Update;
 import io.gofka.streams.state.EntryKind;
-import io.gofka.streams.state.StoredQueue;
 import io.gofka.streams.state.TimedEntry;
 import io.gofka.streams.state.TimedKey;
 import io.gofka.streams.state.TimedState;
@@ -17,16 +16,14 @@ import io.gofka.streams.topology.DescribedTable;
 import io.gofka.streams.topology.JoinPlan;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * A table as one operator sees it, while the table itself runs ahead. The changes wait in a stored
  * queue, and the operator reads the rows as they were before these changes.
  *
- * <p>The content of an item is a {@link Change}. A change that is passed to the operator also has an
- * {@link EntryKind#HELD} entry under its key, timestamp and number. A key with changes has an
+ * <p>The content of an item is a {@link Change}. A change that is passed to the operator also has
+ * an {@link EntryKind#HELD} entry under its key, timestamp and number. A key with changes has an
  * {@link EntryKind#STATE} entry with the numbers of its first and last change. With a change's
  * number as the rest, that entry has the number of the key's next change.
  */
@@ -35,11 +32,7 @@ final class DelayedTable<K, V> extends DelayedLane {
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Change(
-      long timestampMs,
-      byte[] key,
-      byte[] before,
-      byte[] after,
-      List<Header> headers) {
+      long timestampMs, byte[] key, byte[] before, byte[] after, List<Header> headers) {
     byte[] encode() {
       return new Fields.Writer()
           .number(timestampMs)
@@ -52,11 +45,7 @@ final class DelayedTable<K, V> extends DelayedLane {
 
     static Change read(ByteBuffer in) {
       return new Change(
-          in.getLong(),
-          Fields.bytes(in),
-          Fields.bytes(in),
-          Fields.bytes(in),
-          Fields.headers(in));
+          in.getLong(), Fields.bytes(in), Fields.bytes(in), Fields.bytes(in), Fields.headers(in));
     }
   }
 
@@ -73,9 +62,9 @@ final class DelayedTable<K, V> extends DelayedLane {
       Stage keeper,
       TaskContext task) {
     super(way, stage, keeper, task);
- this.table = table;
- this.state = keeper.timedState();
- }
+    this.table = table;
+    this.state = keeper.timedState();
+  }
 
   @SuppressWarnings("unchecked") // The description has checked the types.
   private byte[] bytesOf(Datum<?> key) {
@@ -110,7 +99,8 @@ final class DelayedTable<K, V> extends DelayedLane {
         isNew);
   }
 
-  @Override void add(Element<?, ?> record, long timeMs) {
+  @Override
+  void add(Element<?, ?> record, long timeMs) {
     Update<?> update = (Update<?>) record.value();
     byte[] key = bytesOf(record.key());
     var change =
@@ -131,22 +121,28 @@ final class DelayedTable<K, V> extends DelayedLane {
     }
   }
 
-  @Override Element<K, Update<V>> firstUnseen(TableView<?, ?, ?> view, Datum<?> key) {
+  @Override
+  Element<K, Update<V>> firstUnseen(TableView<?, ?, ?> view, Datum<?> key) {
     Unseen unseen = queue.isEmpty() || !view.equals(table.view()) ? null : unseen(bytesOf(key));
     return unseen == null ? null : recordOf(Change.read(contentOf(unseen.first())));
   }
 
   private Element<K, Update<V>> recordOf(Change change) {
-    return new Element<>(Datum.stored(change.key(), table.view().keyCodec()),
-      new Update<>(Datum.stored(change.before(), table.codec()), Datum.stored(change.after(), table.codec())),
-      change.timestampMs(), change.headers());
+    return new Element<>(
+        Datum.stored(change.key(), table.view().keyCodec()),
+        new Update<>(
+            Datum.stored(change.before(), table.codec()),
+            Datum.stored(change.after(), table.codec())),
+        change.timestampMs(),
+        change.headers());
   }
 
   /**
-   * If timestamps are out of order, the
-   * change that has caused the record may still wait behind a later change, and must go first.
+   * If timestamps are out of order, the change that has caused the record may still wait behind a
+   * later change, and must go first.
    */
-  @Override void catchUpWith(Element<?, ?> record, boolean isGivenUp) {
+  @Override
+  void catchUpWith(Element<?, ?> record, boolean isGivenUp) {
     if (queue.isEmpty() || way.input().isLookup()) {
       return;
     }
@@ -166,7 +162,7 @@ final class DelayedTable<K, V> extends DelayedLane {
 
   private void show(Change change, long number, boolean isGivenUp) {
     if (markSeen(change, number) && !way.input().isLookup()) {
-var record = recordOf(change);
+      var record = recordOf(change);
       if (isGivenUp) {
         stage.dropResults(record);
       } else {

@@ -21,11 +21,12 @@ import java.util.Set;
  */
 final class JoinOrder {
   private static final Comparator<Lane> EARLIEST =
-      Comparator.<Lane>comparingLong(lane -> lane.next.orderMs())
-          .thenComparing(lane -> lane.rank);
+      Comparator.<Lane>comparingLong(lane -> lane.next.orderMs()).thenComparing(lane -> lane.rank);
 
   /** In {@link InputOffset#waiting} while a row has subscribers left to answer. */
   static final String PAGES = "pages";
+
+  static final int MANY_WAITING_RECORDS = 50_000;
 
   private final TaskContext task;
   private final JoinPlan plan;
@@ -80,7 +81,11 @@ final class JoinOrder {
   private void delay(JoinPlan.Delayed way) {
     Node keeper = plan.keeperOf(way.node()).orElseThrow();
     DelayedLane lane =
-        way.table() == null ? new DelayedStream<>(way, way.codecs().orElseThrow(), stages.get(way.node()), stages.get(keeper), task) : new DelayedTable<>(way, way.table(), stages.get(way.node()), stages.get(keeper), task);
+        way.table() == null
+            ? new DelayedStream<>(
+                way, way.codecs().orElseThrow(), stages.get(way.node()), stages.get(keeper), task)
+            : new DelayedTable<>(
+                way, way.table(), stages.get(way.node()), stages.get(keeper), task);
     stages.get(way.input().node()).connectDelayed(stages.get(way.node()), lane);
     lanes.put(way, lane);
     var partition =
@@ -196,7 +201,9 @@ final class JoinOrder {
 
   private Step choose(Lane lane) {
     Step step = lane.choose();
- if (step == null) { return null; }
+    if (step == null) {
+      return null;
+    }
     for (JoinPlan.Calls before : lane.calls) {
       CallQueue calls = stages.get(before.node()).calls;
       if (!calls.isEmpty() && (before.ofAnyKey() || calls.mayHave(lane.key()))) {
@@ -236,6 +243,18 @@ final class JoinOrder {
 
   long waitingRecords() {
     return lanes.values().stream().mapToLong(Lane::storedRecords).sum();
+  }
+
+  /** They can't stay in their topic, because the awaited records lie behind them. */
+  void maybeWarnOfWaitingRecords() {
+    if (isUsed && waitingRecords() >= MANY_WAITING_RECORDS) {
+      task.warn(
+          TaskEffect.Subject.MANY_WAITING,
+          null,
+          () ->
+              "Task %s keeps %s records in its state until the tasks before its join have caught up. If the backlog doesn't fit into the heap, use stateIn(…). To find a task that is behind or stuck: gofka streams describe %s"
+                  .formatted(task.id, waitingRecords(), task.layout().topology().name()));
+    }
   }
 
   /** See {@link InputOffset#waiting}. */

@@ -91,6 +91,8 @@ abstract class Lane {
 
   /** Whether a record of this lane with that timestamp goes before the next record of a lane. */
   final boolean isBefore(long orderMs, Lane other) {
-    return orderMs == other.next.orderMs() ? rank.compareTo(other.rank) < 0 : orderMs < other.next.orderMs();
+    return orderMs == other.next.orderMs()
+        ? rank.compareTo(other.rank) < 0
+        : orderMs < other.next.orderMs();
   }
 }

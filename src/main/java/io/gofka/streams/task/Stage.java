@@ -165,7 +165,8 @@ final class Stage implements OperatorContext {
   /** Only a request or an answer comes straight from an internal topic to a table's follower. */
   private boolean isForeignKeyMessage() {
     return task.stage.node.source().filter(Source::isInternal).isPresent()
-        && delayed.get(0) instanceof DelayedTable && !delayed.get(0).way.input().isLookup();
+        && delayed.get(0) instanceof DelayedTable
+        && !delayed.get(0).way.input().isLookup();
   }
 
   private void catchUpWith(Element<?, ?> record, boolean isGivenUp) {

@@ -356,6 +356,7 @@ public final class Task {
     List<SealedBatch.Mark> marks =
         stages.stream().flatMap(stage -> stage.beforeSeal().stream()).toList();
     unfinished.beforeSeal();
+    joins.maybeWarnOfWaitingRecords();
     List<EncodedRecord> records = task.output.seal();
     sealedEntries = new LinkedHashMap<>();
     task.layout()

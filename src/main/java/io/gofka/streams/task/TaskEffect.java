@@ -14,6 +14,7 @@ public sealed interface TaskEffect {
     LATE_BY_CLOCK,
     AHEAD,
     WRONG_PARTITION,
+    MANY_WAITING,
     TRIED_AGAIN,
     GIVEN_UP
   }

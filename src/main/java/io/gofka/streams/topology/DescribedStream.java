@@ -81,7 +81,9 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   }
 
   Optional<StreamCodecs<?, ?>> storingCodecs() {
-    return codec.filter(app.storingCodecs::contains).map(value -> new StreamCodecs<>(keyCodec, value));
+    return codec
+        .filter(app.storingCodecs::contains)
+        .map(value -> new StreamCodecs<>(keyCodec, value));
   }
 
   /** The stream behind a node that passes these values on. */
@@ -223,7 +225,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   @Override
   public KeyedStream<K, V> withCodec(Codec<V> values) {
- app.storingCodecs.add(values);
+    app.storingCodecs.add(values);
     return new DescribedStream<>(
         app, output, keyCodec, Optional.of(Objects.requireNonNull(values, "codec")), hasGrace);
   }
@@ -350,15 +352,17 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     DescribedTable<K, T> rows = DescribedTable.of(table, app);
     app.requireNoExpiringSource(rows.name());
     return newValues(
-        into(app.add(
-            joiner.type().method() + " " + rows.name(),
-            List.of(output, new Node.Input(rows.output().node(), rows.output().output(), true)),
-            context ->
-                (Operator<K, V>)
-                    record ->
-                        context.emitIfAny(
-                            record,
-                            joiner.apply(record.value(), rows.view().rowFor(context, record))))));
+        into(
+            app.add(
+                joiner.type().method() + " " + rows.name(),
+                List.of(output, new Node.Input(rows.output().node(), rows.output().output(), true)),
+                context ->
+                    (Operator<K, V>)
+                        record ->
+                            context.emitIfAny(
+                                record,
+                                joiner.apply(
+                                    record.value(), rows.view().rowFor(context, record))))));
   }
 
   @Override

@@ -335,9 +335,9 @@ public record DescribedTable<K, V>(
                                 Datum.valueOf(record.value().before()),
                                 Datum.valueOf(record.value().after())))));
     node.endsTable = true;
-Codec<Change<K, V>> changes = OwnCodecs.change(keyCodec(), codec);
-app.storingCodecs.add(changes);
-return new DescribedStream<>(app, node.output(0), keyCodec(), Optional.of(changes), hasGrace);
+    Codec<Change<K, V>> changes = OwnCodecs.change(keyCodec(), codec);
+    app.storingCodecs.add(changes);
+    return new DescribedStream<>(app, node.output(0), keyCodec(), Optional.of(changes), hasGrace);
   }
 
   @Override

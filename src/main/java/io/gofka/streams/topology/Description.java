@@ -1,7 +1,5 @@
 package io.gofka.streams.topology;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
@@ -25,7 +23,9 @@ import io.gofka.streams.state.StateFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

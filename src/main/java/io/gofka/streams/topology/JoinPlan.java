@@ -1,7 +1,7 @@
 package io.gofka.streams.topology;
 
-import java.util.Collections;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  *
  * <p>No input waits for its own results, which would cost a commit for each record, or deadlock. A
  * table that would have to wait for them runs ahead, and its reader gets the changes {@link
- * Delayed}. A stream runs ahead in the same way, and only its branch to the join is delayed. A branch without a codec goes on without the results.
+ * Delayed}. A stream runs ahead in the same way, and only its branch to the join is delayed. A
+ * branch without a codec goes on without the results.
  */
 public final class JoinPlan {
   /** A sequence of records in a task that can wait while other sequences go on. */
@@ -58,7 +59,14 @@ public final class JoinPlan {
   public record Calls(Node node, boolean ofAnyKey) {}
 
   /** A record sees rows with its own timestamp, except those that it may have caused. */
-  public enum Rank { TABLE, TABLE_AND_STREAM, DELAYED_STREAM, RESULTS_OF_DELAYED_STREAM, OTHER, STREAM }
+  public enum Rank {
+    TABLE,
+    TABLE_AND_STREAM,
+    DELAYED_STREAM,
+    RESULTS_OF_DELAYED_STREAM,
+    OTHER,
+    STREAM
+  }
 
   /** Of two waits that can't both be had, the wait with the earlier reason is kept. */
   private enum Reason {
@@ -102,7 +110,8 @@ public final class JoinPlan {
         waits.computeIfAbsent(wait.lane(), any -> new LinkedHashSet<>()).add(wait.awaited());
         await(wait.awaited());
       } else {
-        Optional<Delayed> table = wait.reason() == Reason.ORDER ? tableToDelay(wait.at(), wait) : Optional.empty();
+        Optional<Delayed> table =
+            wait.reason() == Reason.ORDER ? tableToDelay(wait.at(), wait) : Optional.empty();
         Optional<Delayed> way = table.or(() -> streamToDelay(wait));
         if (way.isPresent()) {
           return way;
@@ -148,9 +157,9 @@ public final class JoinPlan {
     if (!awaited.add(lane)) {
       return;
     }
-    if (lane instanceof Delayed table) {
-      wantOrder(origins(lane), table.input().node());
-      wantCalls(table.input().node(), true);
+    if (lane instanceof Delayed way) {
+      wantOrder(origins(lane), way.input().node());
+      wantCalls(way.input().node(), true);
       origins(lane).forEach(this::await);
     } else if (isInternal(lane)) {
       wantOrder(origins(lane), writerOf(lane));
@@ -241,7 +250,8 @@ public final class JoinPlan {
   }
 
   /**
-   * The last stream before a node that can be stored, has a lane's records, and none of its results.
+   * The last stream before a node that can be stored, has a lane's records, and none of its
+   * results.
    *
    * @param feeding the nodes that compute what is awaited, and so must not be delayed
    */
@@ -252,9 +262,12 @@ public final class JoinPlan {
       if (delayed.contains(way) || way.input().isLookup() || !lanes.contains(lane)) {
         continue;
       }
-      boolean fits = way.codecs().isPresent() && keeperOf(node).isPresent()
-          && lanes.stream().noneMatch(other -> dependsOnResults(other, lane));
-      Optional<Delayed> found = fits ? Optional.of(way) : streamToDelay(way.input().node(), lane, feeding);
+      boolean fits =
+          way.codecs().isPresent()
+              && keeperOf(node).isPresent()
+              && lanes.stream().noneMatch(each -> dependsOnResults(each, /* other= */ lane));
+      Optional<Delayed> found =
+          fits ? Optional.of(way) : streamToDelay(way.input().node(), lane, feeding);
       if (found.isPresent()) {
         return found;
       }
@@ -353,10 +366,15 @@ public final class JoinPlan {
   }
 
   private boolean hasResultsOfDelayedStream(Lane lane) {
-    Set<Lane> senders = reached(
-        withOrigins(lane).stream().filter(JoinPlan::isInternal).flatMap(each -> origins(each).stream()),
-        each -> origins(each).stream());
-    return delayed.stream().filter(way -> way.table() == null).anyMatch(way -> !Collections.disjoint(senders, origins(way)));
+    Set<Lane> senders =
+        reached(
+            withOrigins(lane).stream()
+                .filter(JoinPlan::isInternal)
+                .flatMap(each -> origins(each).stream()),
+            each -> origins(each).stream());
+    return delayed.stream()
+        .filter(way -> way.table() == null)
+        .anyMatch(way -> !Collections.disjoint(senders, origins(way)));
   }
 
   public List<Delayed> delayed() {
@@ -370,10 +388,15 @@ public final class JoinPlan {
 
   /** Another operator on either side gives another name, since the stored values may not fit. */
   private String nameOfStream(Delayed stream) {
-    Function<Delayed, String> place = way -> way.input().node().label() + ">" + way.node().label() + "/" + way.port();
-    long earlier = delayed.stream()
-        .filter(way -> place.apply(way).equals(place.apply(stream)) && way.node().id() < stream.node().id())
-        .count();
+    Function<Delayed, String> place =
+        way -> way.input().node().label() + ">" + way.node().label() + "/" + way.port();
+    long earlier =
+        delayed.stream()
+            .filter(
+                way ->
+                    place.apply(way).equals(place.apply(stream))
+                        && way.node().id() < stream.node().id())
+            .count();
     return "stream-" + Integer.toHexString(place.apply(stream).hashCode()) + "-" + earlier;
   }
 
@@ -386,7 +409,10 @@ public final class JoinPlan {
         + "#"
         + delayed.stream()
             .filter(
-                each -> each.table() != null && each.table().name().equals(name) && each.node().id() < table.node().id())
+                each ->
+                    each.table() != null
+                        && each.table().name().equals(name)
+                        && each.node().id() < table.node().id())
             .count();
   }
 

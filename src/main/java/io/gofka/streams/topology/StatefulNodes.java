@@ -133,11 +133,14 @@ final class StatefulNodes<K, V> {
         timed(
             name,
             Deadlines.within(beforeMs + afterMs),
-            stream.into(other.into(app.add(
-                call + ", " + distance,
-                List.of(stream.output, other.output),
-                context ->
-                    new StreamJoin<>(context, keyCodec, left, right, beforeMs, afterMs, joiner))))));
+            stream.into(
+                other.into(
+                    app.add(
+                        call + ", " + distance,
+                        List.of(stream.output, other.output),
+                        context ->
+                            new StreamJoin<>(
+                                context, keyCodec, left, right, beforeMs, afterMs, joiner))))));
   }
 
   <S, R> ProcessedStream<K, S, R> process(
@@ -160,10 +163,11 @@ final class StatefulNodes<K, V> {
         timed(
             name,
             Deadlines.TIMERS,
-            stream.into(app.add(
-                "process " + name,
-                lookups.after(stream.output),
-                context -> new Processing<K, V, S, R>(context, view, processor, lookups))));
+            stream.into(
+                app.add(
+                    "process " + name,
+                    lookups.after(stream.output),
+                    context -> new Processing<K, V, S, R>(context, view, processor, lookups))));
     return new Processed<>(
         stream,
         node,

@@ -181,7 +181,7 @@ public final class Topology {
   }
 
   /** The inputs of its subtopology from which a node gets records or rows. */
-  List<Source<?, ?>> sourcesBefore(Node node) {
+  public List<Source<?, ?>> sourcesBefore(Node node) {
     return sourcesBefore.get(node);
   }
 

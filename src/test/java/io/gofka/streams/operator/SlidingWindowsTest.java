@@ -135,8 +135,16 @@ class SlidingWindowsTest {
             .filter("counted"::equals)
             .aggregate("w", Windows.sliding(Duration.ofMillis(10)), Aggregate.count());
     windows.late().map(value -> "late").to(OUT);
-    windows.results().map(window -> "%s..%s=%s".formatted(
-        Duration.between(NOW, window.start()).toMillis(), Duration.between(NOW, window.end()).toMillis(), window.value())).to(OUT);
+    windows
+        .results()
+        .map(
+            window ->
+                "%s..%s=%s"
+                    .formatted(
+                        Duration.between(NOW, window.start()).toMillis(),
+                        Duration.between(NOW, window.end()).toMillis(),
+                        window.value()))
+        .to(OUT);
     var driver = TestDriver.start(app, NOW);
     driver.send(IN.record("k", "raises the time").timestamp(NOW));
     for (int timestampMs : timestampsMs) {

@@ -17,7 +17,8 @@ import java.util.Map;
  * @param isLookup some records come from a table that is read first, whatever its timestamps
  * @param isOnlyLookup all records do
  */
-record Limits(boolean isPunctual, long slackMs, boolean isHeld, boolean isLookup, boolean isOnlyLookup) {
+record Limits(
+    boolean isPunctual, long slackMs, boolean isHeld, boolean isLookup, boolean isOnlyLookup) {
   /** Longer than any scenario. */
   static final long UNBOUNDED_MS = Duration.ofDays(365).toMillis();
 
@@ -59,8 +60,8 @@ record Limits(boolean isPunctual, long slackMs, boolean isHeld, boolean isLookup
         slackMs = Math.max(slackMs, write.delayMs() + LIVE_SLACK_MS);
       }
     }
-boolean isLookup = source.kind() == Step.Kind.LOOKUP_TABLE;
-return new Limits(isPunctual, slackMs, source.expires(), isLookup, isLookup);
+    boolean isLookup = source.kind() == Step.Kind.LOOKUP_TABLE;
+    return new Limits(isPunctual, slackMs, source.expires(), isLookup, isLookup);
   }
 
   static Limits behind(Step step, List<Limits> inputs) {
@@ -76,6 +77,7 @@ return new Limits(isPunctual, slackMs, source.expires(), isLookup, isLookup);
             ? UNBOUNDED_MS
             : Math.max(first.slackMs, last.slackMs),
         first.isHeld || last.isHeld || step.waitsForTime(),
-        first.isLookup || last.isLookup, first.isOnlyLookup && last.isOnlyLookup);
+        first.isLookup || last.isLookup,
+        first.isOnlyLookup && last.isOnlyLookup);
   }
 }

@@ -74,15 +74,15 @@ final class Oracle {
       case STREAM -> requireInOrder(step, input.stream().filter(record -> record.value() != null));
       case LINK, MAP_ASYNC, REPARTITION -> requireInOrder(step, input.stream());
       case STREAM_AND_TABLE -> {
- Mismatch.requireSame(step, input, topic(step.topic(Output.ROWS)));
-          requireInOrder(
-              step,
-              input.stream()
-                  .map(record -> record.result(Functions.pair(record.value(), record.value()))));
-}
-case STREAM_WITH_ORIGINS -> requireInOrder(step, withOrigins(step).stream());
-case WALL_CLOCK_TIMERS -> timed.checkWallClockTimers(topic(step.topic(Output.UPDATES)));
-case FILTER -> requireInOrder(step, good(input));
+        Mismatch.requireSame(step, input, topic(step.topic(Output.ROWS)));
+        requireInOrder(
+            step,
+            input.stream()
+                .map(record -> record.result(Functions.pair(record.value(), record.value()))));
+      }
+      case STREAM_WITH_ORIGINS -> requireInOrder(step, withOrigins(step).stream());
+      case WALL_CLOCK_TIMERS -> timed.checkWallClockTimers(topic(step.topic(Output.UPDATES)));
+      case FILTER -> requireInOrder(step, good(input));
       case MAP ->
           requireInOrder(
               step,
@@ -122,7 +122,8 @@ case FILTER -> requireInOrder(step, good(input));
       int partition = scenario.cluster().partitionOf(record.in(source.name()));
       long offset = ends.merge(partition, 1L, Long::sum) - 1;
       if (record.value() != null) {
-        results.add(record.result(record.value() + Functions.place(source.name(), partition, offset)));
+        results.add(
+            record.result(record.value() + Functions.place(source.name(), partition, offset)));
       }
     }
     return results;

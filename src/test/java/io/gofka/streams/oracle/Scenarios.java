@@ -75,12 +75,17 @@ final class Scenarios {
   }
 
   private void addJoinWithOwnResults() {
-    List<Kind> between = List.of(Kind.FILTER, Kind.MAP_ASYNC, Kind.KEY_BY, Kind.MERGE, Kind.JOIN_TABLE, Kind.CHANGES);
+    List<Kind> between =
+        List.of(
+            Kind.FILTER, Kind.MAP_ASYNC, Kind.KEY_BY, Kind.MERGE, Kind.JOIN_TABLE, Kind.CHANGES);
     int stream = oneIn(2) ? addSource(Shape.STREAM) : addOperator(pick(between));
     int branch = oneIn(2) ? stream : addOperator(pick(between));
-    int table = oneIn(4)
-        ? add(Kind.AGGREGATE_BY, List.of(add(Kind.SUM, List.of(stream))))
-        : add(oneIn(5) ? Kind.EXPIRING_SUM : Kind.SUM, List.of(add(Kind.KEY_BY, List.of(stream))));
+    int table =
+        oneIn(4)
+            ? add(Kind.AGGREGATE_BY, List.of(add(Kind.SUM, List.of(stream))))
+            : add(
+                oneIn(5) ? Kind.EXPIRING_SUM : Kind.SUM,
+                List.of(add(Kind.KEY_BY, List.of(stream))));
     add(oneIn(5) ? Kind.JOIN_IN_PROCESS : Kind.JOIN_TABLE, List.of(branch, table));
     addOperators(random.nextInt(3));
   }
@@ -184,7 +189,8 @@ final class Scenarios {
   private int addSource(Shape shape) {
     Kind kind =
         switch (shape) {
-          case STREAM -> oneIn(8) ? Kind.STREAM_AND_TABLE : oneIn(10) ? Kind.STREAM_WITH_ORIGINS : Kind.STREAM;
+          case STREAM ->
+              oneIn(8) ? Kind.STREAM_AND_TABLE : oneIn(10) ? Kind.STREAM_WITH_ORIGINS : Kind.STREAM;
           case TABLE -> oneIn(5) ? Kind.LOOKUP_TABLE : oneIn(8) ? Kind.EXPIRING_TABLE : Kind.TABLE;
           case GLOBAL -> Kind.GLOBAL_TABLE;
         };

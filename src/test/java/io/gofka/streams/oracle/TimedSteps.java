@@ -67,10 +67,13 @@ record TimedSteps(Step step, boolean isPunctual, List<Event> input, List<Event> 
   }
 
   void checkWallClockTimers(List<Event> reminders) {
-    List<Event> passed = input.stream().map(record -> record.result(Functions.id(record.value()))).toList();
+    List<Event> passed =
+        input.stream().map(record -> record.result(Functions.id(record.value()))).toList();
     Mismatch.requireSame(step, passed, output);
-    Mismatch.requireSame(step,
-        Comparison.SEQUENCE_WITHOUT_TIMESTAMPS.of(passed.stream().map(record -> record.result(REMINDER + record.value())).toList()),
+    Mismatch.requireSame(
+        step,
+        Comparison.SEQUENCE_WITHOUT_TIMESTAMPS.of(
+            passed.stream().map(record -> record.result(REMINDER + record.value())).toList()),
         Comparison.SEQUENCE_WITHOUT_TIMESTAMPS.of(reminders));
   }
 

@@ -1,6 +1,5 @@
 package io.gofka.streams.oracle;
 
-import java.util.function.BiConsumer;
 import static java.time.Duration.ofMillis;
 
 import io.gofka.client.Codec;
@@ -27,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -86,18 +86,30 @@ final class Wiring {
     return switch (step.kind()) {
       case STREAM, LINK -> app.stream(Topic.ofStrings(name)).grace(grace);
       case STREAM_AND_TABLE -> {
-  var all = app.streamWithTombstones(Topic.ofStrings(name)).grace(grace);
-  all.toWithTombstones(topic(step, Output.ROWS), value -> value);
-  yield all.leftJoin(app.table(Topic.ofStrings(name)), (value, row) -> Functions.pair(value.orElse(null), row));
-}
-case STREAM_WITH_ORIGINS -> app.stream(Topic.ofStrings(name)).grace(grace).repartition(name + "-moved")
-  .mapWithOrigin((origin, value) -> value + Functions.place(origin.topic(), origin.partition(), origin.offset()));
-case JOIN_GLOBAL_IN_PROCESS -> joinInProcess(step, globals.get(step.inputs().get(1)));
-case WALL_CLOCK_TIMERS -> {
-  var all = stream(step, 0).process(name, Codec.int64(), new Reminders((key, timer) -> key.setWallClockTimer(timer, size)));
-  all.filter(value -> value.startsWith(TimedSteps.REMINDER)).to(topic(step, Output.UPDATES));
-  yield all.filter(value -> !value.startsWith(TimedSteps.REMINDER));
-}
+        var all = app.streamWithTombstones(Topic.ofStrings(name)).grace(grace);
+        all.toWithTombstones(topic(step, Output.ROWS), value -> value);
+        yield all.leftJoin(
+            app.table(Topic.ofStrings(name)),
+            (value, row) -> Functions.pair(value.orElse(null), row));
+      }
+      case STREAM_WITH_ORIGINS ->
+          app.stream(Topic.ofStrings(name))
+              .grace(grace)
+              .repartition(name + "-moved")
+              .mapWithOrigin(
+                  (origin, value) ->
+                      value + Functions.place(origin.topic(), origin.partition(), origin.offset()));
+      case JOIN_GLOBAL_IN_PROCESS -> joinInProcess(step, globals.get(step.inputs().get(1)));
+      case WALL_CLOCK_TIMERS -> {
+        var all =
+            stream(step, 0)
+                .process(
+                    name,
+                    Codec.int64(),
+                    new Reminders((key, timer) -> key.setWallClockTimer(timer, size)));
+        all.filter(value -> value.startsWith(TimedSteps.REMINDER)).to(topic(step, Output.UPDATES));
+        yield all.filter(value -> !value.startsWith(TimedSteps.REMINDER));
+      }
       case JOIN_IN_PROCESS -> joinInProcess(step, table(step, 1));
       case FILTER -> stream(step, 0).filter(Functions::isGood);
       case MAP -> stream(step, 0).mapWithKey(Functions::pair);
@@ -111,7 +123,12 @@ case WALL_CLOCK_TIMERS -> {
       }
       case REPARTITION -> stream(step, 0).repartition(name);
       case SORTED -> stream(step, 0).sorted(name);
-      case TIMERS -> stream(step, 0).process(name, Codec.int64(), new Reminders((key, timer) -> key.setTimer(timer, key.timestamp().plus(size))));
+      case TIMERS ->
+          stream(step, 0)
+              .process(
+                  name,
+                  Codec.int64(),
+                  new Reminders((key, timer) -> key.setTimer(timer, key.timestamp().plus(size))));
       case TUMBLING -> windows(step, Windows.tumbling(size));
       case HOPPING -> windows(step, Windows.hopping(size, ofMillis(step.shortSizeMs())));
       case DAILY -> windows(step, Windows.daily(zone()));
@@ -189,8 +206,13 @@ case WALL_CLOCK_TIMERS -> {
   }
 
   private KeyedStream<String, String> joinInProcess(Step step, GlobalTable<String, String> table) {
-    return stream(step, 0).<String, String>process(step.name(), TEXT, (value, key) ->
-        Optional.ofNullable(step.type().join(value, key.row(table, Values.key(value)))).ifPresent(key::emit));
+    return stream(step, 0)
+        .<String, String>process(
+            step.name(),
+            TEXT,
+            (value, key) ->
+                Optional.ofNullable(step.type().join(value, key.row(table, Values.key(value))))
+                    .ifPresent(key::emit));
   }
 
   private void skipFailures() {
@@ -255,7 +277,8 @@ case WALL_CLOCK_TIMERS -> {
   }
 
   /** Passes each record on, and emits it again after a delay. */
-  private record Reminders(BiConsumer<KeyContext<?, ?, ?>, String> setTimer) implements Processor<String, String, Long, String> {
+  private record Reminders(BiConsumer<KeyContext<?, ?, ?>, String> setTimer)
+      implements Processor<String, String, Long, String> {
     @Override
     public void onRecord(String value, KeyContext<String, Long, String> key) {
       key.setState(key.state() == null ? 1 : key.state() + 1);

@@ -12,7 +12,7 @@ import io.gofka.streams.state.StateFormat;
 import io.gofka.streams.state.StateWrite;
 import io.gofka.streams.state.Store;
 import io.gofka.streams.state.StoredState;
-import io.gofka.streams.topology.StateSpec;
+import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Subtopology;
 import io.gofka.streams.topology.Topology;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ final class Changelogs {
   private final SimulatedCluster cluster;
   private final Map<String, StateFormat> formats = new HashMap<>();
 
-  /** By changelog, the first input of its task. */
+  /** By changelog, an input of its operator. Other inputs of the task may have fewer partitions. */
   private final Map<String, String> inputs = new HashMap<>();
 
   Changelogs(SimulatedCluster cluster) {
@@ -38,9 +38,13 @@ final class Changelogs {
 
   void add(Topology version) {
     for (Subtopology each : version.subtopologies()) {
-      for (StateSpec state : each.states()) {
-        formats.put(state.changelog(), state.format());
-        inputs.put(state.changelog(), each.sources().get(0).topicName());
+      for (Node node : each.nodes()) {
+        node.state()
+            .ifPresent(
+                state -> {
+                  formats.put(state.changelog(), state.format());
+                  inputs.put(state.changelog(), version.sourcesBefore(node).get(0).topicName());
+                });
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.gofka.streams.simulation;
 
-import io.gofka.client.value.Codecs;
 import static io.gofka.simulation.World.MILLIS;
 import static io.gofka.simulation.World.SECONDS;
 import static java.time.Duration.ofMinutes;
@@ -11,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.Topic;
+import io.gofka.client.value.Codecs;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
@@ -56,7 +56,11 @@ class JoinOrderTest {
 
   /** An order, with the tables at its time. */
   private record Order(
-      String key, String value, Map<String, String> prices, Map<String, String> makers, List<String> earlier) {
+      String key,
+      String value,
+      Map<String, String> prices,
+      Map<String, String> makers,
+      List<String> earlier) {
     Long earlierOrdersThatNameItsKey() {
       long count = earlier.stream().filter(other -> key.equals(named(other))).count();
       return count == 0 ? null : count;
@@ -270,7 +274,8 @@ class JoinOrderTest {
     history(
         app -> {
           var orders = app.stream(ORDERS).grace(Duration.ZERO);
-          var counts = orders.keyBy("by", JoinOrderTest::named, TEXT).aggregate("n", Aggregate.count());
+          var counts =
+              orders.keyBy("by", JoinOrderTest::named, TEXT).aggregate("n", Aggregate.count());
           var joined = join(orders.map(String::strip), counts);
           return joined.merge(
               joined.aggregate("w", Windows.tumbling(ofSeconds(1)), Aggregate.count()).late());
@@ -284,8 +289,8 @@ class JoinOrderTest {
         app -> {
           var orders = app.stream(ORDERS);
           return join(
-              orders.mapAsync(2, order -> Uni.createFrom().item(order)),
-              moved(orders, "by").aggregate("n", Aggregate.count()))
+                  orders.mapAsync(2, order -> Uni.createFrom().item(order)),
+                  moved(orders, "by").aggregate("n", Aggregate.count()))
               .mapWithOrigin((origin, value) -> both(value, origin.topic()));
         },
         (order, last) -> both("" + order.earlierOrdersThatNameItsKey(), ORDERS.name()));
@@ -293,7 +298,8 @@ class JoinOrderTest {
 
   @Test
   void streamThatJoinsItsOwnAggregateIsNotStoredWithACodecThatOnlyReads() {
-    var onlyRead = Topic.of(ORDERS.name(), TEXT, Codecs.<String>of(TEXT::decode, value -> new byte[0]));
+    var onlyRead =
+        Topic.of(ORDERS.name(), TEXT, Codecs.<String>of(TEXT::decode, value -> new byte[0]));
     history(
         app -> {
           var orders = app.stream(onlyRead);
@@ -305,12 +311,69 @@ class JoinOrderTest {
   }
 
   @Test
+  void skippedRecordLeavesTheQueueOfItsJoin() {
+    history(
+        app -> {
+          var orders = app.onFailure(FailurePolicy.skip().retries(0)).stream(ORDERS);
+          return orders
+              .flatMap(order -> List.of("", order))
+              .withCodec(TEXT)
+              .leftJoin(
+                  moved(orders, "by").aggregate("n", Aggregate.count()),
+                  (order, count) -> {
+                    if (order.isEmpty()) {
+                      throw new IllegalArgumentException("empty");
+                    }
+                    return both(order, count);
+                  });
+        },
+        (order, last) -> order.earlierOrdersThatNameItsKey());
+  }
+
+  @Test
+  void recordsDoNotOvertakeOpenCallsOnTheirWayIntoTheQueueOfAJoin() {
+    history(
+        app -> {
+          var orders =
+              app.stream(ORDERS).mapAsync(8, order -> Uni.createFrom().item(order)).withCodec(TEXT);
+          return join(
+                  orders.merge(app.stream(PRICES)),
+                  moved(orders, "by").aggregate("n", Aggregate.count()))
+              .filter(value -> value.contains("o"));
+        },
+        (order, last) -> order.earlierOrdersThatNameItsKey());
+  }
+
+  @Test
+  void liveRecordThatJoinsItsOwnAggregateIsPromptAndDoesNotSeeItself() {
+    var trial =
+        new Trial(
+            1,
+            app -> {
+              var orders = app.stream(ORDERS);
+              join(orders, moved(orders, "by").aggregate("n", Aggregate.count())).to(OUT);
+            });
+    trial.start();
+    trial.pass(20 * SECONDS);
+    List<String> expected = new ArrayList<>();
+
+    for (String result : List.of("1 null", "1 1", "1 2")) {
+      trial.send(ORDERS, "1", "1", trial.wallClockMs());
+      trial.pass(500 * MILLIS);
+      expected.add(result);
+      assertEquals(expected, trial.output);
+      trial.pass(2 * SECONDS);
+    }
+  }
+
+  @Test
   void streamMergedWithItsOwnRecordsFromARepartitionTopic() {
     history(
         app -> {
           var orders = app.stream(ORDERS);
           return join(
-              orders.filter(order -> order.endsWith("1"))
+              orders
+                  .filter(order -> order.endsWith("1"))
                   .merge(orders.filter(order -> !order.endsWith("1")).repartition("again")),
               app.table(PRICES));
         },
@@ -475,7 +538,8 @@ class JoinOrderTest {
                     trial.anyKey(),
                     trial.anyKey() + "o" + i,
                     new HashMap<>(trial.prices),
-                    new HashMap<>(trial.makers), orders.stream().map(Order::value).toList());
+                    new HashMap<>(trial.makers),
+                    orders.stream().map(Order::value).toList());
             trial.send(ORDERS, order.key(), order.value(), YESTERDAY_MS + 1_000L * i + i % 2);
             orders.add(order);
           }

@@ -98,6 +98,20 @@ class MergingLaneTest {
   }
 
   @Test
+  void manyWaitingRecordsAreLoggedWithARemedy() {
+    for (int i = 0; i < JoinOrder.MANY_WAITING_RECORDS; i++) {
+      send(0, "x", 60);
+    }
+    check(1);
+    owner.run(JoinOrder.MANY_WAITING_RECORDS, Task.Mode.ALL);
+    owner.commit(owner.seal());
+    owner.run(1, Task.Mode.ALL);
+
+    String warnings = owner.take(TaskEffect.Warning.class).toString();
+    assertTrue(warnings.matches(".*keeps 50000 records .* stateIn.*"), warnings);
+  }
+
+  @Test
   void recordsStayInTheTopicWhileASenderIsStuck() {
     check(1);
     send(0, "x", 60);

@@ -4,6 +4,7 @@ import static io.gofka.coordinator.schema.MemoryTopic.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.schema.Mode;
+import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.Version;
@@ -102,5 +103,18 @@ class ContractsTest {
     assertEquals(3, register.get().version());
     assertEquals(
         withProperties("x z?", "'confluent:version':'4'"), topic.register("a", "x z?").schema());
+  }
+
+  /** Confluent's Java client 8.3.1 computes this GUID for the schema. */
+  @Test
+  void guidCoversReferencesMetadataAndRules() {
+    Schema schema =
+        Words.schema("x", new Reference("n", "s", 2))
+            .withContract(
+                json("{'tags':{'f':['B','A']},'properties':{'q':'1','p':'2'},'sensitive':['p']}"),
+                json(
+                    "{'domainRules':[{'name':'r','type':'CEL','params':{'k':'v'},'expr':'true','disabled':true}]}"));
+
+    assertEquals("c01b0743-97d6-f776-11d8-7df3d8079d21", schema.guid().toString());
   }
 }

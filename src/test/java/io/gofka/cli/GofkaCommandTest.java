@@ -118,7 +118,7 @@ class GofkaCommandTest {
           foo               | There is no command 'gofka foo'; available are server, produce, consume, topics, records, schemas, groups, transactions, streams, mirror, tiered, configs, users, acls, quotas, perf, profiles, completion, cluster, brokers, certs, demo, chaos, version, help
           produce           | Missing required parameter: 'TOPIC'
           reset             | There is no command 'gofka reset'; did you mean 'gofka groups reset'?
-          records delete t --before=soon | --before takes earliest, latest, an offset such as 4711, an age such as 1h, or a time such as 2026-01-01T09:14; not 'soon'
+          records delete t --before=soon | --before takes earliest, latest, an offset such as 4711, an age such as 1h, or a time such as 2026-01-01T09:14 or @1767258840000 (milliseconds since 1970); not 'soon'
           consume t --zookeeper=x | Unknown option: '--zookeeper'; write --bootstrap HOST:PORT instead
           consume t --csv --format=%s | --csv and --format don't go together: leave one out
           consume t -f %s   | '%s' is no topic; write --format before it

@@ -278,6 +278,16 @@ class CommandLineIT {
   }
 
   @Test
+  void blankLinesAreNoValuesOfASchema() throws Exception {
+    String topic = numbers("typed", 1);
+    shell.out("echo '\"int\"' > int.avsc && gofka schemas register " + topic + "-value int.avsc");
+
+    String report = shell.out("printf '1\\n\\n2\\n \\n' | gofka produce --value-schema " + topic);
+
+    assertEquals("2 records sent to " + topic + ".", report.strip());
+  }
+
+  @Test
   void timeIsNotTakenForAnOffset() throws Exception {
     String topic = numbers("timed", 3);
     for (String command :

@@ -54,8 +54,8 @@ final class Documents extends SchemaLoader {
   /** What names without a scheme are relative to. */
   private static final String BASE = "reference://schema/";
 
-  /** In folders, so that "../a.json" and "a.json" have different addresses. */
-  private static final String ROOT = BASE + "_/".repeat(8);
+  /** A base at which "../a.json" and "a.json" have different addresses. */
+  private static final String IN_FOLDERS = BASE + "_/".repeat(8);
 
   /** The library reads digits in a pointer as an int, which loses these names. */
   private static final Pattern DIGITS_AS_NAME = Pattern.compile("/(?=(0\\d++|\\d{10,}+)(/|$))");
@@ -106,6 +106,7 @@ final class Documents extends SchemaLoader {
   Documents(JsonNode tree, List<SchemaSource.Named> referenced) {
     super(List.of(), List.of());
     this.referenced = referenced;
+    boolean goesUp = referenced.stream().anyMatch(other -> other.name().startsWith("../"));
     try {
       root =
           SchemaRegistry.builder()
@@ -116,13 +117,12 @@ final class Documents extends SchemaLoader {
               .nodeReader(READER)
               .schemaRegistryConfig(CONFIG)
               .build()
-              .getSchema(SchemaLocation.of(ROOT), tree);
+              .getSchema(SchemaLocation.of(goesUp ? IN_FOLDERS : BASE), tree);
       while (!unresolved.isEmpty()) {
         resolve(unresolved.remove());
       }
     } catch (SchemaException e) {
-      throw new IllegalArgumentException(
-          e.getMessage().replace(ROOT, "").replaceAll(BASE + "(_/)*", ""), e);
+      throw new IllegalArgumentException(e.getMessage().replaceAll(BASE + "(_/)*", ""), e);
     }
     unresolved = null;
   }

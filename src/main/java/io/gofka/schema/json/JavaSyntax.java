@@ -42,6 +42,9 @@ final class JavaSyntax {
   static String of(String part) {
     return switch (part) {
       case "$" -> "\\z";
+      // Only ASCII has word characters here.
+      case "\\b" -> "(?:(?<=\\w)(?!\\w)|(?<!\\w)(?=\\w))";
+      case "\\B" -> "(?:(?<=\\w)(?=\\w)|(?<!\\w)(?!\\w))";
       case "{" -> "\\{";
       case "\\s" -> "[" + SPACES + "]";
       default -> anywhere(part);

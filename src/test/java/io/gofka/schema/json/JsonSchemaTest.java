@@ -138,6 +138,8 @@ class JsonSchemaTest {
       {'$ref':'#/x/007','x':{'7':{'type':'integer'},'007':{'type':'string'}}} ¦ 'a' ¦ 1
       {'$ref':'#/x/12345678901/0','x':{'12345678901':[{'type':'string'}]}} ¦ 'a' ¦ 1
       {'pattern':'^\\\\s[\\\\s-][^\\\\S]\\\\S$'} ¦ '\u00a0\u2003\ufeffa' ¦ '   \u00a0'
+      {'pattern':'a\\\\Bb\\\\b'} ¦ 'abé' ¦ 'abc'
+      {'items':{'$ref':'a'},'definitions':{'a':{'$id':'/a','type':'string'}}} ¦ ['a'] ¦ [1]
       {'uniqueItems':true} ¦ {'a':1,'b':1} ¦ [1,1]
       {'format':'date','type':'string'} ¦ 'today' ¦ 1
       """)

@@ -57,7 +57,8 @@ record Limits(
                 .map(idle -> idle.toMillis() - Deployment.MAX_SKEW_MS)
                 .orElse(leastDelayMs + MAX_DELAY_GROWTH_MS);
         isPunctual &= write.delayMs() < maxDelayMs + graceMs;
-        slackMs = Math.max(slackMs, write.delayMs() + LIVE_SLACK_MS);
+        // A record that is written before its timestamp can't see the rows written in between.
+        slackMs = Math.max(slackMs, Math.abs(write.atMs() - event.timestampMs()) + LIVE_SLACK_MS);
       }
     }
     boolean isLookup = source.kind() == Step.Kind.LOOKUP_TABLE;

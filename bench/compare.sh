@@ -11,7 +11,7 @@
 #   GOFKA_BENCH_ALONE       if set, only this build is measured
 #   GOFKA_BENCH_OPTS        further options for the JVMs of this build's nodes, such as a profiler's -agentpath
 #   GOFKA_BENCH_NO_SCRIPT   if set, 'java -jar' starts the nodes, not the script 'gofka'
-#   GOFKA_BENCH_GB          what fresh, requests-*, mirror and tiered write, in place of their defaults
+#   GOFKA_BENCH_GB          what fresh, requests-*, mirror, tiered and validation write, in place of their defaults
 #   GOFKA_BENCH_KEEP_CACHE  if set, the machine's page cache is not dropped between passes; for shared machines
 #
 # library, streams and tiered compare other things, and follow neither GOFKA_BENCH_ALONE nor GOFKA_BENCH_NO_SCRIPT.

@@ -12,11 +12,13 @@ export const title = 'Topic';
 
 const SKEWED = 1.3;
 const PAGE_ROWS = 100;
+const demands = { id: 'need a schema id of their subject', payload: 'need a schema id of their subject, and must fit that schema', json: 'must be JSON that fits the latest schema of their subject' };
 const columns = [['', 'Partition', ''], [undefined, 'Leader', ''], ['state', 'Replicas', 'wide'], [undefined, 'First offset', 'num wider'], [undefined, 'Log end', 'num'], ['size', 'Size', 'num wider'], ['rate', 'Records a second, and the mean', 'ax wide']];
 const tieredColumns = [...columns.slice(0, 3), [undefined, 'First offset', 'num'], [undefined, 'First local', 'num'], [undefined, 'Last uploaded', 'num'], [undefined, 'Log end', 'num'], ['size', 'On disk', 'num wider'], [undefined, 'In the bucket', 'num wider'], ['rate', 'Records a second', 'ax wider widest']];
 
 export function open(main, place) {
   let name, query, state, settings, stop = () => {}, asking, failure = '', refused = '';
+  let reasons, stopReasons;
   const moves = new Moves(draw);
 
   function begin({ params, query: next }) {
@@ -29,11 +31,14 @@ export function open(main, place) {
     }
     query = next;
     failure = '';
-    stop = watch('topic', { topic: name, sort: query.sort, page: query.page }, now => {
+    const stopTopic = watch('topic', { topic: name, sort: query.sort, page: query.page }, now => {
       if (state?.name === name && state.mirror?.state !== now.mirror?.state) settings.load();
       state = now;
+      if (now.validation) stopReasons ??= watch('validation', { topic: name }, last => { reasons = last.reasons; draw(); }, () => { reasons = undefined; draw(); });
       draw();
     }, cause => { failure = cause.message; draw(); });
+    reasons = [];
+    stop = () => { stopTopic(); stopReasons?.(); stopReasons = undefined; };
   }
 
   const address = change => withQuery(addressOf(name), { ...query, page: '', ...change });
@@ -49,8 +54,9 @@ export function open(main, place) {
     ${tabs(name, 'Overview')}
     ${moves.panel()}
     ${state.mirror ? mirror(state.mirror) : nothing}
+    ${state.validation ? validation(state.validation) : nothing}
     ${state.tiered ? tiers(state.tiered) : nothing}
-    ${state.records === 0 && !state.internal && !state.mirror ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`)}</section>` : nothing}
+    ${state.records === 0 && !state.internal && !state.mirror && !state.validation ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`)}</section>` : nothing}
     ${partitions()}
     <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}</div></div>`;
 
@@ -70,6 +76,11 @@ export function open(main, place) {
     <p class="quiet">Until <code>gofka mirror promote</code>, nobody can send or delete records here, or add partitions. While the topic is copied, most settings follow the source.</p></div></section>`;
 
   const remark = (level, text) => html`<p class="note ${level}"><span>${text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part))}</span></p>`;
+
+  const validation = one => html`<section class="panel tiers" id="validation"><header><h2>Schema validation</h2>${stateWord('info', state.mirror ? 'left to the source' : one.mode === 'count' ? 'counts only' : 'refuses invalid records')}</header><dl class="figures">
+    ${[['Invalid and refused', one.refused], ['Invalid but stored', one.stored], ['Not checked', one.unchecked]].map(([term, records]) => html`<div><dt>${term}</dt><dd>${count(records)}</dd></div>`)}</dl>
+    <div class="pad mirror"><p class="quiet">${[['Keys', one.key], ['Values', one.value]].map(([part, level]) => (demands[level] ? `${part} ${demands[level]}. ` : ''))}Each broker counts records from its start. ${reasons ? '' : 'Users who may read the records see the last reasons. '}${manual('validation', 'How it works')}</p>
+    ${(reasons ?? []).map(reason => html`<p class="note warn"><span>${reason.text}<br><span class="quiet small">${new Date(reason.timestampMs).toLocaleString()} · partition ${reason.partition} · ${reason.clientId || 'no client id'}</span></span></p>`)}</div></section>`;
 
   const tiers = one => html`<section class="panel tiers"><header><h2>Tiered storage</h2>${one.fails ? stateWord('warn', 'fails') : nothing}</header><dl class="figures">
     ${[['In the bucket', one.localBytes !== undefined && one.bucketBytes === undefined ? '?' : known(one.bucketBytes, size)], ['On the leaders', known(one.localBytes, size)], ['To upload', known(one.waitingBytes, size)], ['Oldest waiting', one.waitingBytes ? ago(one.oldestWaitingMs / 1000) : '–']].map(([term, text]) => html`<div><dt>${term}</dt><dd>${text}</dd></div>`)}</dl>

@@ -6,6 +6,7 @@
  *       connection limits.
  *   <li>{@code api}: one handler for each API key.
  *   <li>{@code telemetry}: the metrics that clients push: subscriptions, checks, latest values.
+ *   <li>{@code validation}: checks produced records against the schema registry.
  * </ul>
  */
 package io.gofka.broker;

@@ -5,6 +5,7 @@ import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
 
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
+import io.gofka.broker.validation.ValidationVerticle;
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.GroupCoordinatorVerticle;
 import io.gofka.coordinator.group.table.GroupSettings;
@@ -252,16 +253,18 @@ final class NodeBroker {
                             config.mirrorReferences(),
                             others.links())))
         .compose(next -> startRegistry(brokerId))
-        .compose(next -> clients.listenForTools(brokerId))
+        .compose(this::startValidation)
+        .compose(validation -> clients.listenForTools(brokerId).map(validation))
         .compose(
-            next ->
+            validation ->
                 clients.listen(
                     brokerId,
-                    broker -> BrokerApis.create(broker, stages.loops().dataLoops(), dirs),
+                    broker ->
+                        BrokerApis.create(broker, stages.loops().dataLoops(), dirs, validation),
                     this::announce));
   }
 
-  private Future<Void> startRegistry(int brokerId) {
+  private Future<NodeRegistry> startRegistry(int brokerId) {
     RegistryVerticle calls =
         new RegistryVerticle(
             node.bus(),
@@ -272,12 +275,14 @@ final class NodeBroker {
     return node.stages()
         .control(new SchemaWriterVerticle(node.bus(), brokerId, node.shards(), node.clock()))
         .compose(next -> node.stages().page(calls))
-        .onSuccess(
-            started ->
-                registry =
-                    Optional.of(
-                        new NodeRegistry(calls, Languages::parse, node.clock())
-                            .withLoggedWarnings()));
+        .map(
+            started -> new NodeRegistry(calls, Languages::parse, node.clock()).withLoggedWarnings())
+        .onSuccess(started -> registry = Optional.of(started));
+  }
+
+  private Future<ValidationVerticle> startValidation(NodeRegistry schemas) {
+    var validation = new ValidationVerticle(node.bus(), schemas, node.clock());
+    return node.stages().control(validation).map(validation);
   }
 
   /** Empty until the broker has started. */

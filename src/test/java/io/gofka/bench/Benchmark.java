@@ -64,6 +64,10 @@ public final class Benchmark {
     all.put("tls", inTurn(TlsRound::run));
     all.put("mirror", inTurn(MirrorRound::run));
     all.put("tiered", TieredRound::runAll);
+    all.put(
+        "validation",
+        rounds ->
+            Comparison.alone().run(rounds, Launch.CHOSEN, Round.of(ValidationRound::run)).print());
     all.put("jars", ClientsRound::runTwoJars);
     all.put("library", LibraryRound::runAll);
     all.put("streams", StreamsRound::runAll);

@@ -188,6 +188,7 @@ class RequiredPermissionsTest {
         topic FIGURES, personal: DESCRIBE TOPIC t
         topics FIGURES, personal: nothing
         transactions FIGURES, shared: DESCRIBE all
+        validation RECORDS, shared: READ TOPIC t
         """,
         table(needs));
   }

@@ -61,6 +61,7 @@ import io.gofka.broker.api.transaction.InitProducerIdHandler;
 import io.gofka.broker.api.transaction.ListTransactionsHandler;
 import io.gofka.broker.api.transaction.WriteTxnMarkersHandler;
 import io.gofka.common.HeapShare;
+import io.gofka.log.message.ContentCheck;
 import io.gofka.log.message.LogDirs;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.ApiKey;
@@ -75,12 +76,13 @@ public final class BrokerApis {
    * @param loops how many data loops there are
    * @param logDirectories what DescribeLogDirs tells of
    */
-  public static ApiRegistry create(BrokerContext broker, int loops, LogDirs logDirectories) {
+  public static ApiRegistry create(
+      BrokerContext broker, int loops, LogDirs logDirectories, ContentCheck.Factory contentChecks) {
     BrokerConfig config = broker.config().get();
     int sessions = Math.max(1, config.get(MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS) / loops);
     long sessionBytes = HeapShare.FETCH_SESSIONS.of(HeapShare.HEAP_BYTES) / loops;
     ApiRegistry apis = new ApiRegistry();
-    apis.register(ApiKey.PRODUCE, new ProduceHandler(broker));
+    apis.register(ApiKey.PRODUCE, new ProduceHandler(broker, contentChecks));
     apis.register(
         ApiKey.FETCH,
         new FetchHandler(

@@ -12,10 +12,11 @@ import io.gofka.common.ErrorCode;
 import io.gofka.protocol.message.ProduceResponse.BatchIndexAndErrorMessage;
 import io.gofka.protocol.message.ProduceResponse.PartitionProduceResponse;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Decides what becomes of a batch after it was sent. Reads no clock. */
 final class BatchAnswers {
@@ -44,11 +45,10 @@ final class BatchAnswers {
           onTooLarge(batch, error, nowMs).stream().toList();
       // Whether another producer has taken over, only the coordinator can tell.
       case TRANSACTION_ABORTABLE, INVALID_TXN_STATE, INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED ->
-          (queue.isTransactional()
-                  ? giveUp(batch, aborting(queue, error.toString()), nowMs)
-                  : onRefused(batch, error, answer, nowMs))
-              .stream().toList();
-      default -> onRefused(batch, error, answer, nowMs).stream().toList();
+          queue.isTransactional()
+              ? giveUp(batch, aborting(queue, error.toString()), nowMs).stream().toList()
+              : onRefused(batch, error, answer, nowMs);
+      default -> onRefused(batch, error, answer, nowMs);
     };
   }
 
@@ -87,25 +87,41 @@ final class BatchAnswers {
         nowMs);
   }
 
-  private static Optional<Effect> onRefused(
+  /** The broker takes or refuses a batch as a whole, but names the records that are wrong. */
+  private static List<Effect> onRefused(
       Batch batch, ErrorCode error, PartitionProduceResponse answer, long nowMs) {
     if (Remedy.isTemporary(error)) {
       onTemporary(batch, error, nowMs);
-      return Optional.empty();
+      return List.of();
     }
-    Set<Integer> bad = new HashSet<>();
-    String reason = answer.errorMessage() == null ? "" : ": " + answer.errorMessage();
+    String ofBatch = answer.errorMessage() == null ? "" : ": " + answer.errorMessage();
+    Map<Integer, String> reasons = new HashMap<>();
     for (BatchIndexAndErrorMessage each : answer.recordErrors()) {
-      bad.add(each.batchIndex());
-      if (each.batchIndexErrorMessage() != null) {
-        reason = ": " + each.batchIndexErrorMessage();
-      }
+      String own = each.batchIndexErrorMessage();
+      reasons.put(each.batchIndex(), own == null ? ofBatch : ": " + own);
     }
-    Throwable cause =
-        Failures.toUser(
-            new ApiException(
-                error, batch.queue().partition() + " refuses the record, " + error + reason));
-    return bad.isEmpty() ? giveUp(batch, cause, nowMs) : giveUp(batch, bad, cause, nowMs);
+    Map<String, List<QueuedRecord>> wrong = new LinkedHashMap<>();
+    List<QueuedRecord> right = new ArrayList<>();
+    for (int i = 0; i < batch.count(); i++) {
+      String reason = reasons.get(i);
+      (reason == null ? right : wrong.computeIfAbsent(reason, first -> new ArrayList<>()))
+          .add(batch.records().get(i));
+    }
+    if (batch.isAbandoned() || wrong.isEmpty()) {
+      return giveUp(batch, refusal(batch, error, ofBatch), nowMs).stream().toList();
+    }
+    batch.queue().replace(batch, right.isEmpty() ? List.of() : List.of(batch.with(right)), nowMs);
+    List<Effect> failed = new ArrayList<>();
+    wrong.forEach(
+        (reason, records) ->
+            failed.add(new Failed(records, outcome(batch, refusal(batch, error, reason)))));
+    return failed;
+  }
+
+  private static Throwable refusal(Batch batch, ErrorCode error, String reason) {
+    return Failures.toUser(
+        new ApiException(
+            error, batch.queue().partition() + " refuses the record, " + error + reason));
   }
 
   private static void onTemporary(Batch batch, ErrorCode error, long nowMs) {
@@ -140,21 +156,6 @@ final class BatchAnswers {
             cause instanceof GofkaException refused ? refused.code().orElse(null) : null,
             true)
         : cause;
-  }
-
-  /** The broker takes or refuses a batch as a whole, but names the records that are wrong. */
-  private static Optional<Effect> giveUp(
-      Batch batch, Set<Integer> bad, Throwable cause, long nowMs) {
-    List<QueuedRecord> wrong = new ArrayList<>();
-    List<QueuedRecord> right = new ArrayList<>();
-    for (int i = 0; i < batch.count(); i++) {
-      (bad.contains(i) ? wrong : right).add(batch.records().get(i));
-    }
-    if (batch.isAbandoned() || wrong.isEmpty() || right.isEmpty()) {
-      return giveUp(batch, cause, nowMs);
-    }
-    batch.queue().replace(batch, List.of(batch.with(right)), nowMs);
-    return Optional.of(new Failed(wrong, outcome(batch, cause)));
   }
 
   /** There is no answer. */

@@ -15,8 +15,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -43,6 +45,11 @@ public final class NodeRegistry implements Registry {
     this.verticle = verticle;
     this.parser = parser;
     this.clock = clock;
+  }
+
+  /** A query that nothing matches is missing in the answer. */
+  public Future<Map<SchemaQuery, SchemaQuery.Match>> match(Set<SchemaQuery> queries) {
+    return decide(topic -> Decision.unchanged(new SchemaMatches(topic.subjects()).of(queries)));
   }
 
   private <T> Future<T> decide(Function<LoadedTopic, Decision<T>> rule) {

@@ -17,6 +17,8 @@ import java.util.OptionalLong;
  * @param timeoutMs how long to wait for the in-sync replicas
  * @param clientId as the sender calls itself, for people; empty when it has no name
  * @param transaction empty when a client may send no transactional records
+ * @param contentChecks for the topics with schema validation; empty for records that a broker
+ *     writes
  */
 public record AppendRecords(
     List<PartitionAppend> partitions,
@@ -24,7 +26,8 @@ public record AppendRecords(
     short requiredAcks,
     int timeoutMs,
     String clientId,
-    Optional<Transaction> transaction)
+    Optional<Transaction> transaction,
+    Optional<ContentCheck.Factory> contentChecks)
     implements WaitingRequest {
   private static final int ANY_EPOCH = -1;
 
@@ -82,6 +85,17 @@ public record AppendRecords(
 
   public AppendRecords {
     partitions = List.copyOf(partitions);
+  }
+
+  /** Without schema validation. */
+  public AppendRecords(
+      List<PartitionAppend> partitions,
+      Origin origin,
+      short requiredAcks,
+      int timeoutMs,
+      String clientId,
+      Optional<Transaction> transaction) {
+    this(partitions, origin, requiredAcks, timeoutMs, clientId, transaction, Optional.empty());
   }
 
   /** Outside of a client's transaction. */

@@ -5,6 +5,7 @@ import static io.gofka.platform.config.BrokerLogKeys.PRODUCER_ID_EXPIRATION_MS;
 import io.gofka.common.ClockMoves;
 import io.gofka.log.compact.CleaningRules;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.SchemaValidation;
 import io.gofka.platform.config.ThrottledReplicas;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
@@ -53,6 +54,7 @@ public record LogConfig(
     boolean compact,
     CleaningRules cleaning,
     RecordRules rules,
+    Optional<SchemaValidation> validation,
     int minInsyncReplicas,
     long flushMessages,
     long flushMs,
@@ -99,6 +101,7 @@ public record LogConfig(
             topic.get(TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
             topic.get(TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS),
             compression(topic)),
+        topic.validation(),
         topic.get(TopicConfigs.MIN_INSYNC_REPLICAS),
         topic.get(TopicConfigs.FLUSH_MESSAGES),
         topic.get(TopicConfigs.FLUSH_MS),

@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.ContentCheck;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.CopiedBatches;
@@ -13,6 +14,7 @@ import io.gofka.protocol.record.BatchValidator;
 import io.gofka.protocol.record.CheckedRecords;
 import io.gofka.protocol.record.Recompressor;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordContent;
 import io.gofka.protocol.record.RecordRules;
 import io.gofka.protocol.record.RecordsRefusedException;
 import io.gofka.protocol.record.compression.Compression;
@@ -20,6 +22,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 
 /**
@@ -95,9 +98,11 @@ public final class AppendChecks {
       BatchValidator.checkHeader(batch, rules);
       checkTransactionalId(queued, batch);
       checkProducer(queued, batch);
-      Optional<CheckedRecords> found = checkAtOnce(batch, rules);
+      queued.maybeBeginContentCheck();
+      Optional<CheckedRecords> found = checkAtOnce(batch, rules, observer(queued));
       if (found.isPresent()) {
         accept(queued, batch, found.get());
+        maybeCheckContent(queued, batch, checked);
       } else {
         checkOnWorker(queued, batch, rules, checked);
       }
@@ -251,7 +256,8 @@ public final class AppendChecks {
   // ---- the records
 
   /** Empty when a worker has to check it. */
-  private Optional<CheckedRecords> checkAtOnce(RecordBatch batch, RecordRules rules)
+  private Optional<CheckedRecords> checkAtOnce(
+      RecordBatch batch, RecordRules rules, Optional<RecordContent.Observer> observer)
       throws RecordsRefusedException {
     int maxBytes = batch.isCompressed() ? MAX_COMPRESSED_BYTES : MAX_PLAIN_BYTES;
     boolean small = !batch.isCompressed() && batch.sizeInBytes() <= SMALL_BYTES;
@@ -260,7 +266,8 @@ public final class AppendChecks {
         || (!small && host.nowMs() - turnBeganMs > MAX_TURN_MS)) {
       return Optional.empty();
     }
-    return BatchValidator.checkRecords(batch, rules, host.timestampMs(), MAX_INFLATED_BYTES)
+    return BatchValidator.checkRecords(
+            batch, rules, host.timestampMs(), MAX_INFLATED_BYTES, observer)
         .filter(CheckedRecords::inOrder);
   }
 
@@ -283,13 +290,15 @@ public final class AppendChecks {
   private void checkOnWorker(
       QueuedAppend queued, RecordBatch batch, RecordRules rules, Runnable checked) {
     long timestampMs = host.timestampMs();
+    Optional<RecordContent.Observer> observer = observer(queued);
     shard
         .work()
         .inflate(
             queued.partition(),
-            () -> checkRecords(batch, rules, timestampMs),
+            () -> checkRecords(batch, rules, timestampMs, observer),
             verdict -> {
               settle(queued, batch, verdict);
+              maybeCheckContent(queued, batch, checked);
               checked.run();
             },
             () -> {
@@ -298,9 +307,13 @@ public final class AppendChecks {
             });
   }
 
-  private static Verdict checkRecords(RecordBatch batch, RecordRules rules, long timestampMs) {
+  private static Verdict checkRecords(
+      RecordBatch batch,
+      RecordRules rules,
+      long timestampMs,
+      Optional<RecordContent.Observer> observer) {
     try {
-      CheckedRecords found = BatchValidator.checkRecords(batch, rules, timestampMs);
+      CheckedRecords found = BatchValidator.checkRecords(batch, rules, timestampMs, observer);
       if (found.inOrder() && !BatchValidator.needsRecompression(batch, rules)) {
         return new Accepted(found);
       }
@@ -321,6 +334,29 @@ public final class AppendChecks {
       queued.acceptedAs(rewritten.batch());
     } else {
       accept(queued, batch, ((Accepted) verdict).found());
+    }
+  }
+
+  // ---- schema validation
+
+  private static Optional<RecordContent.Observer> observer(QueuedAppend queued) {
+    return queued.contentCheck().map(ContentCheck::observer);
+  }
+
+  private void maybeCheckContent(QueuedAppend queued, RecordBatch batch, Runnable checked) {
+    if (queued.contentCheck().isEmpty() || queued.isAnswered()) {
+      return;
+    }
+    CompletableFuture<ContentCheck.Verdict> verdict = queued.contentCheck().get().judge(batch);
+    if (verdict.isDone()) {
+      queued.onContentVerdict(verdict.join());
+    } else {
+      host.whenDone(
+          verdict,
+          late -> {
+            queued.onContentVerdict(late);
+            checked.run();
+          });
     }
   }
 }

@@ -169,6 +169,7 @@ final class AppendGroup implements LogWrite {
     append.ifPresent(written -> leading.onAppended(partition, led, written));
     long logAppendTimeMs = stamped ? timestampMs : RecordBatch.NO_TIMESTAMP;
     for (QueuedAppend member : members) {
+      member.onWritten();
       watch.onAppended(member, timestampMs);
       if (isAnswered(member.requiredAcks(), member.lastBatch().lastOffset())) {
         member.succeed(logAppendTimeMs, partition.visibleStartOffset());

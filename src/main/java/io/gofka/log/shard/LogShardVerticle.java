@@ -67,6 +67,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -484,6 +485,11 @@ public final class LogShardVerticle extends VerticleBase {
     @Override
     public <T> void write(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
       run(writes.executeBlocking(work, UNORDERED), done, failed);
+    }
+
+    @Override
+    public <T> void whenDone(CompletionStage<T> result, Consumer<T> done) {
+      result.thenAccept(value -> own.runOnContext(now -> done.accept(value)));
     }
 
     private <T> void run(Future<T> outcome, Consumer<T> done, Consumer<Throwable> failed) {

@@ -8,9 +8,11 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.AppendResult.RecordError;
+import io.gofka.log.message.ContentCheck;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState.Duplicate;
+import io.gofka.platform.config.SchemaValidation;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordsRefusedException;
@@ -36,6 +38,8 @@ public final class QueuedAppend {
   private int sizeBytes;
   private Optional<ByteBuf> recompressed = Optional.empty();
   private Optional<ShardVerifications.Verification> verification = Optional.empty();
+  private Optional<ContentCheck> contentCheck = Optional.empty();
+  private Optional<ContentCheck.Verdict> contentVerdict = Optional.empty();
   private boolean answered;
 
   /** Retains the records. */
@@ -127,9 +131,61 @@ public final class QueuedAppend {
     recompressed = Optional.of(ours);
   }
 
+  /** If the topic validates, the check doesn't end before {@link #onContentVerdict}. */
+  void maybeBeginContentCheck() {
+    Optional<SchemaValidation> settings = partition.config().validation();
+    if (settings.isPresent()) {
+      contentCheck =
+          request.contentChecks().map(checks -> checks.begin(id(), settings.get(), clientId()));
+    }
+  }
+
+  /** The schema validation that has no verdict yet. */
+  Optional<ContentCheck> contentCheck() {
+    return contentCheck;
+  }
+
+  void onContentVerdict(ContentCheck.Verdict verdict) {
+    contentCheck = Optional.empty();
+    contentVerdict = Optional.of(verdict);
+  }
+
+  /**
+   * Applies the verdict of schema validation, and returns whether it has refused the records. A
+   * repeated batch passes: settings or schemas may have changed since it was stored, and a refusal
+   * would tell its producer that it is not in the log.
+   */
+  boolean maybeRefuseContent(PartitionLog log, AppendGroup group) {
+    if (contentVerdict.flatMap(ContentCheck.Verdict::refusal).isEmpty()
+        || (!group.hasProducerOf(this) && isRepeated(log))) {
+      return false;
+    }
+    RecordsRefusedException refusal = contentVerdict.get().refusal().orElseThrow();
+    contentVerdict.get().onApplied().run();
+    if (refusal.errorCode().retriable()) {
+      refuse(refusal.errorCode(), refusal.getMessage());
+    } else {
+      refuse(refusal);
+    }
+    return true;
+  }
+
+  /** The records have been written to the log. */
+  void onWritten() {
+    contentVerdict.ifPresent(verdict -> verdict.onApplied().run());
+  }
+
+  private boolean isRepeated(PartitionLog log) {
+    try {
+      return log.duplicateOf(firstBatch()).isPresent();
+    } catch (ApiException outOfOrder) {
+      return false; // As in Kafka, invalid records are reported before a wrong sequence number.
+    }
+  }
+
   /** Whether the check has ended. */
   boolean isChecked() {
-    return answered || sizeBytes > 0;
+    return answered || (sizeBytes > 0 && contentCheck.isEmpty());
   }
 
   boolean isAnswered() {

@@ -218,6 +218,9 @@ public final class ShardAppends {
       if (next.isMirrored()) {
         return placeMirrored(next, group, log);
       }
+      if (next.maybeRefuseContent(log, group)) {
+        return true;
+      }
       if (!group.hasProducerOf(next)) {
         Optional<Duplicate> duplicate = next.checkProducers(log);
         if (duplicate.isPresent()) {

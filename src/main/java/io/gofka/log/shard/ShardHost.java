@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
@@ -85,6 +86,13 @@ public interface ShardHost extends Clock {
 
   /** Runs the action after the current turn of the event loop. */
   void soon(Runnable action);
+
+  /**
+   * Passes on a result that may come on any thread. The default suits a host with a single thread.
+   */
+  default <T> void whenDone(CompletionStage<T> result, Consumer<T> done) {
+    result.thenAccept(value -> soon(() -> done.accept(value)));
+  }
 
   /** The state of the log directories has changed. */
   void onDirectories(LogDirState.Changed states);

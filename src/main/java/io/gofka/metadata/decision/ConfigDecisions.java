@@ -196,6 +196,7 @@ public final class ConfigDecisions {
     if (resource.type() == ConfigResource.Type.TOPIC) {
       UUID id = image.topicsByName().get(resource.name()).id();
       records.addAll(tiers.following(image, id, resource.name(), TopicConfig.of(holds, after)));
+      records.addAll(ValidationSettings.following(image, resource.name(), after));
     } else if (resource.type() == ConfigResource.Type.BROKER) {
       TierSettings.checkDefaults(image, holds, resource, after);
     }

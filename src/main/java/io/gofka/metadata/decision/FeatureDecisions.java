@@ -96,13 +96,18 @@ final class FeatureDecisions {
     // Dependencies are checked between the new levels, independent of their order in the request.
     ClusterImage after = ImageUpdate.apply(image, image.metadataOffset(), records).image();
     checkDependencies(after);
-    short release = level(after, Features.GOFKA_VERSION);
+    short release =
+        updates.stream()
+            .filter(update -> update.feature().equals(Features.GOFKA_VERSION))
+            .map(Update::level)
+            .findAny()
+            .orElse(level(image, Features.GOFKA_VERSION));
     if (level(image, Features.GOFKA_VERSION) >= Features.FIRST_GOFKA_VERSION_WITH_MIRRORS
         && release < level(image, Features.GOFKA_VERSION)) {
       throw refused(
           Features.GOFKA_VERSION,
           release,
-          "the cluster may have used mirrors or tiered storage, whose data earlier releases can't read");
+          "the cluster may have used mirrors or tiered storage, whose data earlier releases can't read, or schema validation");
     }
     if (!image.delegationTokens().isEmpty() && release == 0) {
       throw refused(

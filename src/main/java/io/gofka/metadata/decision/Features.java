@@ -3,6 +3,7 @@ package io.gofka.metadata.decision;
 import io.gofka.common.GroupType;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.VersionRange;
+import io.gofka.metadata.record.ImageUpdate;
 import java.util.Collections;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,12 +20,13 @@ public final class Features {
    *
    * <p>0: all that speak a version of the protocol between nodes which this release speaks, too. 1:
    * only those that speak version 4 of it. 2: only those that know mirrors and tiered storage. 3:
-   * only those that mark the bucket and delay its deletions. Levels from 2 on are never lowered.
+   * only those that mark the bucket, delay its deletions, and validate records against schemas.
+   * Levels from 2 on are never lowered.
    *
    * <p>Unlike the other features, it isn't at its highest level in a new cluster, so that its nodes
    * can go back to an earlier release when the other features are lowered.
    */
-  public static final String GOFKA_VERSION = "gofka.version";
+  public static final String GOFKA_VERSION = ImageUpdate.GOFKA_VERSION;
 
   /**
    * Kafka's version of the metadata records. Gofka's records have their own format; the level is
@@ -59,6 +61,7 @@ public final class Features {
 
   static final short FIRST_GOFKA_VERSION_WITH_MIRRORS = 2;
   static final short FIRST_GOFKA_VERSION_WITH_MARKS = 3;
+  static final short FIRST_GOFKA_VERSION_WITH_VALIDATION = 3;
 
   private static final SortedMap<String, VersionRange> SUPPORTED =
       Collections.unmodifiableSortedMap(supportedRanges());
@@ -90,6 +93,11 @@ public final class Features {
   /** The nodes whose release deletes in the bucket at once, without looking for other clusters. */
   public static Set<String> nodesWithoutMarks(ClusterImage image) {
     return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_MARKS);
+  }
+
+  /** Whether all nodes know the settings for schema validation. */
+  public static boolean hasValidation(ClusterImage image) {
+    return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_VALIDATION).isEmpty();
   }
 
   /** The feature that switches a kind of group on. */

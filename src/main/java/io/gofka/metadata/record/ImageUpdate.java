@@ -65,6 +65,9 @@ import org.pcollections.PSortedMap;
  * changed partition only costs a few hundred bytes.
  */
 public final class ImageUpdate {
+  /** The feature that says which releases may run in the cluster. */
+  public static final String GOFKA_VERSION = "gofka.version";
+
   private final long index;
   private final ClusterImage before;
   private final Map<UUID, TopicUpdate> topics = new LinkedHashMap<>();
@@ -185,15 +188,24 @@ public final class ImageUpdate {
       require(ids.nextProducerId() > nextProducerId, record, "producer ids go back");
       nextProducerId = ids.nextProducerId();
     } else if (record instanceof FeatureLevelRecord feature) {
-      featureLevels =
-          feature.level() == 0
-              ? featureLevels.minus(feature.feature())
-              : featureLevels.plus(feature.feature(), feature.level());
+      onFeatureLevel(feature);
     } else if (record instanceof ClusterRecord cluster) {
       require(clusterId.isEmpty(), record, "the cluster has the id " + clusterId);
       clusterId = cluster.clusterId();
     } else {
       applyToSecurity(record);
+    }
+  }
+
+  /**
+   * The topics of a request may each raise gofka.version, in any order; the highest level counts.
+   */
+  private void onFeatureLevel(FeatureLevelRecord set) {
+    if (set.level() == 0) {
+      featureLevels = featureLevels.minus(set.feature());
+    } else if (!set.feature().equals(GOFKA_VERSION)
+        || set.level() > featureLevels.getOrDefault(GOFKA_VERSION, (short) 0)) {
+      featureLevels = featureLevels.plus(set.feature(), set.level());
     }
   }
 

@@ -1,10 +1,13 @@
 package io.gofka.mirror.plan;
 
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.MirrorOwnership;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigError;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.platform.config.ValidationKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,11 +72,23 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
     } else if (!hasBucket && Boolean.parseBoolean(values.get(TIERED))) {
       settings.omitted.add(TIERED + "=" + settings.overrides.remove(TIERED));
     }
+    values.keySet().stream()
+        .filter(name -> ValidationKeys.has(name) && !canValidate(image))
+        .forEach(name -> settings.omitted.add(name + "=" + settings.overrides.remove(name)));
     // Conflicts are reported only when each value by itself is allowed.
     settings.omit(TopicConfigs.KEYS.validate(settings.overrides));
     settings.omit(TopicConfigs.validate(settings.overrides, local.config()));
     KEEP_EVERYTHING.forEach(settings.overrides::putIfAbsent);
     return settings;
+  }
+
+  /** Without the source's schemas, a promoted topic would refuse all its producers. */
+  private static boolean canValidate(ClusterImage image) {
+    return Features.hasValidation(image)
+        && image
+            .topic(TopicImage.SCHEMAS)
+            .flatMap(it -> image.mirrors().topic(it.id()))
+            .isPresent();
   }
 
   /** Without a bucket, only remote.storage.enable is named among the omitted ones. */

@@ -7,6 +7,7 @@ import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.broker.telemetry.ListPushed;
 import io.gofka.broker.telemetry.TelemetryAddresses;
+import io.gofka.broker.validation.ValidationAddresses;
 import io.gofka.common.Clock;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.message.ListOffsetsInUse;
@@ -57,6 +58,7 @@ final class ScrapeShell {
             node(),
             image.compose(this::controller),
             image.compose(this::topics),
+            image.compose(this::validation),
             transactions().map(TransactionMetrics::text),
             groups(),
             lags(),
@@ -86,6 +88,14 @@ final class ScrapeShell {
   private Future<String> topics(ClusterImage image) {
     return askDataLoops(NetworkAddresses.TOPIC_TRAFFIC, new NetworkAddresses.CountTopics())
         .map(loops -> TopicMetrics.text(loops, image));
+  }
+
+  /** Empty on a node that isn't a broker. */
+  private Future<String> validation(ClusterImage image) {
+    return bus.request(
+            ValidationAddresses.VALIDATION_COUNT, new ValidationAddresses.CountFindings())
+        .map(counts -> ValidationMetrics.text(counts, image))
+        .otherwise("");
   }
 
   /** Empty on a node that isn't a broker, or loads groups. */

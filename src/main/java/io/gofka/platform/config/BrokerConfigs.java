@@ -1,6 +1,7 @@
 package io.gofka.platform.config;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +95,12 @@ public final class BrokerConfigs {
     Optional<ConfigKey<?>> absent = UnsupportedKeys.find(name);
     if (absent.isPresent()) {
       return UnsupportedKeys.error(absent.get(), value);
+    }
+    if (ValidationKeys.read(Collections.singletonMap(name, value)).isPresent()) {
+      String reason = "it is a setting of topics; set it for each topic that validates its records";
+      return Optional.of(
+          ConfigError.badName(
+              name, value, reason, "Configuration " + name + " is not accepted: " + reason));
     }
     if (TopicConfigs.KEYS.find(name).isPresent() || RefusedKeys.isIgnored(name)) {
       return Optional.empty(); // Without effect, as in Kafka.

@@ -64,6 +64,11 @@ public final class TopicConfig implements ConfigValues {
     return find(TopicConfigs.INTERNAL_SEGMENT_BYTES).orElse(get(TopicConfigs.SEGMENT_BYTES));
   }
 
+  /** Empty if the topic validates neither keys nor values. */
+  public Optional<SchemaValidation> validation() {
+    return ValidationKeys.read(overrides);
+  }
+
   public boolean tiered() {
     return get(TopicConfigs.REMOTE_STORAGE_ENABLE);
   }

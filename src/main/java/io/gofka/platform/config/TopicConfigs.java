@@ -261,7 +261,9 @@ public final class TopicConfigs {
 
   /** It must follow the declarations. */
   public static final ConfigSet KEYS =
-      new ConfigSet("topic", List.of(TOPIC_KEYS, KeysWithoutEffect.of("topic", Map.of())));
+      new ConfigSet(
+          "topic",
+          List.of(TOPIC_KEYS, ValidationKeys.SECTION, KeysWithoutEffect.of("topic", Map.of())));
 
   private TopicConfigs() {}
 
@@ -287,6 +289,7 @@ public final class TopicConfigs {
               Long.toString(config.get(MIN_COMPACTION_LAG_MS)),
               "at most max.compaction.lag.ms, which is " + config.get(MAX_COMPACTION_LAG_MS)));
     }
+    ValidationKeys.addConflicts(overrides, errors);
     if (config.tiered()) {
       List<String> policy = config.get(CLEANUP_POLICY);
       if (policy.contains("compact")) {

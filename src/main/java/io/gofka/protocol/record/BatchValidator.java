@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class BatchValidator {
   /** Maximum number of invalid records reported to the producer. */
-  static final int MAX_FAULTS = 100;
+  public static final int MAX_FAULTS = 100;
 
   private BatchValidator() {}
 
@@ -154,8 +154,15 @@ public final class BatchValidator {
    */
   public static CheckedRecords checkRecords(RecordBatch batch, RecordRules rules, long nowMs)
       throws RecordsRefusedException {
+    return checkRecords(batch, rules, nowMs, Optional.empty());
+  }
+
+  /** The same with an observer, which so needn't inflate the records again. */
+  public static CheckedRecords checkRecords(
+      RecordBatch batch, RecordRules rules, long nowMs, Optional<RecordContent.Observer> observer)
+      throws RecordsRefusedException {
     try {
-      return checkRecords(batch, RecordBytes.of(batch), rules, nowMs);
+      return checkRecords(batch, RecordBytes.of(batch), rules, nowMs, observer);
     } catch (IOException broken) {
       throw refused(ErrorCode.INVALID_RECORD, broken.getMessage());
     }
@@ -167,11 +174,15 @@ public final class BatchValidator {
    * @return empty when compressed records inflate to more than {@code maxInflatedBytes}
    */
   public static Optional<CheckedRecords> checkRecords(
-      RecordBatch batch, RecordRules rules, long nowMs, long maxInflatedBytes)
+      RecordBatch batch,
+      RecordRules rules,
+      long nowMs,
+      long maxInflatedBytes,
+      Optional<RecordContent.Observer> observer)
       throws RecordsRefusedException {
     try {
       RecordBytes bytes = RecordBytes.of(batch, maxInflatedBytes);
-      return Optional.of(checkRecords(batch, bytes, rules, nowMs));
+      return Optional.of(checkRecords(batch, bytes, rules, nowMs, observer));
     } catch (InflateLimitException tooLarge) {
       return Optional.empty();
     } catch (IOException broken) {
@@ -180,14 +191,18 @@ public final class BatchValidator {
   }
 
   private static CheckedRecords checkRecords(
-      RecordBatch batch, RecordBytes bytes, RecordRules rules, long nowMs)
+      RecordBatch batch,
+      RecordBytes bytes,
+      RecordRules rules,
+      long nowMs,
+      Optional<RecordContent.Observer> observer)
       throws RecordsRefusedException, InflateLimitException {
     var faults = new Faults();
     boolean createTime = rules.timestampType() == TimestampType.CREATE_TIME;
     boolean inOrder = true;
     long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
     try (RecordReader reader = new RecordReader(batch, bytes)) {
-      while (!faults.areEnough() && advance(reader)) {
+      while (!faults.areEnough() && advance(reader, observer)) {
         long timestampMs = reader.timestampMs();
         maxTimestampMs = Math.max(maxTimestampMs, timestampMs);
         inOrder &= reader.offsetDelta() == reader.index();
@@ -206,10 +221,15 @@ public final class BatchValidator {
     return new CheckedRecords(maxTimestampMs, inOrder);
   }
 
-  private static boolean advance(RecordReader reader)
+  private static boolean advance(RecordReader reader, Optional<RecordContent.Observer> observer)
       throws RecordsRefusedException, InflateLimitException {
     try {
-      return reader.advance();
+      boolean found = reader.advance();
+      if (found && observer.isPresent()) {
+        reader.fill(observer.get().content());
+        observer.get().onRecord();
+      }
+      return found;
     } catch (InflateLimitException tooLarge) {
       throw tooLarge;
     } catch (IOException broken) {

@@ -109,19 +109,64 @@ public final class RecordReader implements AutoCloseable {
     if (unread == Part.VALUE) {
       skip(readLength());
     }
+    for (int left = readHeaderCount(); left > 0; left--) {
+      skip(readNameLength());
+      skip(readLength());
+    }
+    checkEnd();
+  }
+
+  /** Reads the current record; can be called once for each. */
+  public void readInto(RecordContent content) {
+    requireUnread();
+    try {
+      fill(content);
+    } catch (IOException broken) {
+      throw invalid("record " + index + " of " + count + ": " + broken.getMessage());
+    }
+  }
+
+  /** The same as {@link #readInto}, with the exception of {@link #advance}. */
+  void fill(RecordContent content) throws IOException {
+    RecordContent.Part key = content.key();
+    RecordContent.Part value = content.value();
+    key.data().read(bytes, keyLength);
+    value.data().read(bytes, readLength());
+    key.header().clear();
+    value.header().clear();
+    for (int left = readHeaderCount(); left > 0; left--) {
+      int nameLength = readNameLength();
+      RecordContent.Part part = nameLength == key.nameLength() ? key : value;
+      if (nameLength != part.nameLength()) {
+        skip(nameLength);
+        skip(readLength());
+      } else if (part.readName(bytes)) {
+        part.header().read(bytes, readLength());
+      } else {
+        skip(readLength());
+      }
+    }
+    checkEnd();
+  }
+
+  private int readHeaderCount() throws IOException {
     unread = Part.END;
     int headers = bytes.readVarint();
     if (headers < 0) {
       throw new IOException("it can't have " + headers + " headers");
     }
-    for (int i = 0; i < headers; i++) {
-      int nameLength = readLength();
-      if (nameLength < 0) {
-        throw new IOException("a header has no name");
-      }
-      skip(nameLength);
-      skip(readLength());
+    return headers;
+  }
+
+  private int readNameLength() throws IOException {
+    int length = readLength();
+    if (length < 0) {
+      throw new IOException("a header has no name");
     }
+    return length;
+  }
+
+  private void checkEnd() throws IOException {
     if (bytes.position() != endPosition) {
       throw new IOException(
           "it is " + (bytes.position() - endPosition) + " bytes longer than its length says");

@@ -122,4 +122,9 @@ public final class AvroSchema implements ParsedSchema {
     }
     return JsonToAvro.convert(schema, JsonText.record(json));
   }
+
+  @Override
+  public void check(byte[] bytes, int payloadOffset) {
+    AvroChecker.check(schema, bytes, payloadOffset);
+  }
 }

@@ -90,10 +90,19 @@ public final class JsonSchema implements ParsedSchema {
       throw new IllegalArgumentException(
           "Only a Protobuf schema has messages to choose from, and this one is a JSON Schema.");
     }
-    JsonNode value = JsonText.record(json);
+    validate(JsonText.record(json), json.length);
+    return JsonText.compact(json, 0);
+  }
+
+  @Override
+  public void check(byte[] record, int payloadOffset) {
+    validate(PlainJson.read(record, payloadOffset), record.length);
+  }
+
+  private void validate(JsonNode value, int textBytes) {
     Optional<String> misfit =
         Effort.bounded(
-            bytes + json.length,
+            bytes + textBytes,
             () -> misfit(documents.root, value),
             () ->
                 Optional.of(
@@ -101,7 +110,6 @@ public final class JsonSchema implements ParsedSchema {
     if (misfit.isPresent()) {
       throw new IllegalArgumentException(misfit.get());
     }
-    return JsonText.compact(json, 0);
   }
 
   /**

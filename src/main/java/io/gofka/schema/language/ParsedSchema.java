@@ -96,4 +96,18 @@ public interface ParsedSchema {
    * @throws IllegalArgumentException that names the field that doesn't fit
    */
   byte[] fromJson(byte[] json, Optional<String> message);
+
+  /**
+   * Checks a payload strictly, in bounded time and memory.
+   *
+   * @throws IllegalArgumentException that names the field that doesn't fit
+   */
+  default void check(byte[] bytes, int payloadOffset) {
+    toJson(bytes, payloadOffset);
+  }
+
+  /** Whether a serializer may name the subject of this schema after this record type. */
+  default boolean hasRecordName(String fullName) {
+    return name().equals(Optional.of(fullName));
+  }
 }

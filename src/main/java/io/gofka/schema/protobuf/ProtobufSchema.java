@@ -34,6 +34,7 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   private final Symbols symbols = Symbols.withConfluentOptions();
+  private final ProtobufChecker checker = new ProtobufChecker(symbols);
   private final FileDescriptor file;
   private final String canonical;
   private final MapForm form = entry -> !symbols.foldedEntries.contains(entry.getFullName());
@@ -238,5 +239,18 @@ public final class ProtobufSchema implements ParsedSchema {
                         ? "The schema has no message."
                         : "The schema has no message \"%s\". It has %s."
                             .formatted(name, Symbols.some(all, Descriptor::getFullName))));
+  }
+
+  @Override
+  public void check(byte[] bytes, int payloadOffset) {
+    checker.check(indexes.candidates(bytes, payloadOffset), bytes);
+  }
+
+  @Override
+  public boolean hasRecordName(String fullName) {
+    return symbols
+        .find(fullName, Descriptor.class)
+        .filter(type -> type.getFile().getName().equals(FILE_NAME))
+        .isPresent();
   }
 }

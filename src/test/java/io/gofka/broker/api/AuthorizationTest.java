@@ -29,7 +29,10 @@ import org.junit.jupiter.api.TestFactory;
 class AuthorizationTest extends GroupBroker {
   private ApiRegistry apis(RefusingAuthorizer authorizer) {
     return BrokerApis.create(
-        broker.context.withAuthorizer(authorizer), 1, LogDirs.of(directory.toString()));
+        broker.context.withAuthorizer(authorizer),
+        1,
+        LogDirs.of(directory.toString()),
+        new NoValidation());
   }
 
   // ---- every API, by the table

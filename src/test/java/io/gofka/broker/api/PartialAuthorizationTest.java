@@ -51,7 +51,14 @@ class PartialAuthorizationTest extends GroupBroker {
   private void assertAnswer(
       String refused, ApiKey key, int version, String request, String response, String... aside)
       throws Exception {
-    assertAnswer(BrokerApis::create, refused, key, version, request, response, aside);
+    assertAnswer(
+        (broker, loops, dirs) -> BrokerApis.create(broker, loops, dirs, new NoValidation()),
+        refused,
+        key,
+        version,
+        request,
+        response,
+        aside);
   }
 
   private interface Apis {

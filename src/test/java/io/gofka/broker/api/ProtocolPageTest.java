@@ -72,6 +72,6 @@ class ProtocolPageTest {
 
   private ApiRegistry brokers() {
     LogDirs directories = new LogDirs(List.of(), new TreeMap<>());
-    return BrokerApis.create(context, 1, directories);
+    return BrokerApis.create(context, 1, directories, new NoValidation());
   }
 }

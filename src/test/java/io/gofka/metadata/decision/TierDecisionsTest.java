@@ -154,6 +154,15 @@ class TierDecisionsTest {
   }
 
   @Test
+  void releaseWithTiersButWithoutValidationIsNamed() {
+    register(2, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2)));
+    assertEquals(ErrorCode.UNSUPPORTED_VERSION, create("t", "gofka.key.schema.validation=id"));
+    assertEquals(
+        ErrorCode.UNSUPPORTED_VERSION, set("local", "confluent.value.schema.validation=true"));
+    assertTrue(message.endsWith(": n2"), message);
+  }
+
+  @Test
   void brokerWithoutABucketCannotJoinWhileThereAreTieredTopics() {
     create("t", ON);
     var broker = new RegisterBroker("n3", OptionalInt.empty(), List.of(), Optional.empty());

@@ -132,6 +132,16 @@ class MirrorPlanTest {
   }
 
   @Test
+  void validationIsCopiedOnlyWithTheSchemas() {
+    String setting = "confluent.value.schema.validation";
+    both.mirrored("t", 1, setting + "=true");
+    assertTrue(both.plan().problems().get(0).message().contains(setting));
+    both.mirrored("_schemas", 1);
+    both.carryOut(both.plan());
+    assertEquals("true", both.overrides("t").get(setting));
+  }
+
+  @Test
   void tieringIsCopiedWithABucketAndNeverSwitchedOff() {
     var features = BrokerBucket.addedTo(Features.supported(), "archive");
     both.apply(Images.broker(1, features), Images.broker(2, features));

@@ -7,17 +7,22 @@ import io.gofka.broker.network.LatencyAmounts;
 import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.broker.telemetry.ListPushed;
+import io.gofka.broker.validation.ValidationCounts;
 import io.gofka.docs.MarkdownTable;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.raft.QuorumState.Role;
+import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.platform.quota.MeasureQuotas;
 import io.gofka.platform.quota.QuotaKind;
+import io.gofka.protocol.message.TopicRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +49,7 @@ class MonitoringPageTest {
                     new JvmMetrics(1, 1, 1, 1, 1, List.of(new JvmMetrics.Pauses("Copy", 1, 1))))
                 + ControllerMetricsTest.text(Role.LEADER)
                 + TopicMetricsTest.example()
+                + validation()
                 + TransactionMetricsTest.EXAMPLE.text()
                 + GroupMetricsTest.EXAMPLE.text()
                 + LagMetricsTest.EXAMPLE
@@ -73,5 +79,12 @@ class MonitoringPageTest {
         : List.of(sample.substring(sample.indexOf('{') + 1, end).split(",", -1)).stream()
             .map(label -> label.substring(0, label.indexOf('=')))
             .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private static String validation() {
+    TopicRecord topic = new TopicRecord().topicId(new UUID(1, 1)).name("t");
+    return ValidationMetrics.text(
+        Map.of(topic.topicId(), ValidationCounts.OfTopic.NOTHING),
+        ImageUpdate.apply(ClusterImage.EMPTY, 1, List.of(topic)).image());
   }
 }

@@ -15,10 +15,26 @@ final class KafkaKeys {
   /** Kafka passes them to its authorizer without defining them. */
   static final Set<String> OF_AUTHORIZER = Set.of("super.users", "allow.everyone.if.no.acl.found");
 
-  /** Gofka's own, and those for dead letters (KIP-1191), which Kafka 4.3 doesn't have. */
+  /**
+   * Gofka's own, other vendors' names for schema validation, and those for dead letters (KIP-1191),
+   * which Kafka 4.3 doesn't have.
+   */
   static final Set<String> ONLY_OURS =
       Set.of(
           "gofka.durability",
+          "gofka.schema.validation.mode",
+          "gofka.key.schema.validation",
+          "confluent.key.schema.validation",
+          "redpanda.key.schema.id.validation",
+          "gofka.key.subject.name.strategy",
+          "confluent.key.subject.name.strategy",
+          "redpanda.key.subject.name.strategy",
+          "gofka.value.schema.validation",
+          "confluent.value.schema.validation",
+          "redpanda.value.schema.id.validation",
+          "gofka.value.subject.name.strategy",
+          "confluent.value.subject.name.strategy",
+          "redpanda.value.subject.name.strategy",
           "gofka.remote.upload.ms",
           "gofka.remote.bucket",
           "gofka.remote.region",

@@ -6,6 +6,7 @@ import io.gofka.common.tls.TlsSettings;
 import io.gofka.support.InCi;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ class SettingsInUseTest {
 
   @Test
   void settingsOfTopicsAndGroupsAreReadOrHaveNoEffect() {
-    assertEquals(List.of(), idle(TopicConfigs.KEYS.keys(), key -> false));
+    assertEquals(List.of(), idle(TopicConfigs.KEYS.keys(), SettingsInUseTest::changesValidation));
     assertEquals(List.of(), idle(GroupConfigs.KEYS.keys(), key -> false));
   }
 
@@ -82,5 +83,14 @@ class SettingsInUseTest {
                 Stream.of("min.", "max.")
                     .flatMap(which -> GroupConfigs.bound(which, key.name()).stream()))
         .anyMatch(limit -> limit.name().equals(brokerKey.name()));
+  }
+
+  /** These settings have no constants, so their effect is tried out. */
+  private static boolean changesValidation(ConfigKey<?> key) {
+    String other =
+        "gofka." + (key.name().contains(".key.") ? "value" : "key") + ".schema.validation";
+    return Stream.of("id", "true", "count", "RecordNameStrategy")
+        .map(value -> ValidationKeys.read(Map.of(other, "id", key.name(), value)))
+        .anyMatch(changed -> !changed.equals(ValidationKeys.read(Map.of(other, "id"))));
   }
 }

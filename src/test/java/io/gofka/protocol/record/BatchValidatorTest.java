@@ -304,10 +304,12 @@ class BatchValidatorTest {
     ByteBuf bomb =
         builder().compression(Compression.of(codec)).add(NOW, bytes(1), bytes(4 << 20)).build();
     RecordBatch batch = new RecordBatch(bomb, 0);
-    assertEquals(Optional.empty(), BatchValidator.checkRecords(batch, PLAIN, NOW, 1 << 20));
+    assertEquals(
+        Optional.empty(),
+        BatchValidator.checkRecords(batch, PLAIN, NOW, 1 << 20, Optional.empty()));
     assertEquals(
         Optional.of(new CheckedRecords(NOW, true)),
-        BatchValidator.checkRecords(batch, PLAIN, NOW, 5 << 20));
+        BatchValidator.checkRecords(batch, PLAIN, NOW, 5 << 20, Optional.empty()));
     bomb.release();
   }
 

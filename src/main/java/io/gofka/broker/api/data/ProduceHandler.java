@@ -19,6 +19,7 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendRecords.Transaction;
 import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.ContentCheck;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.metadata.decision.Features;
@@ -70,6 +71,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
   static final long EARLY_KEPT_MS = 5_000;
 
   private final BrokerContext broker;
+  private final Optional<ContentCheck.Factory> contentChecks;
 
   /**
    * Batches that came before this broker knew their partition, and so never reached its shard.
@@ -84,11 +86,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     }
   }
 
-  public ProduceHandler(BrokerContext broker) {
-    this(broker, Clock.SYSTEM::nowMs);
+  public ProduceHandler(BrokerContext broker, ContentCheck.Factory contentChecks) {
+    this(broker, contentChecks, Clock.SYSTEM::nowMs);
   }
 
-  ProduceHandler(BrokerContext broker, LongSupplier clockMs) {
+  ProduceHandler(BrokerContext broker, ContentCheck.Factory contentChecks, LongSupplier clockMs) {
+    this.contentChecks = Optional.of(contentChecks);
     this.broker = broker;
     this.early = new RefusedSequences<>(EARLY_HEAP_BYTES, EARLY_KEPT_MS, clockMs);
   }
@@ -162,7 +165,13 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             PartitionAppend::partition,
             some ->
                 new AppendRecords(
-                    some, Origin.CLIENT, acks, timeoutMs, context.clientId(), transaction),
+                    some,
+                    Origin.CLIENT,
+                    acks,
+                    timeoutMs,
+                    context.clientId(),
+                    transaction,
+                    contentChecks),
             (append, error) ->
                 AppendResult.refused(append.partition(), error.errorCode(), error.getMessage(), -1))
         .ask(appends)

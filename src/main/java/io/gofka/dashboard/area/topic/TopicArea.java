@@ -5,6 +5,7 @@ import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Permission;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
@@ -56,7 +57,18 @@ public final class TopicArea implements Area {
                         standards,
                         query.requiredText("topic"),
                         PartitionOrder.of(query),
-                        query.caller()))));
+                        query.caller()))),
+        ViewType.shared(
+                "validation",
+                Permission.onTopic(Operation.READ),
+                ViewType.SLOW_MS,
+                this::lastReasons)
+            .withRecords());
+  }
+
+  private View lastReasons(Query query) {
+    String topic = query.requiredText("topic");
+    return () -> RecordJson.of(ValidatedTopic.LastReasons.of(context.cluster(), topic));
   }
 
   private Function<Query, View> withStandards(Function<Query, View> opener) {
@@ -80,7 +92,9 @@ public final class TopicArea implements Area {
   @Override
   public List<ReportSource<?>> sources() {
     return Stream.concat(
-            Stream.of(new MirrorSource(context.bus(), context.cluster())),
+            Stream.of(
+                new MirrorSource(context.bus(), context.cluster()),
+                ValidatedTopic.source(context.bus())),
             new TierSources(context.bus(), context.cluster()).all().stream())
         .toList();
   }

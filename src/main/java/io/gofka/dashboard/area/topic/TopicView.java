@@ -29,9 +29,9 @@ import java.util.TreeSet;
  * busiest: {partition, times}, keptMs, byKey, minInSync, brokers: [id], order: [partition], rows:
  * {partition: {leader, replicas, inSync, moving, start, end, size, rate, localStart, lastUploaded,
  * bucketBytes}}, writers: {client: rate}, readers: {group: {records, seconds}}, mirror, tiered,
- * restore}}. Figures that no leader has reported yet are missing. {@code nodes} has the names of
- * the brokers by id, if the caller may open their pages. Of a topic that doesn't exist there is
- * only its {@code name}.
+ * restore, validation}}. Figures that no leader has reported yet are missing. {@code nodes} has the
+ * names of the brokers by id, if the caller may open their pages. Of a topic that doesn't exist
+ * there is only its {@code name}.
  */
 final class TopicView implements View {
   private static final int MAX_BROKER_COLUMNS = 6;
@@ -90,6 +90,10 @@ final class TopicView implements View {
           .put("keptMs", config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1)
           .put("byKey", config.compacts())
           .put("minInSync", config.get(TopicConfigs.MIN_INSYNC_REPLICAS));
+      config
+          .validation()
+          .map(settings -> ValidatedTopic.of(cluster, topic, settings))
+          .ifPresent(it -> state.put("validation", RecordJson.of(it)));
     }
     sums.mirrored().ifPresent(it -> state.put("mirror", it.shown(caller)));
     if (sums.known() > 0) {

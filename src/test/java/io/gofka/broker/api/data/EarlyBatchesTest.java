@@ -3,6 +3,7 @@ package io.gofka.broker.api.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.broker.api.AdminBroker;
+import io.gofka.broker.api.NoValidation;
 import io.gofka.broker.api.topic.CreateTopicsHandler;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Payload;
@@ -33,7 +34,7 @@ class EarlyBatchesTest {
   @BeforeEach
   void start() throws Exception {
     broker = new AdminBroker(directory, Map.of());
-    handler = new ProduceHandler(broker.context, () -> nowMs);
+    handler = new ProduceHandler(broker.context, new NoValidation(), () -> nowMs);
   }
 
   @AfterEach

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.api.BrokerApis;
+import io.gofka.broker.api.NoValidation;
 import io.gofka.broker.api.group.GroupBroker;
 import io.gofka.broker.api.topic.CreateTopicsHandler;
 import io.gofka.broker.api.topic.DeleteTopicsHandler;
@@ -91,7 +92,12 @@ class RecordTransferTest extends GroupBroker {
       data.partitionData().add(new PartitionProduceData().index(i % 2).records(Payload.of(batch)));
       ProduceRequest request = new ProduceRequest().acks((short) 1).timeoutMs(Hang.LIMIT_MS);
       request.topicData().add(data);
-      ProduceResponse response = ask(ProduceHandler::new, request, 9, ProduceResponse::read);
+      ProduceResponse response =
+          ask(
+              context -> new ProduceHandler(context, new NoValidation()),
+              request,
+              9,
+              ProduceResponse::read);
       assertEquals(NONE, response.responses().get(0).partitionResponses().get(0).errorCode());
     }
   }
@@ -112,7 +118,8 @@ class RecordTransferTest extends GroupBroker {
             settings,
             new ConnectionGate(broker.context.vertx().getOrCreateContext()),
             RequestQuota.UNLIMITED,
-            BrokerApis.create(broker.context, 1, LogDirs.of(directory.toString())),
+            BrokerApis.create(
+                broker.context, 1, LogDirs.of(directory.toString()), new NoValidation()),
             new LoopTraffic(),
             1);
     TestLoop.await(broker.context.vertx().deployVerticle(server));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.broker.api.AdminBroker;
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.NoValidation;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ErrorCode;
@@ -197,7 +198,7 @@ class ReplicatedPartitionsTest {
                 .index(0)
                 .records(Payload.of(Unpooled.buffer().writeZero(70))));
     request.topicData().add(topic);
-    return (ProduceResponse) ask(new ProduceHandler(broker), request, version);
+    return (ProduceResponse) ask(new ProduceHandler(broker, new NoValidation()), request, version);
   }
 
   private static PartitionProduceResponse only(ProduceResponse response) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gofka.broker.api.AdminBroker;
+import io.gofka.broker.api.NoValidation;
 import io.gofka.broker.api.topic.CreateTopicsHandler;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Payload;
@@ -77,7 +78,11 @@ class ZstdVersionsTest {
     ProduceRequest request = new ProduceRequest().acks((short) 1).timeoutMs(1000);
     request.topicData().add(topic);
     return broker
-        .ask(new ProduceHandler(broker.context), request, version, ProduceResponse::read)
+        .ask(
+            new ProduceHandler(broker.context, new NoValidation()),
+            request,
+            version,
+            ProduceResponse::read)
         .responses()
         .get(0)
         .partitionResponses()

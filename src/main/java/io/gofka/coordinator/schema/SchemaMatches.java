@@ -1,0 +1,44 @@
+package io.gofka.coordinator.schema;
+
+import io.gofka.coordinator.schema.SchemaQuery.Match;
+import io.gofka.schema.SchemaId;
+import io.gofka.schema.Version;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Answers many {@link SchemaQuery}s in a single call of the registry. */
+record SchemaMatches(Subjects subjects) {
+  Map<SchemaQuery, Match> of(Set<SchemaQuery> queries) {
+    Map<SchemaQuery, Match> matches = new HashMap<>();
+    for (SchemaQuery query : queries) {
+      List<Version> found = versions(query).toList();
+      if (!found.isEmpty()) {
+        Set<String> names =
+            found.stream().map(Version::subject).collect(Collectors.toUnmodifiableSet());
+        matches.put(query, new Match(found.get(0).id(), found.get(0).schema().type(), names));
+      }
+    }
+    return matches;
+  }
+
+  private Stream<Version> versions(SchemaQuery query) {
+    if (query instanceof SchemaQuery.InSubject asked) {
+      return uses(asked.id()).filter(use -> use.subject().equals(asked.subject()));
+    }
+    return query instanceof SchemaQuery.Latest asked
+        ? subjects.latest(asked.subject(), false).stream()
+        : uses(((SchemaQuery.Anywhere) query).id());
+  }
+
+  private Stream<Version> uses(SchemaId named) {
+    List<Integer> ids =
+        named instanceof SchemaId.Guid guid
+            ? subjects.idsOf(guid.guid())
+            : List.of(((SchemaId.Id) named).id());
+    return ids.stream().filter(id -> subjects.schema(id).isPresent()).flatMap(subjects::uses);
+  }
+}

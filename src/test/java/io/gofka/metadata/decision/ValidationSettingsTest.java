@@ -1,0 +1,52 @@
+package io.gofka.metadata.decision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gofka.common.ApiException;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfigs;
+import java.util.ArrayList;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ValidationSettingsTest {
+  private static final String LEVEL = "gofka.value.schema.validation";
+
+  @ParameterizedTest
+  @CsvSource({
+    "none, confluent.value.schema.validation, true, 1",
+    "id, redpanda.value.schema.id.validation, false, 1",
+    "json, confluent.value.schema.validation, true, 1",
+    "json, gofka.value.subject.name.strategy, RecordNameStrategy, 1",
+    "id, confluent.value.subject.name.strategy, shop.OwnStrategy, 1",
+    "payload, confluent.value.schema.validation, true, 0",
+    "json, confluent.value.schema.validation, false, 0"
+  })
+  void settingsMustAgree(String level, String other, String value, int errors) {
+    assertEquals(
+        errors,
+        TopicConfigs.validate(Map.of(LEVEL, level, other, value), BrokerConfig.DEFAULTS).size());
+  }
+
+  @Test
+  void topicOfTheRegistryCannotValidate() {
+    assertThrows(
+        ApiException.class,
+        () -> ValidationSettings.following(ClusterImage.EMPTY, "_schemas", Map.of(LEVEL, "id")));
+  }
+
+  @Test
+  void tieredTopicInTheSameRequestDoesNotLowerTheVersion() {
+    var records =
+        new ArrayList<>(ValidationSettings.following(ClusterImage.EMPTY, "t", Map.of(LEVEL, "id")));
+    records.addAll(FeatureDecisions.allowing(ClusterImage.EMPTY, "tiered storage"));
+    assertEquals(
+        Map.of(Features.GOFKA_VERSION, (short) 3),
+        ImageUpdate.apply(ClusterImage.EMPTY, 1, records).image().featureLevels());
+  }
+}

@@ -7,6 +7,7 @@ import io.gofka.schema.Version;
 import io.gofka.schema.Warning;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaSource;
+import io.gofka.schema.protobuf.ProtobufSchema;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -72,7 +73,11 @@ final class Review {
 
   private void check(Version version, Sources sources) {
     try {
-      sources.parse(version.schema());
+      if (sources.parse(version.schema()) instanceof ProtobufSchema file && file.isLegacy()) {
+        add(
+            version,
+            "has a nested message behind a map, as release 0.2.0 stored it. Consumers may misread records whose own type is that message. Declare nested messages before maps, and register that version.");
+      }
     } catch (RegistryException invalid) {
       String why = invalid.getMessage();
       add(

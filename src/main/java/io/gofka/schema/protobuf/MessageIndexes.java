@@ -47,10 +47,14 @@ public final class MessageIndexes {
   private final Symbols symbols;
   private final MapForm form;
 
-  MessageIndexes(FileDescriptor file, Symbols symbols, MapForm form) {
+  /** Whether written-out entries in the text come from a client that counts them. */
+  private final boolean trustsEntries;
+
+  MessageIndexes(FileDescriptor file, Symbols symbols, MapForm form, boolean trustsEntries) {
     this.file = file;
     this.symbols = symbols;
     this.form = form;
+    this.trustsEntries = trustsEntries;
   }
 
   /** Whether clients disagree about the indexes of this message. */
@@ -115,9 +119,9 @@ public final class MessageIndexes {
             .filter(found -> MessageToJson.knowsAllFields(symbols, found.type(), found.in(bytes)))
             .toList();
     List<Found> left = fitting.isEmpty() ? all : fitting;
-    // A text with written-out entries comes from a client that counts them.
     Descriptor byText = all.get(0).type();
-    return left.contains(all.get(0))
+    return trustsEntries
+            && left.contains(all.get(0))
             && isBehindMap(byText)
             && Arrays.equals(of(byText), countingEntries(byText))
         ? all.subList(0, 1)

@@ -21,6 +21,9 @@ public final class ProtobufSchema implements ParsedSchema {
   /** A registry knows no name of the file, but its serialized form needs one. */
   private static final String FILE_NAME = "default";
 
+  /** In an entry that Confluent's registry has written out for a descriptor with all JSON names. */
+  private static final String NAMED_KEY = "key = 1 [json_name = \"key\"]";
+
   /** What the given text tells about who wrote it. */
   private enum Origin {
     /** The canonical text. */
@@ -63,7 +66,8 @@ public final class ProtobufSchema implements ParsedSchema {
     // The canonical text is what gets stored, so it must be readable, and it alone counts.
     SchemaLimits.check("Its canonical text", canonical);
     file = canonical.equals(source.text()) ? given : read(FILE_NAME, canonical, imports);
-    indexes = new MessageIndexes(fileOfRecords(), symbols, form);
+    indexes =
+        new MessageIndexes(fileOfRecords(), symbols, form, !source.text().contains(NAMED_KEY));
     if (canonical.equals(source.text())) {
       origin = Origin.GOFKA;
     } else if (ProtoPrinter.inLegacyLayout(canonical).equals(source.text())) {
@@ -173,7 +177,7 @@ public final class ProtobufSchema implements ParsedSchema {
           : Match.EQUIVALENT;
     }
     return other.isLegacy()
-            || origin == Origin.FULL_DESCRIPTOR
+            || (origin == Origin.FULL_DESCRIPTOR && !isOurLayout)
             || normalization == Normalization.CONFIGURED
         ? Match.TOLERATED
         : Match.OTHER_INDEXES;

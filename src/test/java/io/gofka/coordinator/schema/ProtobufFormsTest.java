@@ -139,4 +139,21 @@ class ProtobufFormsTest {
     assertEquals(7, lookup(OrderFile.fromNodeJs()));
     assertEquals(7, lookup(OrderFile.fromPython()));
   }
+
+  @Test
+  void nodeJsDoesNotGetTheIdOfJavasForm() {
+    register(FROM_JAVA);
+
+    assertEquals(2, register(OrderFile.fromNodeJs()).id());
+  }
+
+  @Test
+  void warningsNameOnlyTheVersionsThatMayHaveBeenFolded() {
+    storeWithId7(WITH_MAP);
+    topic.register("b", schema(WITH_MAP.replace("shop", "other")));
+
+    var warnings = new Review(topic.loaded, Languages::parse).step(topic.loaded).orElseThrow();
+    assertEquals(1, warnings.size());
+    assertTrue(warnings.get(0).line().contains("(id 7) has a nested message behind a map"));
+  }
 }

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.schema.language.AmbiguousMessageException;
 import io.gofka.schema.language.SchemaSource;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -101,5 +102,13 @@ class MessageIndexesTest {
 
     assertEquals(FIRST, indexesOf(schema, "Order.Paid"));
     assertEquals("{'tags':{}} shop.Order", read(schema, "00"));
+  }
+
+  @Test
+  void entriesThatConfluentWroteOutForNodeJsDoNotDecide() {
+    ProtobufSchema schema =
+        parse(OrderFile.FROM_JAVA.replace("key = 1", "key = 1 [json_name = \"key\"]"));
+
+    assertThrows(AmbiguousMessageException.class, () -> read(schema, SECOND + LATE));
   }
 }

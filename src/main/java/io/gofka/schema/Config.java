@@ -28,7 +28,7 @@ public record Config(
         || switch (field) {
           case "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet" ->
               value instanceof JsonObject;
-          case "compatibilityGroup" -> value instanceof String;
+          case "alias", "compatibilityGroup" -> value instanceof String;
           case "compatibilityPolicy" -> value.equals("STRICT");
           case "validateNewSchemas" -> value instanceof Boolean;
           case "validateFields", "validateRules" -> value.equals(false);

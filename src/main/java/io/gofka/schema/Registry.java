@@ -24,6 +24,14 @@ public interface Registry {
   /** Of all subjects with a prefix, in the order of subjects and versions. */
   Future<List<Version>> all(String prefix, boolean deleted, boolean latestOnly);
 
+  /**
+   * The subject to use in other calls for a name that may be an alias. A remote registry resolves
+   * aliases in each call, so it answers with the name.
+   */
+  default Future<String> resolveAlias(String name) {
+    return Future.succeededFuture(name);
+  }
+
   Future<Schema> schema(int id);
 
   default Future<Schema> schema(UUID guid) {

@@ -7,11 +7,13 @@ import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.inspect.JsonPrinter;
 import io.gofka.client.inspect.TimeText;
 import io.gofka.client.value.SchemaIdHeader;
+import io.gofka.schema.Envelope;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,12 +148,23 @@ record JsonLines(
       JsonSource about = json.getOrDefault(name + "Schema", JsonSource.NULL);
       JsonSource message =
           about.isObject() ? fields(about, SCHEMA_FIELDS, "").get("message") : null;
-      return schemas.encode(
-          name,
-          readable.json(),
-          message == null ? Optional.empty() : Optional.of(message.text()),
-          data(json, name, format),
-          headers);
+      byte[] stored = data(json, name, format);
+      Optional<Envelope> envelope = Envelope.of(stored, SchemaIdHeader.of(name).valueIn(headers));
+      byte[] encoded =
+          schemas.encode(
+              name,
+              readable.json(),
+              message == null ? Optional.empty() : Optional.of(message.text()),
+              stored,
+              headers);
+      boolean mayBeEdited =
+          envelope.isEmpty() || (envelope.get().inHeader() && DataFormat.isText(stored));
+      if (json.containsKey(name) && mayBeEdited && !Arrays.equals(stored, encoded)) {
+        warnings.accept(
+            "%1$sJson is sent, and %1$s is not; to send %1$s, remove %1$sJson and %1$sSchema"
+                .formatted(name));
+      }
+      return encoded;
     }
     if (readable != null && !json.containsKey(name)) {
       throw new BadLineException(

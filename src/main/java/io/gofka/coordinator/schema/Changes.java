@@ -146,6 +146,10 @@ final class Changes {
   Decision<Void> setConfig(Optional<String> subject, Config change) {
     subject.ifPresent(Changes::checkName);
     checkWritable(subject);
+    Optional<String> obstacle = new Aliases(subjects).obstacle(subject, change);
+    if (obstacle.isPresent()) {
+      throw refusal(NOT_PERMITTED, "The alias can't be set: %s.", obstacle.get());
+    }
     Config config =
         subjects.config(subject).map(set -> Queries.changed(set, change)).orElse(change);
     int otherBytes = config.others().orElse("").getBytes(UTF_8).length;

@@ -89,6 +89,11 @@ public final class NodeRegistry implements Registry {
   }
 
   @Override
+  public Future<String> resolveAlias(String name) {
+    return decide(topic -> Decision.unchanged(new Aliases(topic.subjects()).resolve(name)));
+  }
+
+  @Override
   public Future<Schema> schema(int id) {
     Optional<Schema> loaded = verticle.loadedSchema(id);
     if (loaded.isEmpty()) {

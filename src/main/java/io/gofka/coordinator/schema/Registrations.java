@@ -114,7 +114,7 @@ final class Registrations {
     Changes.checkName(subject);
     List<Version> live = subjects.versions(subject, false);
     boolean onlyLatest = version.orElse(0) == Version.LATEST && id.isEmpty();
-    OptionalInt wanted = version.stream().filter(number -> number != Version.LATEST).findFirst();
+    OptionalInt wanted = explicit(version);
     Optional<Version> same =
         registered(
             (onlyLatest ? last(live) : live)
@@ -122,9 +122,39 @@ final class Registrations {
                     .filter(each -> id.orElse(each.id()) == each.id())
                     .filter(each -> wanted.orElse(each.version()) == each.version())
                     .toList());
-    if (same.isPresent()) {
+    if (same.isEmpty()) {
+      return add(live, id, version);
+    }
+    try {
+      return isLatestWithoutConfig(same.get(), live)
+          ? add(live, id, version)
+          : Decision.unchanged(same.get());
+    } catch (RegistryException refused) {
+      // A config must not stop the producers of a schema that is registered.
       return Decision.unchanged(same.get());
     }
+  }
+
+  /**
+   * The latest schema gets a new version if it lacks the config's defaults and overrides. An older
+   * schema gets none, because it would become the latest.
+   */
+  private boolean isLatestWithoutConfig(Version known, List<Version> live) {
+    return policy.changesContracts()
+        && queries.mode(Optional.of(subject), true) == Mode.READWRITE
+        && last(live).contains(known)
+        && !Contracts.match(withAnyNumber(completed()), known);
+  }
+
+  private static OptionalInt explicit(OptionalInt version) {
+    return version.stream().filter(number -> number != Version.LATEST).findFirst();
+  }
+
+  private int nextNumber() {
+    return subjects.latest(subject, true).map(Version::version).orElse(0) + 1;
+  }
+
+  private Decision<Version> add(List<Version> live, OptionalInt id, OptionalInt version) {
     boolean importing = changes.checkWritable(Optional.of(subject)) == Mode.IMPORT;
     if (importing != id.isPresent()) {
       throw refusal(
@@ -134,15 +164,16 @@ final class Registrations {
               : "Subject '%s' is not in import mode. Leave out the id, or set the mode IMPORT.",
           subject);
     }
-    if (live.isEmpty() && policy.alias().isPresent()) {
+    Optional<String> alias = new Aliases(subjects).configured(subject);
+    if (live.isEmpty() && alias.isPresent()) {
       throw refusal(
           NOT_PERMITTED,
-          "Subject '%s' is an alias of '%s', and Gofka doesn't follow aliases. Use that subject, or delete the config of '%1$s'.",
+          "Subject '%s' is an alias of '%s'. Use that subject, or delete the config of '%1$s'.",
           subject,
-          policy.alias().get());
+          alias.get());
     }
-    int next = subjects.latest(subject, true).map(Version::version).orElse(0) + 1;
-    int number = wanted.orElse(next);
+    int next = nextNumber();
+    int number = explicit(version).orElse(next);
     if (number < 1 || (!importing && number != next)) {
       throw refusal(
           INVALID_SCHEMA, "The next version of '%s' is %d, not %d.", subject, next, number);
@@ -159,12 +190,22 @@ final class Registrations {
     return new Decision<>(added, records);
   }
 
-  /** A known schema needs a new version if it lacks the config's defaults and overrides. */
+  /**
+   * A client asks for a new version of a known schema by naming the next number in its metadata.
+   */
   private Optional<Version> registered(List<Version> versions) {
-    if (policy.changesContracts() && queries.mode(Optional.of(subject), true) == Mode.READWRITE) {
-      return matches.find(completed(), versions);
-    }
-    return matches.find(given, versions).or(() -> matches.find(completed(), versions));
+    boolean namesNext =
+        Contracts.property(given, Contracts.VERSION)
+            .equals(Optional.of(Integer.toString(nextNumber())));
+    Schema full = completed();
+    return Stream.of(
+            policy.changesContracts() ? full : given,
+            given,
+            full,
+            namesNext ? full : withAnyNumber(full))
+        .distinct()
+        .flatMap(wanted -> matches.find(wanted, versions).stream())
+        .findFirst();
   }
 
   private Optional<Schema> latest() {
@@ -177,7 +218,11 @@ final class Registrations {
    */
   private Schema completed() {
     Schema schema = policy.completed(given, latest());
-    return hasNumber(schema) && !hasNumber(given) ? Contracts.withVersion(schema, 0) : schema;
+    return hasNumber(given) ? schema : withAnyNumber(schema);
+  }
+
+  private static Schema withAnyNumber(Schema schema) {
+    return hasNumber(schema) ? Contracts.withVersion(schema, 0) : schema;
   }
 
   private static boolean hasNumber(Schema schema) {
@@ -209,7 +254,7 @@ final class Registrations {
   /** A stored schema may be registered under further subjects, as for a new topic. */
   private void checkFlaws() {
     List<String> flaws = newFlaws();
-    if (!flaws.isEmpty() && subjects.idOf(given.withText(text(parsed()))).isEmpty()) {
+    if (!flaws.isEmpty() && storedId(given).or(() -> storedId(completed())).isEmpty()) {
       throw refusal(
           INVALID_SCHEMA,
           "Invalid %s schema: %s Correct that, or set validateNewSchemas to false in the subject's config.",
@@ -244,21 +289,20 @@ final class Registrations {
           level(),
           String.join(" ", reasons));
     }
-    Optional<Integer> held =
-        subjects
-            .idOf(schema)
-            .or(
-                () ->
-                    parsed()
-                        .legacyText(normalization)
-                        .map(schema::withText)
-                        .flatMap(subjects::idOf))
-            .or(() -> normalize ? Optional.empty() : subjects.idOf(schema.withText(given.text())));
+    Optional<Integer> held = storedId(schema);
     if (held.isEmpty() && subjects.known().highest() == Integer.MAX_VALUE) {
       throw refusal(NOT_PERMITTED, "The highest id is in use. Only IMPORT can give lower ones.");
     }
     int id = held.orElse(subjects.known().highest() + 1);
     return new Version(subject, number, id, subjects.schema(id).orElse(schema), false);
+  }
+
+  /** The id that the given text has in any subject, with the metadata and rules of this schema. */
+  private Optional<Integer> storedId(Schema schema) {
+    return subjects
+        .idOf(schema.withText(text(parsed())))
+        .or(() -> parsed().legacyText(normalization).map(schema::withText).flatMap(subjects::idOf))
+        .or(() -> normalize ? Optional.empty() : subjects.idOf(schema.withText(given.text())));
   }
 
   /** The text stays as the other registry has it. */

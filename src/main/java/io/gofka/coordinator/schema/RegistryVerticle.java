@@ -72,7 +72,7 @@ public final class RegistryVerticle extends VerticleBase {
   private volatile Optional<LoadedTopic> loaded = Optional.empty();
   private volatile Runnable afterTakeOver = () -> {};
   private long numRequests;
-  private boolean hasLoadedForIds;
+  private Optional<Future<Void>> loadForIds = Optional.empty();
 
   /** Tried once for each promoted topic; if that fails, the next change takes it over. */
   private UUID takenOver = LoadedTopic.NO_TOPIC;
@@ -144,9 +144,10 @@ public final class RegistryVerticle extends VerticleBase {
         || !InternalTopics.hasOwnSchemasTopic(image)) {
       return;
     }
-    if (!hasLoadedForIds) {
-      hasLoadedForIds = true;
-      submit(read -> Decision.unchanged(null), Promise.promise());
+    if (loadForIds.map(Future::failed).orElse(true)) {
+      Promise<Void> load = Promise.promise();
+      loadForIds = Optional.of(load.future());
+      submit(read -> Decision.unchanged(null), load);
     }
     highestId.catchUp(image, known.highest());
   }

@@ -44,7 +44,11 @@ final class Review {
     }
     topic.skipped().forEach(this::add);
     for (Optional<String> subject : subjects.configured().toList()) {
-      for (String field : subjects.config(subject).orElseThrow().unsupportedFields()) {
+      Config config = subjects.config(subject).orElseThrow();
+      new Aliases(subjects)
+          .obstacle(subject, config)
+          .ifPresent(why -> add(new Warning(subject, "The alias is not applied: " + why + ".")));
+      for (String field : config.unsupportedFields()) {
         add(
             new Warning(
                 subject, "The config field " + ClientName.shown(field) + " is not applied."));

@@ -11,14 +11,12 @@ import java.util.Optional;
  * What a config means for the new versions of a subject.
  *
  * @param group a property of the metadata; only versions with the same value must be compatible
- * @param alias the subject that this subject stood for in another registry
  */
 record SubjectPolicy(
     Compatibility level,
     boolean normalize,
     boolean refusesFlaws,
     Optional<String> group,
-    Optional<String> alias,
     Layers metadata,
     Layers ruleSet) {
   /** What is merged below and above the metadata or the rule set of a schema. */
@@ -39,7 +37,6 @@ record SubjectPolicy(
         config.normalize().orElse(false),
         fields.path("validateNewSchemas").asBoolean(true),
         text(fields.path("compatibilityGroup")),
-        text(fields.path("alias")),
         new Layers(json(fields.path("defaultMetadata")), json(fields.path("overrideMetadata"))),
         new Layers(json(fields.path("defaultRuleSet")), json(fields.path("overrideRuleSet"))));
   }

@@ -68,6 +68,12 @@ final class PermittedRegistry implements Registry {
         .map(only(version -> rights.sees(version.subject())));
   }
 
+  /** An alias grants nothing: the next call checks the rights for its target. */
+  @Override
+  public Future<String> resolveAlias(String name) {
+    return ask(all -> rights.sees(name) ? all.resolveAlias(name) : Future.succeededFuture(name));
+  }
+
   @Override
   public Future<Schema> schema(int id) {
     return readable(id).compose(allowed -> ask(all -> all.schema(id)));

@@ -41,6 +41,11 @@ public final class RestApi {
    * @param path with * for any one part
    */
   private record Route(String method, List<String> path, Function<RestApi, Future<?>> answer) {
+    /** A deletion must name the subject itself. */
+    boolean followsAliases() {
+      return !method.equals("DELETE") && String.join("/", path).contains("subjects/*");
+    }
+
     boolean matches(List<String> asked) {
       return asked.size() == path.size()
           && IntStream.range(0, path.size())
@@ -151,7 +156,8 @@ public final class RestApi {
     List<Route> found = ROUTES.stream().filter(route -> route.matches(asked.path())).toList();
     for (Route route : found) {
       if (route.method.equals(method)) {
-        return route.answer.apply(this).map(answer -> answer);
+        return followAlias(route)
+            .compose(followed -> route.answer.apply(this).map(answer -> answer));
       }
     }
     if (!found.isEmpty()) {
@@ -165,6 +171,18 @@ public final class RestApi {
             .map(name -> "Gofka's schema registry has no " + name + ".")
             .findFirst()
             .orElse("The schema registry has no such path. In a subject, write %2F for a slash."));
+  }
+
+  private Future<String> followAlias(Route route) {
+    return route.followsAliases()
+        ? registry
+            .resolveAlias(asked.subject())
+            .map(
+                subject -> {
+                  asked.replaceSubject(subject);
+                  return subject;
+                })
+        : Future.succeededFuture();
   }
 
   private <T> Future<Stream<T>> listed(Future<List<T>> all) {
@@ -321,7 +339,6 @@ public final class RestApi {
   }
 
   private Future<JsonObject> register(Schema schema) {
-
     return registry
         .register(
             asked.subject(), schema, asked.flag("normalize"), asked.given("id"), asked.newVersion())

@@ -66,8 +66,19 @@ final class RestRequest {
 
   /** It follows "subjects", "config" or "mode"; empty for the whole registry. */
   Optional<String> scope() {
-    int index = path.get(0).equals("compatibility") ? 2 : 1;
-    return path.stream().skip(index).findFirst().map(this::local).filter(name -> !name.isEmpty());
+    return path.stream()
+        .skip(subjectIndex())
+        .findFirst()
+        .map(this::local)
+        .filter(name -> !name.isEmpty());
+  }
+
+  private int subjectIndex() {
+    return path.get(0).equals("compatibility") ? 2 : 1;
+  }
+
+  void replaceSubject(String subject) {
+    path.set(subjectIndex(), subject);
   }
 
   String subject() {

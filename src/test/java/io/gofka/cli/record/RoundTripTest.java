@@ -26,6 +26,7 @@ import io.gofka.schema.WireFormat;
 import io.gofka.support.Seeds;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,6 +46,7 @@ class RoundTripTest {
   private static final String SUBJECT = "orders-value";
 
   private final SchemasInMemory stored = new SchemasInMemory();
+  private final List<String> warnings = new ArrayList<>();
   private final ManualClock clock = new ManualClock();
   private final SchemaCache cache = new SchemaCache(VERTX, stored.registry(), clock);
   private final RecordDecoder decoder =
@@ -131,6 +133,44 @@ class RoundTripTest {
     assertTrue(refusal.getMessage().contains("leave out --value-schema"), refusal.getMessage());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      AVRO | "double" | 0000000000000000 | 0.0 | -0.0 | 0000000000000080
+      AVRO | ["int","long"] | 0002 | 1 | {"long":1} | 0202
+      JSON | {} | 5b312e305d | [1.0] | [1.00] | 5b312e30305d
+      PROTOBUF | syntax = "proto3"; message A { optional int32 x = 1; } | 000800 | {"x":0} | {} | 00
+      """)
+  void smallestEditIsSent(
+      SchemaType type, String text, String payload, String json, String edited, String expected)
+      throws BadLineException {
+    int id = stored.add(SUBJECT, type, text);
+    String line =
+        consume(WireFormat.write(id, HEX.parseHex(payload)))
+            .replace("Json\":" + json, "Json\":" + edited);
+
+    assertArrayEquals(
+        WireFormat.write(id, HEX.parseHex(expected)), produce(line, schemas(SUBJECT)).value());
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  void editOfTheFieldThatIsNotSentIsReported() throws BadLineException {
+    stored.add(SUBJECT, SchemaType.JSON, "{}");
+    String line = consume(Records.utf8("[1]"), header(SchemaType.JSON, "{}", ""));
+    produce(line, schemas(SUBJECT));
+    assertEquals(List.of(), warnings);
+
+    produce(line.replaceFirst("\\[1]", "[2]"), schemas(SUBJECT));
+    produce("{\"value\":null,\"valueJson\":[1]}", schemas(SUBJECT));
+
+    String warning =
+        "valueJson is sent, and value is not; to send value, remove valueJson and valueSchema";
+    assertEquals(List.of(warning, warning), warnings);
+  }
+
   private static Header header(SchemaType type, String text, String indexes) {
     String guid = Schema.of(type, text, List.of()).guid().toString().replace("-", "");
     return new Header("__value_schema_id", HEX.parseHex("01" + guid + indexes));
@@ -151,7 +191,7 @@ class RoundTripTest {
     return Records.printed(new JsonPrinter(decoder), record);
   }
 
-  private static EncodedRecord produce(String line, LineSchemas schemas) throws BadLineException {
+  private EncodedRecord produce(String line, LineSchemas schemas) throws BadLineException {
     var lines =
         new JsonLines(
             Records.TOPIC,
@@ -160,7 +200,7 @@ class RoundTripTest {
             true,
             Optional.empty(),
             schemas,
-            warning -> {});
+            warnings::add);
     return Records.sent(lines.read(Records.utf8(line)));
   }
 

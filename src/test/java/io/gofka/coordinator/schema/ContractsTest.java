@@ -3,6 +3,7 @@ package io.gofka.coordinator.schema;
 import static io.gofka.coordinator.schema.MemoryTopic.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.schema.Compatibility;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
@@ -116,5 +117,38 @@ class ContractsTest {
                     "{'domainRules':[{'name':'r','type':'CEL','params':{'k':'v'},'expr':'true','disabled':true}]}"));
 
     assertEquals("c01b0743-97d6-f776-11d8-7df3d8079d21", schema.guid().toString());
+  }
+
+  @Test
+  void olderSchemaKeepsItsVersionWhenAConfigAddsDefaults() {
+    Version first = topic.register("a", "x y");
+    Version second = topic.register("a", "x");
+    topic.register("a", "x z?");
+    topic.configure("a", "{'defaultMetadata':{'properties':{'p':'d'}},'validateFields':true}");
+
+    assertEquals(first, topic.register("a", "x y"));
+    assertEquals(second, topic.register("a", "x"));
+    assertEquals(4, topic.register("a", "x z?").version());
+  }
+
+  @Test
+  void latestSchemaKeepsItsVersionIfItCantBeRegisteredAgain() {
+    topic.register("a", "x y");
+    Version latest = topic.register("a", "x");
+    topic.setLevel(Optional.empty(), Compatibility.FULL_TRANSITIVE);
+    topic.configure("a", "{'defaultMetadata':{'properties':{'p':'d'}}}");
+
+    assertEquals(latest, topic.register("a", "x"));
+  }
+
+  @Test
+  void versionPropertyAddsAVersionOfAKnownSchemaOnlyIfItIsTheNextNumber() {
+    topic.register("a", "x");
+    Schema outdated = withProperties("x y?", "'confluent:version':'1'");
+
+    assertEquals(2, topic.register("a", outdated).version());
+    assertEquals(2, topic.register("a", outdated).version());
+    assertEquals(
+        3, topic.register("a", withProperties("x y?", "'confluent:version':'3'")).version());
   }
 }

@@ -175,7 +175,7 @@ class MovingInTest {
         "{'compatibilityLevel':'FULL_TRANSITIVE'}");
     topic.append(
         "{'keytype':'CONFIG','subject':'old','magic':0}",
-        "{'alias':'a','compatibilityGroup':'major','validateFields':false}");
+        "{'alias':'a','compatibilityGroup':'major','validateFields':true}");
     topic.append("{'keytype':'ASSOC','magic':0}", "{}");
     store(
         "a",
@@ -191,7 +191,7 @@ class MovingInTest {
         List.of(
             "The context .test is skipped: its subjects and ids are unknown here.",
             "Records of the type ASSOC are skipped.",
-            "old: The config field alias is not applied.",
+            "old: The config field validateFields is not applied.",
             "a: Version 1 (id 1) has an encryption rule, and Gofka has no registry of encryption keys."),
         warnings());
     topic.setMode(Mode.READWRITE, true);
@@ -226,5 +226,28 @@ class MovingInTest {
     assertEquals(List.of(7), topic.queries().idsOf(md5OfText));
     topic.purge("b");
     refused(RegistryException.SCHEMA_NOT_FOUND, () -> topic.queries().idsOf(stored));
+  }
+
+  @Test
+  void storedInvalidDefaultIsAcceptedForANewSubjectInItsStoredLayout() {
+    String text = record("R", ID, INVALID).replace(",", ", ");
+    takeOverWith(text);
+
+    assertEquals(7, topic.register("b", text).id());
+  }
+
+  @Test
+  void aliasThatIsNotFollowedIsReportedAndStopsNoProducer() {
+    topic.append("{'keytype':'CONFIG','magic':0}", "{'alias':'z'}");
+    topic.append("{'keytype':'CONFIG','subject':'a','magic':0}", "{'alias':'z'}");
+    takeOverWith(record("R", ID));
+
+    assertEquals(7, topic.register("b", record("R", ID)).id());
+    assertEquals(2, topic.register("a", record("R", ID, OPTIONAL)).version());
+    assertEquals(
+        List.of(
+            "The alias is not applied: only a subject can be an alias.",
+            "a: The alias is not applied: the subject has versions of its own."),
+        warnings());
   }
 }

@@ -262,13 +262,17 @@ class RegistryRulesTest {
             .changes()
             .setConfig(
                 A,
-                new Config(Optional.empty(), Optional.empty(), Optional.of("{\"alias\":\"b\"}"))));
+                new Config(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of("{\"compatibilityGroup\":\"b\"}"))));
     topic.setLevel(A, Compatibility.NONE);
     topic.restart();
 
     assertEquals(2, tagged.id());
     assertEquals(metadata, topic.queries().schema(2).metadata());
     assertEquals(metadata, topic.register("a", "y").schema().metadata());
-    assertEquals(Optional.of("{\"alias\":\"b\"}"), topic.queries().config(A, false).others());
+    assertEquals(
+        Optional.of("{\"compatibilityGroup\":\"b\"}"), topic.queries().config(A, false).others());
   }
 }

@@ -286,6 +286,32 @@ class RegistryRoutesTest {
   }
 
   @Test
+  void aliasLeadsToItsSubjectButGrantsNoRightAndDeletesNothing() {
+    JsonObject first = record("Renamed", "int");
+    int id = register("admin", "renamed-value", first);
+    assertEquals(200, code("admin", "PUT", "/config/former-value", "{'alias':'renamed-value'}"));
+
+    assertEquals(id, register("admin", "former-value", first));
+    register("admin", "former-value", record("Renamed", "long"));
+    assertEquals(200, code("admin", "POST", "/subjects/former-value", first.encode()));
+    assertEquals(
+        "{\"is_compatible\":false}",
+        as("admin", "POST", "/compatibility/subjects/former-value/versions/latest", first.encode())
+            .body());
+    assertEquals(40401, code("admin", "DELETE", "/subjects/former-value", ""));
+    assertEquals("[1,2]", get("admin", "/subjects/renamed-value/versions"));
+
+    node.allow("mover", "write", "topic", "former");
+    assertEquals(40301, code("mover", "GET", "/subjects/former-value/versions/1", ""));
+    assertEquals(40301, code("mover", "POST", "/subjects/former-value/versions", first.encode()));
+    node.allow("mover", "write", "topic", "renamed");
+    assertEquals(id, register("mover", "former-value", first));
+
+    assertEquals(200, code("admin", "PUT", "/config/former-value", "{'alias':''}"));
+    assertEquals(40401, code("admin", "GET", "/subjects/former-value/versions", ""));
+  }
+
+  @Test
   void rightsFollowTheTopicAndChangesAreInTheAuditLog() {
     node.allow("writer", "write", "topic", "my-orders");
     node.allow("reader", "read", "topic", "my-orders");

@@ -1,7 +1,10 @@
 package io.gofka.coordinator.schema;
 
 import io.gofka.schema.Config;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Subjects whose config makes them another name of a subject. An alias of an alias isn't followed.
@@ -14,6 +17,14 @@ record Aliases(Subjects subjects) {
         .filter(config -> obstacle(Optional.of(name), config).isEmpty())
         .flatMap(Aliases::target)
         .orElse(name);
+  }
+
+  Map<String, List<String>> byTarget() {
+    return subjects
+        .configured()
+        .flatMap(Optional::stream)
+        .filter(name -> !resolve(name).equals(name))
+        .collect(Collectors.groupingBy(this::resolve));
   }
 
   /** The target in a subject's own config, even if it isn't followed. */

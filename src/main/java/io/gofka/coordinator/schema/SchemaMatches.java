@@ -14,11 +14,21 @@ import java.util.stream.Stream;
 record SchemaMatches(Subjects subjects) {
   Map<SchemaQuery, Match> of(Set<SchemaQuery> queries) {
     Map<SchemaQuery, Match> matches = new HashMap<>();
+    Map<String, List<String>> aliases =
+        queries.stream().anyMatch(SchemaQuery.Anywhere.class::isInstance)
+            ? new Aliases(subjects).byTarget()
+            : Map.of();
     for (SchemaQuery query : queries) {
       List<Version> found = versions(query).toList();
       if (!found.isEmpty()) {
         Set<String> names =
-            found.stream().map(Version::subject).collect(Collectors.toUnmodifiableSet());
+            found.stream()
+                .map(Version::subject)
+                .flatMap(
+                    name ->
+                        Stream.concat(
+                            Stream.of(name), aliases.getOrDefault(name, List.of()).stream()))
+                .collect(Collectors.toUnmodifiableSet());
         matches.put(query, new Match(found.get(0).id(), found.get(0).schema().type(), names));
       }
     }
@@ -26,11 +36,13 @@ record SchemaMatches(Subjects subjects) {
   }
 
   private Stream<Version> versions(SchemaQuery query) {
+    Aliases aliases = new Aliases(subjects);
     if (query instanceof SchemaQuery.InSubject asked) {
-      return uses(asked.id()).filter(use -> use.subject().equals(asked.subject()));
+      String subject = aliases.resolve(asked.subject());
+      return uses(asked.id()).filter(use -> use.subject().equals(subject));
     }
     return query instanceof SchemaQuery.Latest asked
-        ? subjects.latest(asked.subject(), false).stream()
+        ? subjects.latest(aliases.resolve(asked.subject()), false).stream()
         : uses(((SchemaQuery.Anywhere) query).id());
   }
 

@@ -11,6 +11,7 @@ import io.gofka.schema.Mode;
 import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaId;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
 import io.gofka.schema.Warning;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -249,5 +251,19 @@ class MovingInTest {
             "The alias is not applied: only a subject can be an alias.",
             "a: The alias is not applied: the subject has versions of its own."),
         warnings());
+  }
+
+  @Test
+  void topicThatValidatesFindsItsSchemasThroughAnAlias() {
+    SchemaId id = new SchemaId.Id(topic.register("a", record("R", ID)).id());
+    topic.configure("old", "{'alias':':.:a'}");
+    SchemaQuery anywhere = new SchemaQuery.Anywhere(id);
+    Set<SchemaQuery> queries =
+        Set.of(anywhere, new SchemaQuery.InSubject(id, "old"), new SchemaQuery.Latest("old"));
+
+    var found = new SchemaMatches(topic.loaded.subjects()).of(queries);
+
+    assertEquals(queries, found.keySet());
+    assertEquals(Set.of("a", "old"), found.get(anywhere).subjects());
   }
 }

@@ -76,11 +76,14 @@ record TopicSchemas(DashboardContext context) {
       }
       return Future.succeededFuture(Optional.empty());
     }
-    return SchemaEncoder.of(
-            cache(wanted.caller()),
-            wanted.optionalText(part + "Subject").orElse(wanted.text("topic") + "-" + part),
-            Math.toIntExact(wanted.optionalWhole(part + "Version").orElse(Version.LATEST)),
-            wanted.optionalText(part + "Message"))
+    String name = wanted.optionalText(part + "Subject").orElse(wanted.text("topic") + "-" + part);
+    int version = Math.toIntExact(wanted.optionalWhole(part + "Version").orElse(Version.LATEST));
+    Optional<String> message = wanted.optionalText(part + "Message");
+    return context
+        .registry()
+        .apply(wanted.caller())
+        .resolveAlias(name)
+        .compose(subject -> SchemaEncoder.of(cache(wanted.caller()), subject, version, message))
         .map(Optional::of);
   }
 

@@ -39,7 +39,7 @@ jobs:
             .ci/run -Dgofka.long=true "-Dit.test=$classes" -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false
           fi
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.suffix }}-${{ matrix.letters }}
           path: |

@@ -12,7 +12,7 @@ permissions:
 jobs:
   files:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -22,74 +22,44 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: ./mvnw -B -Dmaven.test.skip deploy "-Dgofka.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-      - name: Collect the files
-        run: |
-          version=${GITHUB_REF_NAME#v}
-          if [ ! -f "target/gofka-$version.tar.gz" ]; then
-            echo "::error::The tag is $GITHUB_REF_NAME, but $version is not the version in pom.xml."
-            exit 1
-          fi
-          mkdir release
-          cp target/gofka.jar "target/gofka-$version.tar.gz" "target/gofka-$version.zip" "target/gofka-client-$version.jar" \
-            "target/gofka-$version-testing.jar" release/
-          jar --create --no-manifest --file "release/gofka-$version-maven-repository.zip" -C target/repository io
-      - uses: actions/upload-artifact@v4
+      - run: .ci/release "${GITHUB_REF_NAME#v}" --image "-Dgofka.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - uses: actions/upload-artifact@v7
         with:
           name: release
-          path: release
+          path: target/release
           retention-days: 7
 
   test:
     uses: ./.github/workflows/test.yml
 
-  image:
+  # The only job that may publish runs none of the repository's code.
+  publish:
     needs: [files, test]
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    permissions:
-      contents: read
-      packages: write
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - name: Build, try and push
-        env:
-          IMAGE: ${{ vars.IMAGE }}
-          TOKEN: ${{ github.token }}
-        run: |
-          image=${IMAGE:-gofka}:${GITHUB_REF_NAME#v}
-          docker build -f docker/Dockerfile -t "$image" --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
-          docker run --rm "$image" --version
-          docker save --output image.tar "$image"
-          gzip --stdout image.tar > "gofka-${GITHUB_REF_NAME#v}-image.tar.gz"
-          if [ -n "$IMAGE" ]; then
-            docker login "${IMAGE%%/*}" --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
-            docker push "$image"
-          fi
-      - uses: actions/upload-artifact@v4
-        with:
-          name: release-image
-          path: gofka-*-image.tar.gz
-          retention-days: 7
-
-  # The only job that may write to the repository runs none of its code.
-  publish:
-    needs: image
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
+    timeout-minutes: 20
     permissions:
       contents: write
+      packages: write
+    env:
+      GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
-          pattern: release*
-          merge-multiple: true
+          name: release
           path: release
-      - env:
-          GH_TOKEN: ${{ github.token }}
+      - run: sha256sum --check SHA256SUMS
+        working-directory: release
+      - name: Push the image
+        if: vars.IMAGE != ''
+        env:
+          IMAGE: ${{ vars.IMAGE }}
         run: |
-          (cd release && sha256sum gofka* > SHA256SUMS)
+          version=${GITHUB_REF_NAME#v}
+          docker load --input "release/gofka-$version-image.tar.gz"
+          docker tag "gofka:$version" "$IMAGE:$version"
+          docker login "${IMAGE%%/*}" --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+          docker push "$IMAGE:$version"
+      - name: Publish the files
+        run: |
           gh release create "$GITHUB_REF_NAME" release/* --repo "$GITHUB_REPOSITORY" --verify-tag --title "Gofka ${GITHUB_REF_NAME#v}" \
             --notes "See the [changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)."

@@ -22,7 +22,7 @@ jobs:
       - uses: ./.github/actions/prepare-linux
       - run: ./mvnw -B -Dmaven.test.skip package
       - run: .ci/site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
 
@@ -39,4 +39,4 @@ jobs:
       url: ${{ steps.pages.outputs.page_url }}
     steps:
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -22,7 +22,7 @@ jobs:
       - uses: ./.github/actions/prepare-linux
       - run: .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-linux
           path: |
@@ -50,7 +50,7 @@ jobs:
       # PowerShell takes mvnw.cmd for this name.
       - run: ./mvnw -B -Pportable verify
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.os }}
           path: |

@@ -43,6 +43,7 @@ markdown_extensions:
 
 nav:
   - Overview: index.md
+  - Contents: contents.md
   - Tutorials: [getting-started.md, learn-kafka.md]
   - Look into a cluster: [command-line.md, dashboard.md]
   - Write Java programs: [dependencies.md, client.md, streams.md, frameworks.md, test-clusters.md]

@@ -26,6 +26,7 @@ const pages = [
   [/^\/raft$/, 'raft'],
   [/^\/security$/, 'security'],
   [/^\/chaos$/, 'chaos'],
+  [/^\/manual\/?$/, 'manual'],
   [/^\/manual\/(?<page>[a-z-]+)$/, 'manual'],
 ];
 

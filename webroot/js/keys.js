@@ -64,7 +64,7 @@ document.addEventListener('keydown', event => {
   else if (event.key === '?') openKeys();
   else if (event.key === '.') step();
   else if (event.key === 'ArrowDown' || event.key === 'ArrowUp') moveRow(event);
-  else if (event.key === ' ' && !event.target.closest?.('button, a, summary, [role=slider], [tabindex="0"]')) {
+  else if (event.key === ' ' && document.body.dataset.page !== 'manual' && !event.target.closest?.('button, a, summary, [role=slider], [tabindex="0"]')) {
     event.preventDefault();
     pause(!live.paused);
   } else if (event.key === '/') {

@@ -2,13 +2,13 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 
 const ITEM = /^(?:-|\d+\.) /m;
-const BLOCK = /^```[^]*?^```$|^#.*|(?:^(?!```).+\n?)+/gm;
+const BLOCK = /^```[^]*?^```$|^#+ .*|(?:^(?!```|#+ ).+\n?)+/gm;
 const ENTITIES = { '&lt;': '<', '&gt;': '>', '&amp;': '&' };
 
 /** The forms within a line. The leftmost match is drawn first. */
 const SPANS = [
   [/\\([^\w\s])/, ([, sign]) => sign],
-  [/`([^`]+)`/, ([, text]) => html`<code>${text}</code>`],
+  [/(`+)([^`].*?)\1/s, ([, , text]) => html`<code>${text}</code>`],
   [/!\[[^\]]*\]\([^)]+\)/, () => nothing],
   [/\[([^\]]+)\]\(([^)\s]+)\)/, ([, text, target]) => link(spans(text), target)],
   [/\*\*(.+?)\*\*/s, ([, text]) => html`<b>${spans(text)}</b>`],
@@ -57,7 +57,7 @@ function table(lines) {
     html`<tr>
       ${content.map(cell => html`<td>${cell}</td>`)}
     </tr>`;
-  return html`<div class="wide" tabindex="0">
+  return html`<div class="table-box" tabindex="0">
     <table>
       <thead>
         <tr>
@@ -75,7 +75,7 @@ function block(text) {
   const lines = text.trimEnd().split('\n');
   if (text.startsWith('```')) return html`<pre tabindex="0"><code>${lines.slice(1, -1).join('\n')}</code></pre>`;
   if (text.startsWith('<!--')) return nothing;
-  if (text.startsWith('#')) return heading(text);
+  if (/^#+ /.test(text)) return heading(text);
   if (text.startsWith('|')) return table(lines);
   if (!ITEM.test(lines[0])) return html`<p>${spans(text)}</p>`;
   const items = text

@@ -133,6 +133,12 @@ tests['the manual is drawn from Markdown, and other markup stays text'] = () => 
   equal(['c\n  d', '*e*', 'g | h', '# i\n\nj'], texts('li, td, pre'));
 };
 
+tests['a link to a script stays text, and so do a number sign and code in two backticks'] = () => {
+  const box = document.createElement('div');
+  lit.render(markdown('#4f2a [a](javascript:b) [c](data:d) ``e`f`` `g`\n## h'), box);
+  equal(['P #4f2a a c e`f g', 'CODE e`f', 'CODE g', 'H2 h'], [...box.querySelectorAll('*')].map(each => `${each.tagName} ${each.textContent.trim()}`));
+};
+
 const results = {};
 for (const [name, test] of Object.entries(tests)) {
   try {

@@ -41,6 +41,22 @@ class LinksTest {
     assertTrue(links > 30, "only " + links);
   }
 
+  /** In the dashboard, a link to such a heading would open the form. */
+  @Test
+  void noHeadingHasTheNameOfAForm() throws IOException {
+    List<String> headings = new ArrayList<>();
+    for (Path page : Pages.all()) {
+      Matcher heading = Pattern.compile("(?m)^#+ (\\w+)$").matcher(Pages.prose(page));
+      while (page.startsWith("docs") && heading.find()) {
+        String script = heading.group(1).toLowerCase(Locale.ROOT) + ".js";
+        if (Files.exists(Path.of("webroot/js/forms", script))) {
+          headings.add(page + ": " + heading.group());
+        }
+      }
+    }
+    assertEquals(List.of(), headings);
+  }
+
   @Test
   void everyFileThatIsNamedExists() throws IOException {
     List<String> missing = new ArrayList<>();

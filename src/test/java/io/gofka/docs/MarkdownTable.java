@@ -22,7 +22,7 @@ public final class MarkdownTable {
   private static final Pattern CODE =
       Pattern.compile(
           "listener\\.name\\.<[^>]+>\\.max\\.connections"
-              + "|[a-zA-Z]+://[^\\s;,]+"
+              + "|[a-zA-Z]+://[^\\s;,]*[^\\s;,.]"
               + "|(?<![\\w.])[a-z][a-z0-9_-]*(?:\\.[a-zA-Z][a-zA-Z0-9_-]*)+"
               + "|__[a-z_]+|--[a-z-]+|(?<![\\w/])/[a-z]+(?:/[a-z]+)*|acks=all"
               + "|gofka-1=host:port,gofka-2=host:port|\\b[A-Z]+_[A-Z_]+\\b|\\*(?= )");

@@ -41,6 +41,18 @@ class ModulesIT {
     BROWSER.see("Find and end a hanging transaction");
   }
 
+  @Test
+  void manualShowsItsTablesOnAPhone() {
+    BROWSER.resize(360, 800);
+    try {
+      BROWSER.open(Browser.pageOf(NODE.broker()) + "/manual");
+      BROWSER.click(Kind.LINK, "Production checklist");
+      BROWSER.see("on separate Linux machines");
+    } finally {
+      BROWSER.resize(1440, 900);
+    }
+  }
+
   private static String script() throws IOException {
     try (InputStream stream = ModulesIT.class.getResourceAsStream("/dashboard/modules.js")) {
       assertNotNull(stream);

@@ -38,6 +38,10 @@ public enum SchemaIdHeader {
     return null;
   }
 
+  public Header with(byte[] id) {
+    return new Header(headerName, id);
+  }
+
   public boolean matches(Header header) {
     return header.name().equals(headerName);
   }
@@ -60,7 +64,8 @@ public enum SchemaIdHeader {
         record.headers().stream().filter(header -> !matches(header)).toList());
   }
 
-  private static byte[] joined(byte[] id, byte[] data) {
+  /** The data with the id as its prefix; null for null. */
+  public static byte[] joined(byte[] id, byte[] data) {
     return data == null
         ? null
         : ByteBuffer.allocate(id.length + data.length).put(id).put(data).array();

@@ -16,8 +16,8 @@ record InstanceSettings(ClientParts client) {
   /** A transaction has all its records at once, so large batches cost no time. */
   private static final int BATCH_BYTES = 256 * 1024;
 
-  /** Time goes on by empty answers. */
-  private static final int MAX_FETCH_WAIT_MS = 1_000;
+  /** Time goes on by empty answers, and a join needs an answer to a fetch of the last second. */
+  private static final int MAX_FETCH_WAIT_MS = 500;
 
   /** A session that the user hasn't set has room for so many heartbeats. */
   private static final long HEARTBEATS_PER_SESSION = 3;

@@ -143,6 +143,7 @@ final class LocalTasks implements Member.Listener {
   @Override
   public void onAssigned(Member.Assigned next) {
     assigned = next;
+    topics.onRebalanced();
     hasAskedForRound = false;
     scope.run(this::follow);
   }

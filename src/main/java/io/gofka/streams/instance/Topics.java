@@ -75,6 +75,9 @@ final class Topics {
   /** The user's topics that were missing when they were first needed. For any thread. */
   private final Set<String> awaited = new ConcurrentSkipListSet<>();
 
+  /** {@code null} until the earlier versions are known. */
+  private volatile UnusedTopics unused;
+
   private Layout layout;
   private Layout first;
   private final List<Runnable> onChanged = new ArrayList<>();
@@ -108,10 +111,10 @@ final class Topics {
         ofAllVersions,
         () -> {
           var upgrade = new Upgrades(versions, shapes::containsKey, topology);
-          new UnusedTopics(topology, upgrade, this, status, scope, access)
-              .check(
-                  application,
-                  () -> checkFills(upgrade, () -> addVersion(application, upgrade.fills(), next)));
+          unused = new UnusedTopics(topology, upgrade, this, status, scope, access);
+          unused.check(
+              application,
+              () -> checkFills(upgrade, () -> addVersion(application, upgrade.fills(), next)));
         });
   }
 
@@ -275,7 +278,12 @@ final class Topics {
 
   /** From any thread. */
   Optional<String> problem() {
-    return waitingFor(missingOf(awaited));
+    return waitingFor(missingOf(awaited))
+        .or(() -> Optional.ofNullable(unused).flatMap(UnusedTopics::problem));
+  }
+
+  void onRebalanced() {
+    unused.onRebalanced();
   }
 
   private Optional<String> waitingFor(List<String> missing) {
@@ -343,6 +351,11 @@ final class Topics {
   }
 
   List<TopicPartition> partitionsOf(Collection<String> topics) {
+    return partitionsOf(topics, shapes);
+  }
+
+  static List<TopicPartition> partitionsOf(
+      Collection<String> topics, Map<String, TopicShape> shapes) {
     return topics.stream()
         .flatMap(
             topic ->

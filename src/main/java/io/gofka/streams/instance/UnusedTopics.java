@@ -5,13 +5,16 @@ import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.InstanceReport;
+import io.gofka.streams.task.TopicShape;
 import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.InternalTopics;
+import io.gofka.streams.topology.NameKind;
 import io.gofka.streams.topology.Topology;
 import io.gofka.streams.topology.Upgrades;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -36,6 +39,12 @@ final class UnusedTopics {
   private final Scope scope;
   private final ClusterAccess access;
   private final Set<String> watched;
+
+  /** Of versions that were started after this instance, and may be withdrawn again. */
+  private final Set<String> ofLaterVersions = new TreeSet<>();
+
+  private boolean hasRebalanced;
+  private volatile Optional<String> problem = Optional.empty();
 
   UnusedTopics(
       Topology topology,
@@ -68,6 +77,16 @@ final class UnusedTopics {
         });
   }
 
+  /** Another version may have joined the group. */
+  void onRebalanced() {
+    hasRebalanced = true;
+  }
+
+  /** Names the records that a later version has left. From any thread. */
+  Optional<String> problem() {
+    return problem;
+  }
+
   private boolean hasRunBefore(Application found) {
     return found.versions().stream()
         .map(AppVersion::hash)
@@ -98,9 +117,7 @@ final class UnusedTopics {
             logUnused(upgrade.unused());
           }
           watched.removeAll(waiting.keySet());
-          if (!watched.isEmpty()) {
-            scope.every(CHECK_EVERY_MS, new Watch()::check);
-          }
+          scope.every(CHECK_EVERY_MS, new Watch()::check);
           next.run();
         };
     new WaitingRecords(scope, access, new Readers(scope, access), onCounted)
@@ -118,7 +135,10 @@ final class UnusedTopics {
             .collect(Collectors.joining(", ")));
   }
 
-  /** Stops the instance when records wait in a topic that no running instance reads. */
+  /**
+   * Stops the instance when records wait in a topic that no running instance reads. A later
+   * version's records are only reported, so that a failed trial doesn't stop the other instances.
+   */
   private final class Watch {
     /** A topic may be deleted at any moment, so a failed check is only repeated. */
     private final Scope watching =
@@ -127,13 +147,39 @@ final class UnusedTopics {
 
     private final Readers readers = new Readers(watching, access);
     private Scope round = watching.inner();
+    private Map<String, TopicShape> existing = Map.of();
 
     void check() {
       round.end();
       round = watching.inner();
+      if (hasRebalanced) {
+        status.read(round, this::onVersions);
+      } else {
+        countRecords();
+      }
+    }
+
+    private void onVersions(Application found) {
+      hasRebalanced = false;
+      found.names().stream()
+          .filter(name -> name.kind() == NameKind.REPARTITIONING)
+          .forEach(name -> ofLaterVersions.addAll(InternalTopics.of(topology.name(), name)));
+      topology.graph().internalTopics().forEach(ofLaterVersions::remove);
+      upgrade.unreadTopics().forEach(ofLaterVersions::remove);
+      watched.addAll(ofLaterVersions);
+      countRecords();
+    }
+
+    private void countRecords() {
+      if (watched.isEmpty()) {
+        return;
+      }
       round.ask(
           () -> access.describe(watched),
-          existing -> ifRecordsWait(existing.keySet(), waiting -> findReaders(waiting.keySet())));
+          found -> {
+            existing = found;
+            ifRecordsWait(found.keySet(), waiting -> findReaders(waiting.keySet()));
+          });
     }
 
     private void findReaders(Set<String> withRecords) {
@@ -148,17 +194,29 @@ final class UnusedTopics {
           withRecords.stream()
               .filter(topic -> earlier.reports().containsAll(later.readersOf(topic)))
               .toList();
-      ifRecordsWait(unread, waiting -> scope.stopInstance(upgrade.recordsWait(waiting)));
+      ifRecordsWait(unread, this::onAbandoned);
+    }
+
+    private void onAbandoned(Map<String, Long> waiting) {
+      if (ofLaterVersions.containsAll(waiting.keySet())) {
+        problem = Optional.of(topology.name() + ": " + Upgrades.describeWaiting(waiting));
+        problem.ifPresent(LOG::warn);
+      } else {
+        scope.stopInstance(upgrade.recordsWait(waiting));
+      }
     }
 
     private void ifRecordsWait(Collection<String> counted, Consumer<Map<String, Long>> next) {
       Consumer<Map<String, Long>> onCounted =
           waiting -> {
-            if (!waiting.isEmpty()) {
+            if (waiting.isEmpty()) {
+              problem = Optional.empty();
+            } else {
               next.accept(waiting);
             }
           };
-      new WaitingRecords(round, access, readers, onCounted).count(topics.partitionsOf(counted));
+      new WaitingRecords(round, access, readers, onCounted)
+          .count(Topics.partitionsOf(counted, existing));
     }
   }
 }

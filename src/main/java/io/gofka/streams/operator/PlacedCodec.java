@@ -2,6 +2,7 @@ package io.gofka.streams.operator;
 
 import io.gofka.client.Codec;
 import io.gofka.client.CodecContext;
+import io.gofka.client.GofkaException;
 import io.gofka.client.Header;
 import io.gofka.client.value.Codecs;
 import io.gofka.client.value.RecordContext;
@@ -22,6 +23,9 @@ import java.util.function.Function;
  */
 public record PlacedCodec<T>(Codec<T> codec, String topic, boolean isKey, String ownTopic)
     implements Codec<T> {
+  private static final List<Header> INVALID_ID =
+      List.of(SchemaIdHeader.VALUE.with(new byte[] {-1}));
+
   /** A topic that the application reads, and in whose subjects it registers nothing. */
   public static <K, V> TypedTopic<K, V> input(String application, TypedTopic<K, V> topic) {
     String own = application + "." + topic.name();
@@ -76,7 +80,29 @@ public record PlacedCodec<T>(Codec<T> codec, String topic, boolean isKey, String
    */
   public static StoredRecord withIdsInData(StoredRecord record, TypedTopic<?, ?> topic) {
     StoredRecord keyed = hasSchema(topic.key()) ? SchemaIdHeader.KEY.movedIntoData(record) : record;
-    return hasSchema(topic.value()) ? SchemaIdHeader.VALUE.movedIntoData(keyed) : keyed;
+    if (!(topic.value() instanceof PlacedCodec<?> values)
+        || SchemaIdHeader.VALUE.valueIn(keyed.headers()) == null) {
+      return keyed;
+    }
+    StoredRecord moved = SchemaIdHeader.VALUE.movedIntoData(keyed);
+    return hasSchema(values) || values.readsIdAsPrefix(moved.value()) ? moved : keyed;
+  }
+
+  /**
+   * Whether the codec takes a value's schema id from a header or else from a prefix, as Confluent's
+   * deserializers do. A codec that accepts an invalid header would take the prefix for data.
+   */
+  private boolean readsIdAsPrefix(byte[] prefixed) {
+    return prefixed != null && !decodes(prefixed, INVALID_ID) && decodes(prefixed, List.of());
+  }
+
+  private boolean decodes(byte[] bytes, List<Header> headers) {
+    try {
+      Datum.decodeOrNull(bytes, withHeaders(this, headers), () -> "a value");
+      return true;
+    } catch (GofkaException.BadData unreadable) {
+      return false;
+    }
   }
 
   private static boolean hasSchema(Codec<?> codec) {
@@ -92,7 +118,11 @@ public record PlacedCodec<T>(Codec<T> codec, String topic, boolean isKey, String
 
   @Override
   public byte[] encode(T value) {
-    return codec.encodeFor(context(List.of()), value);
+    RecordContext context = context(List.of());
+    byte[] bytes = codec.encodeFor(context, value);
+    byte[] id = SchemaIdHeader.VALUE.valueIn(context.headers());
+    byte[] prefixed = id == null || isKey ? null : SchemaIdHeader.joined(id, bytes);
+    return readsIdAsPrefix(prefixed) ? prefixed : bytes;
   }
 
   @Override

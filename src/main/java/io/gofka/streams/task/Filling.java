@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.operator.Element;
 import io.gofka.streams.operator.TableView;
 import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.Bytes;
@@ -88,7 +89,12 @@ final class Filling implements Step {
     byte[] key = page.getFirst().key().array();
     progress.put(
         progressKey, ByteBuffer.allocate(1 + key.length).put(BEGUN).put(key).array(), false);
-    feed.asAdded(page.getFirst(), timestampMs).ifPresent(row -> follower.accept(feed.port(), row));
+    feed.asAdded(page.getFirst(), timestampMs).ifPresent(this::passOn);
+  }
+
+  private void passOn(Element<?, ?> row) {
+    follower.checkPlacement(feed.port(), row);
+    follower.accept(feed.port(), row);
   }
 
   @Override

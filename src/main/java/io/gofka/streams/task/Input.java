@@ -47,6 +47,11 @@ final class Input<K, V> {
   private boolean hasFetchFailed;
   private long askedAtMs = Long.MIN_VALUE;
 
+  /** The records below this offset were known to exist at {@link #seenAtMs}. */
+  private long seenEndOffset;
+
+  private long seenAtMs;
+
   private long timeMs;
   private boolean byClock;
   private final Silence silence;
@@ -171,6 +176,14 @@ final class Input<K, V> {
         && (fetchedOffset < lastStableOffset || (hasFetchFailed && isOrderedForJoin));
   }
 
+  /** Whether a fetch that hangs may hide records that a join must take before {@code next}. */
+  boolean mayHideEarlierThan(Input<?, ?>.Head next) {
+    return isOrderedForJoin
+        && !source.isInternal()
+        && waiting.isEmpty()
+        && askedAtMs < next.existedAtMs - Lane.LIVE_MS;
+  }
+
   /**
    * The next record; {@code null} when none waits. It is decoded again for each try: a codec may
    * work by then, and the clock has moved.
@@ -272,6 +285,7 @@ final class Input<K, V> {
     private final StoredRecord record;
     private final Envelope envelope;
     private final Runnable onDone;
+    private final long existedAtMs;
     private long timestampMs = Times.NONE;
     private Element<K, ?> element;
     private Throwable unreadable;
@@ -280,6 +294,11 @@ final class Input<K, V> {
     Head(StoredRecord record, Runnable onDone) {
       this.record = record;
       this.onDone = onDone;
+      if (record.offset() >= seenEndOffset) {
+        seenEndOffset = knownEndOffset();
+        seenAtMs = task.now().nowMs();
+      }
+      this.existedAtMs = seenAtMs;
       this.envelope = source.isInternal() ? Envelope.of(record) : null;
       try {
         if (!(envelope instanceof Envelope.Mark)) {

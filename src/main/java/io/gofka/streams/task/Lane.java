@@ -9,7 +9,7 @@ import java.util.List;
 /** A {@link JoinPlan.Lane} in one task. */
 abstract class Lane {
   /** A change that is written within this time of a live record may be seen or not. */
-  private static final long LIVE_MS = 1_000;
+  static final long LIVE_MS = 1_000;
 
   /** A record doesn't wait for input that is written this much later, whatever its timestamp. */
   private static final long OVERTAKE_AFTER_MS = 5_000;

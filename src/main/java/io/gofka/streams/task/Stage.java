@@ -66,6 +66,7 @@ final class Stage implements OperatorContext {
 
   private final TaskContext task;
   private final TimedState timedState;
+  private final PlacementCheck[] placementChecks;
   private final Operator<Object, Object> operator;
   private final List<Operator.Expiry> expiries;
   private final List<Stage> inputs = new ArrayList<>(2);
@@ -92,6 +93,7 @@ final class Stage implements OperatorContext {
   Stage(Node node, TaskContext task) {
     this.node = node;
     this.task = task;
+    this.placementChecks = PlacementCheck.open(node, task);
     this.calls = node.concurrency() > 0 ? new CallQueue(this, task) : null;
     this.marks =
         task.layout()
@@ -141,7 +143,14 @@ final class Stage implements OperatorContext {
     return null;
   }
 
+  void checkPlacement(int port, Element<?, ?> record) {
+    if (placementChecks[port] != null && record.key() != null) {
+      placementChecks[port].check(record.key());
+    }
+  }
+
   private void receive(int port, Element<?, ?> record, long atTimeMs) {
+    checkPlacement(port, record);
     DelayedLane lane = delayedAt(port);
     if (lane != null && (task.mayDefer || lane.hasBacklog())) {
       lane.add(record, atTimeMs);

@@ -226,7 +226,7 @@ public final class Task {
         return step;
       }
       Step next = joins.isUsed() ? joins.next() : nextRecord();
-      if (next == null || isBlocked(next.stage())) {
+      if (next == null || isBlocked(next.stage()) || awaitsFetch(next)) {
         return null;
       }
       if (!(next instanceof Input<?, ?>.Head head && head.raisesTime())) {
@@ -273,6 +273,17 @@ public final class Task {
     for (int i = 0; i < calling.size(); i++) {
       if (calling.get(i).calls.isFull() && stage.reaches.get(calling.get(i).node.id())) {
         return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean awaitsFetch(Step next) {
+    if (task.setup.hasPauses() && next instanceof Input<?, ?>.Head head && !head.isMark()) {
+      for (int i = 0; i < allInputs.size(); i++) {
+        if (allInputs.get(i).mayHideEarlierThan(head)) {
+          return true;
+        }
       }
     }
     return false;

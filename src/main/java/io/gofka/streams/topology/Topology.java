@@ -31,6 +31,7 @@ public final class Topology {
   private final Map<Source<?, ?>, List<Source<?, ?>>> copartitioned = new HashMap<>();
   private final Set<Node> needingTime = new HashSet<>();
   private final JoinPlan joins;
+  private final Placement placement;
 
   Topology(
       String name,
@@ -66,6 +67,7 @@ public final class Topology {
     nodes.forEach(node -> node.writesTo().ifPresent(topic -> writers.put(topic, node)));
     findCopartitioned();
     findNodesThatNeedTime();
+    this.placement = new Placement(this);
     this.joins = new JoinPlan(this);
     sources().stream().filter(Source::isInternal).forEach(this::addWaitingState);
   }
@@ -76,6 +78,10 @@ public final class Topology {
         joins.needsState(reader(source))
             ? new StateSpec(state, InternalTopics.changelog(name, state), StateFormat.TIMED)
             : null;
+  }
+
+  public Placement placement() {
+    return placement;
   }
 
   public JoinPlan joins() {

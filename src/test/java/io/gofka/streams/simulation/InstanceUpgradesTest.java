@@ -279,6 +279,79 @@ class InstanceUpgradesTest {
   }
 
   @Test
+  void recordsThatAWithdrawnVersionLeavesAreAProblemUntilTheyAreRead() {
+    RunningStreams old = start(app -> app.stream(IN).repartition("b").to(OUT));
+    awaitCheckOfUnusedTopics();
+    start(parsingBehind("a"));
+    send(10, "bad");
+    assertTrue(written < 10);
+    latest.kill();
+    awaitCheckOfUnusedTopics();
+    awaitCheckOfUnusedTopics();
+
+    String problem = old.status().problem().orElse("");
+    assertTrue(problem.contains("records wait in " + Shop.NAME + ".a.repartition"), problem);
+    assertEquals(Optional.empty(), old.status().failure());
+
+    start(InstanceUpgradesTest::emptyingA);
+    awaitCheckOfUnusedTopics();
+    assertEquals(10, written);
+    assertEquals(Optional.empty(), old.status().problem());
+  }
+
+  private void sendToPartitionZero(Topic<String, String> topic, String value) {
+    for (int key = 0; key < 10; key++) {
+      EncodedRecord record =
+          RecordToSend.of(topic.record("" + key, value).partition(0))
+              .encode(SimulatedCluster.timestampMs(world.nowMicros()));
+      cluster.logOf(record).append(record, null);
+    }
+    settle();
+  }
+
+  @Test
+  void foreignKeyJoinWithMisplacedKeysIsMendedByAnUpgrade() {
+    RunningStreams refused =
+        start(
+            app ->
+                app.table(IN)
+                    .join("x", app.table(RIGHT), row -> row, String::concat, TEXT)
+                    .to(OUT));
+    send(RIGHT, 1, "r");
+    sendToPartitionZero(IN, "0");
+    assertStops(refused, "Add .repartition(name) to in");
+
+    start(
+        app ->
+            app.table(IN)
+                .repartition("moved")
+                .join("y", app.table(RIGHT), row -> row, String::concat, TEXT)
+                .to(OUT));
+
+    assertEquals(Collections.nCopies(10, "0r"), List.copyOf(output.values()));
+  }
+
+  @Test
+  void joinWithMisplacedRowsOfAnEarlierVersionIsMendedByAnUpgrade() {
+    sendToPartitionZero(RIGHT, "r");
+    stop(start(app -> app.table(RIGHT)));
+    RunningStreams refused =
+        start(
+            app -> app.stream(IN).repartition("a").join(app.table(RIGHT), String::concat).to(OUT));
+    assertStops(refused, "Add .repartition(name) to right");
+    send(10, "v");
+
+    start(
+        app ->
+            app.stream(IN)
+                .repartition("a")
+                .join(app.table(RIGHT).repartition("moved"), String::concat)
+                .to(OUT));
+
+    assertEquals(Collections.nCopies(10, "vr"), List.copyOf(output.values()));
+  }
+
+  @Test
   void topicOfARenamedKeyByCanBeDeletedWhileTheNewVersionRuns() {
     stop(start(parsingBehind("a")));
     start(parsingBehind("b"));

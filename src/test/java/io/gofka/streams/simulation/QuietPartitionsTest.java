@@ -271,7 +271,8 @@ class QuietPartitionsTest {
   @Test
   void statusSaysWhyAWindowWaitsAndUntilWhen() {
     var app = startAt("23:00", ofHours(1));
-    runUntil("23:05");
+    // Silence counts from the start of a fetch, which may be a second before the record.
+    runUntil("23:05:01");
     assertContains("until the application gets its first record", task(app, 1).waiting());
     send(app, 0, now());
 

@@ -70,6 +70,24 @@ class InputTest {
   }
 
   @Test
+  void joinWaitsWhileTheFetchOfItsTableHangs() {
+    app.stream(IN).join(app.table(OTHER), (value, row) -> row).to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("other", "k=old@10");
+    task.pass(1_000);
+    task.fetch("in", "k=x@15");
+    assertEquals(list("k=old@15"), task.output());
+    task.pass(1);
+    task.fetch("in", "k=x@30", "k=x@31");
+    assertEquals(List.of(), task.output());
+
+    task.fetch("other", "k=new@20");
+    task.pass(5_000);
+
+    assertEquals(list("k=new@30 k=new@31"), task.output());
+  }
+
+  @Test
   void lookupTableIsReadToItsEndFirst() {
     app.stream(IN).join(app.lookupTable(OTHER), (value, row) -> row).to(OUT);
     var task = new OwnedTask(app);

@@ -1,6 +1,9 @@
 package io.gofka.schema.json;
 
 import com.networknt.schema.regex.RegularExpression;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -11,6 +14,8 @@ import java.util.regex.PatternSyntaxException;
  */
 final class BoundedPattern implements RegularExpression {
   private static final int MAX_LENGTH = 10_000;
+  private static final long DEEP_STACK_BYTES = 32 << 20;
+  private static final long STEPS_PER_THREAD = 100_000;
 
   /** Asks the text for its length. Behind each choice, it counts the ways that read nothing. */
   private static final String COUNTED = "(?=)";
@@ -61,10 +66,30 @@ final class BoundedPattern implements RegularExpression {
   public boolean matches(String value) {
     Effort effort = Effort.current();
     effort.spend(value.length() * stepsPerChoice / 10);
-    return pattern
-        .matcher(new CountedText(value, effort, stepsPerChoice))
-        .useTransparentBounds(true)
-        .find();
+    Matcher matcher =
+        pattern.matcher(new CountedText(value, effort, stepsPerChoice)).useTransparentBounds(true);
+    try {
+      return matcher.find();
+    } catch (StackOverflowError tooDeep) {
+      effort.spend(STEPS_PER_THREAD);
+      return findOnDeepStack(matcher.reset());
+    }
+  }
+
+  /**
+   * The engine recurses for each repetition of a group such as (a|b). A usual stack holds about
+   * 1,000 repetitions.
+   */
+  private static boolean findOnDeepStack(Matcher matcher) {
+    Executor deep = work -> new Thread(null, work, "json-pattern", DEEP_STACK_BYTES).start();
+    try {
+      return CompletableFuture.supplyAsync(matcher::find, deep).join();
+    } catch (CompletionException failure) {
+      if (failure.getCause() instanceof Error tooComplex) {
+        throw tooComplex;
+      }
+      throw failure;
+    }
   }
 
   private record CountedText(String text, Effort effort, long stepsPerChoice)

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.AbsoluteIri;
-import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.InvalidSchemaRefException;
 import com.networknt.schema.Schema;
@@ -20,8 +19,6 @@ import com.networknt.schema.dialect.Dialect;
 import com.networknt.schema.keyword.Keyword;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.keyword.RefValidator;
-import com.networknt.schema.keyword.UniqueItemsValidator;
-import com.networknt.schema.path.NodePath;
 import com.networknt.schema.path.PathType;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
@@ -65,6 +62,13 @@ final class Documents extends SchemaLoader {
           "https?://json-schema\\.org/draft(-0[467]|/2019-09|/2020-12)/(schema|meta/[a-z-]+)#?");
   private static final List<String> TYPES =
       List.of("null", "boolean", "object", "array", "string", "integer", "number");
+
+  /**
+   * Most serializers don't check what is in a string. The library refuses an "id" after draft 4.
+   */
+  private static final List<String> IGNORED_KEYWORDS =
+      List.of("format", "contentEncoding", "contentMediaType", "id", "notAllowed");
+
   private static final int STEPS_PER_KEYWORD = 200;
   private static final Map<SpecificationVersion, Dialect> DIALECTS = new ConcurrentHashMap<>();
 
@@ -226,9 +230,7 @@ final class Documents extends SchemaLoader {
                     draft
                         .getKeywords()
                         .forEach((name, keyword) -> keywords.put(name, new Observed(keyword)));
-                    // Most serializers don't check formats. The library refuses an "id" after draft
-                    // 4.
-                    keywords.keySet().removeAll(List.of("format", "id", "notAllowed"));
+                    keywords.keySet().removeAll(IGNORED_KEYWORDS);
                   })
               .unknownKeywordFactory((name, context) -> null)
               .build();
@@ -255,13 +257,12 @@ final class Documents extends SchemaLoader {
       documents.compiled.putIfAbsent(schema.getSchemaNode(), schema);
       try {
         KeywordValidator validator =
-            getValue().equals("uniqueItems")
-                ? uniqueItems(at, value, schema, context)
-                : keyword.newValidator(at, respelled(value), schema, context);
+            keyword.newValidator(
+                at, ByValue.argument(getValue(), respelled(value)), schema, context);
         if (validator instanceof RefValidator ref && documents.unresolved != null) {
           documents.unresolved.add(ref);
         }
-        return validator;
+        return ByValue.around(validator, getValue(), value);
       } catch (PatternSyntaxException e) {
         throw new SchemaException(at + " has an invalid pattern: " + e.getDescription() + ".");
       } catch (SchemaException e) {
@@ -269,20 +270,6 @@ final class Documents extends SchemaLoader {
       } catch (Exception e) {
         throw new SchemaException(at + " is not valid: " + e.getMessage());
       }
-    }
-
-    /** The library would apply it to the values of an object too. */
-    private static KeywordValidator uniqueItems(
-        SchemaLocation at, JsonNode value, Schema schema, SchemaContext context) {
-      return new UniqueItemsValidator(at, value, schema, context) {
-        @Override
-        public void validate(
-            ExecutionContext execution, JsonNode node, JsonNode root, NodePath path) {
-          if (node.isArray()) {
-            super.validate(execution, node, root, path);
-          }
-        }
-      };
     }
 
     /** The library finds nothing at "other.json#". */

@@ -44,8 +44,4 @@ final class Effort {
       throw new Exhausted();
     }
   }
-
-  void giveUp() {
-    spend(MAX_STEPS + 1);
-  }
 }

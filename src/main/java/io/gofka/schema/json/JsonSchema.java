@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class JsonSchema implements ParsedSchema {
   private static final int STEPS_PER_KEYWORD = 20;
-  private static final int MAX_ERRORS = 20_000;
+  private static final int MAX_ERRORS = 1_000;
   private static final int MAX_MESSAGE_LENGTH = 300;
 
   private final JsonNode tree;
@@ -123,7 +123,8 @@ public final class JsonSchema implements ParsedSchema {
           public void evaluationPathAddLast(String keyword) {
             effort.spend(STEPS_PER_KEYWORD);
             if (getErrors().size() > MAX_ERRORS) {
-              effort.giveUp();
+              // They may be the errors of an alternative, and another alternative may fit.
+              getErrors().subList(MAX_ERRORS / 2, getErrors().size()).clear();
             }
             super.evaluationPathAddLast(keyword);
           }

@@ -6,7 +6,10 @@ import io.netty.buffer.ByteBuf;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -20,6 +23,8 @@ final class RecordBytes implements AutoCloseable {
 
   /** Limit for large batches as a multiple of their compressed size; real data stays below it. */
   static final int MAX_RATIO = 32;
+
+  static final int PEEK_BYTES = 3 * Long.BYTES;
 
   private static final int COPY_BYTES = 8 * 1024;
 
@@ -127,6 +132,30 @@ final class RecordBytes implements AutoCloseable {
       done += length;
     }
     return grown;
+  }
+
+  /**
+   * Copies the next {@link #PEEK_BYTES} without consuming them, which is much faster than {@link
+   * #read}.
+   *
+   * @return false if the current piece has fewer bytes
+   */
+  boolean peek(byte[] target) {
+    if (limit - at < PEEK_BYTES) {
+      return false;
+    }
+    for (int i = 0; i < PEEK_BYTES; i += Long.BYTES) {
+      Words.OF_ARRAY.set(target, i, (long) Words.OF_BUFFER.get(piece, at + i));
+    }
+    return true;
+  }
+
+  /** Loaded at the first use. */
+  private static final class Words {
+    static final VarHandle OF_ARRAY =
+        MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    static final VarHandle OF_BUFFER =
+        MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
   }
 
   /** Copies {@code count} bytes, or all that are left if there are fewer. */

@@ -23,7 +23,7 @@ public record RecordContent(Part key, Part value) {
     private final Field data;
     private final Field header;
     private final byte[] headerName;
-    private byte[] nameRead = Field.NO_BYTES;
+    private byte[] nameRead = {};
 
     /**
      * @param headerName the key's and the value's must differ in length
@@ -56,10 +56,8 @@ public record RecordContent(Part key, Part value) {
 
   /** The first bytes of a field that may be null. */
   public static final class Field {
-    private static final byte[] NO_BYTES = {};
-
     private final int maxBytes;
-    private byte[] bytes = NO_BYTES;
+    private byte[] bytes = new byte[RecordBytes.PEEK_BYTES];
     private int length = -1;
 
     private Field(int maxBytes) {
@@ -95,7 +93,12 @@ public record RecordContent(Part key, Part value) {
 
     void read(RecordBytes from, int wholeLength) throws IOException {
       length = wholeLength;
-      if (wholeLength > 0) {
+      if (wholeLength <= 0) {
+        return;
+      }
+      if (maxBytes <= RecordBytes.PEEK_BYTES && from.peek(bytes)) {
+        from.skip(wholeLength);
+      } else {
         int kept = Math.min(wholeLength, maxBytes);
         bytes = from.read(bytes, kept);
         from.skip(wholeLength - kept);

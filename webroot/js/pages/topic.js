@@ -78,7 +78,7 @@ export function open(main, place) {
   const remark = (level, text) => html`<p class="note ${level}"><span>${text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part))}</span></p>`;
 
   const validation = one => html`<section class="panel tiers" id="validation"><header><h2>Schema validation</h2>${stateWord('info', state.mirror ? 'left to the source' : one.mode === 'count' ? 'counts only' : 'refuses invalid records')}</header><dl class="figures">
-    ${[['Invalid and refused', one.refused], ['Invalid but stored', one.stored], ['Not checked', one.unchecked]].map(([term, records]) => html`<div><dt>${term}</dt><dd>${count(records)}</dd></div>`)}</dl>
+    ${[['Invalid and refused', one.refused], ['Invalid but stored', one.stored], ['Not checked', one.unchecked]].map(([term, records]) => html`<div><dt>${term}</dt><dd>${known(records, count)}</dd></div>`)}</dl>
     <div class="pad mirror"><p class="quiet">${[['Keys', one.key], ['Values', one.value]].map(([part, level]) => (demands[level] ? `${part} ${demands[level]}. ` : ''))}Each broker counts records from its start. ${reasons ? '' : 'Users who may read the records see the last reasons. '}${manual('validation', 'How it works')}</p>
     ${(reasons ?? []).map(reason => html`<p class="note warn"><span>${reason.text}<br><span class="quiet small">${new Date(reason.timestampMs).toLocaleString()} · partition ${reason.partition} · ${reason.clientId || 'no client id'}</span></span></p>`)}</div></section>`;
 

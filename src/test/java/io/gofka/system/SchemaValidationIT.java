@@ -2,6 +2,7 @@ package io.gofka.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +24,7 @@ import io.gofka.support.TestNode;
 import io.gofka.support.WireClient;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.WatchedVertx;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -287,6 +289,25 @@ class SchemaValidationIT {
     NODE.producer(Map.of("acks", "0")).send(new ProducerRecord<>("unacked", BAD)).get();
     Await.until("the refusal", () -> invalid("unacked", "refused") == 1);
     assertEquals(List.of(), stored("unacked"));
+  }
+
+  @Test
+  void dashboardHasTheFindingsAndOffersNoSchemaForPlainJson() throws Exception {
+    createForJson("shown");
+    assertEquals(1, faults("shown", new SimpleRecord(BAD.getBytes(UTF_8))).size());
+    assertFalse(api("/topics/shown").contains("\"refused\":0"));
+    create("quiet", VALUES + "id");
+    Await.until("a zero", () -> api("/views/topic?topic=quiet").contains("\"refused\":0"));
+    Await.until("the count", () -> api("/views/topic?topic=shown").contains("\"refused\":1"));
+    Await.until("the reason", () -> api("/views/validation?topic=shown").contains(WHY));
+    assertEquals("{}", api("/topics/shown/subjects").strip());
+  }
+
+  private static String api(String path) throws IOException {
+    try (var body =
+        NODE.running().page().orElseThrow().resolve("/api/v1" + path).toURL().openStream()) {
+      return new String(body.readAllBytes(), UTF_8);
+    }
   }
 
   @Test

@@ -2,6 +2,8 @@ package io.gofka.cli.record;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.client.ConfigResource;
+import io.gofka.client.Setting;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.inspect.SchemaEncoder;
@@ -103,7 +105,24 @@ final class SchemaOptions {
     return new LineSchemas(
         encoder(connection, admin, topic, "key"),
         encoder(connection, admin, topic, "value"),
-        () -> RegistryOptions.await(hint(connection, admin, topic + "-value")).ifPresent(warnings));
+        () ->
+            RegistryOptions.await(hint(connection, admin, topic + "-value"))
+                .filter(hint -> !takesPlainJson(admin, topic))
+                .ifPresent(warnings));
+  }
+
+  private static boolean takesPlainJson(ClientAdmin admin, String topic) {
+    return admin
+        .settings(ConfigResource.topic(topic))
+        .map(
+            all ->
+                Optional.ofNullable(all.get("gofka.value.schema.validation"))
+                    .flatMap(Setting::value)
+                    .equals(Optional.of("json")))
+        .onFailure()
+        .recoverWithItem(false)
+        .await()
+        .indefinitely();
   }
 
   private Optional<SchemaEncoder> encoder(

@@ -12,6 +12,9 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.SchemaValidation;
+import io.gofka.platform.config.ValidationKeys;
 import io.gofka.platform.security.Operation;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
@@ -94,7 +97,7 @@ record TopicSchemas(DashboardContext context) {
         "/topics/{topic}/subjects",
         Access.FIGURES,
         Permission.onTopic(Operation.DESCRIBE),
-        "The subjects TOPIC-key and TOPIC-value with their latest versions, where they exist.",
+        "The subjects TOPIC-key and TOPIC-value with their latest versions, where they exist and the topic doesn't demand plain JSON.",
         List.of(ResultSteps.TOPIC),
         asked -> {
           JsonObject found = new JsonObject();
@@ -116,9 +119,17 @@ record TopicSchemas(DashboardContext context) {
         .andThen(
             done -> {
               Version one = done.result();
-              if (one != null) {
+              if (one != null && !takesPlainJson(asked.text("topic"), part)) {
                 found.put(part, JsonObject.of("subject", one.subject(), "version", one.version()));
               }
             });
+  }
+
+  /** Such a topic refuses what a schema has encoded, so the forms must not offer that. */
+  private boolean takesPlainJson(String topic, String part) {
+    return ValidationKeys.read(context.cluster().image().overrides(ConfigResource.topic(topic)))
+        .map(settings -> part.equals("key") ? settings.key() : settings.value())
+        .filter(rule -> rule.level() == SchemaValidation.Level.JSON)
+        .isPresent();
   }
 }

@@ -7,18 +7,28 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.SchemaValidation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** A topic's schema validation as its page shows it, with the findings of all brokers. */
+/**
+ * A topic's schema validation as its page shows it, with the findings of all brokers. The numbers
+ * are missing until all leaders have reported: a zero would say that all is valid.
+ */
 record ValidatedTopic(
-    String key, String value, String mode, long refused, long stored, long unchecked) {
+    String key,
+    String value,
+    String mode,
+    Optional<Long> refused,
+    Optional<Long> stored,
+    Optional<Long> unchecked) {
   /** By topic id. */
   static final Section<Map<String, OfTopic>> SECTION = new Section<>("validation") {};
 
@@ -50,14 +60,21 @@ record ValidatedTopic(
   }
 
   static ValidatedTopic of(Cluster cluster, TopicImage topic, SchemaValidation settings) {
-    OfTopic sum = sum(cluster, topic);
+    boolean isReported =
+        topic.partitions().stream()
+            .map(PartitionImage::leader)
+            .distinct()
+            .flatMap(leader -> cluster.image().broker(leader).stream())
+            .map(leader -> cluster.nodes().get(leader.nodeId()))
+            .allMatch(node -> node != null && node.find(SECTION).isPresent());
+    Optional<OfTopic> sum = isReported ? Optional.of(sum(cluster, topic)) : Optional.empty();
     return new ValidatedTopic(
         text(settings.key().level()),
         text(settings.value().level()),
         text(settings.mode()),
-        sum.refused(),
-        sum.stored(),
-        sum.unchecked());
+        sum.map(OfTopic::refused),
+        sum.map(OfTopic::stored),
+        sum.map(OfTopic::unchecked));
   }
 
   private static OfTopic sum(Cluster cluster, TopicImage topic) {

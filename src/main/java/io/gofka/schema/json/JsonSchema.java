@@ -26,7 +26,6 @@ public final class JsonSchema implements ParsedSchema {
   private final List<SchemaSource.Named> referenced;
   private final Documents documents;
   private final long bytes;
-  private final boolean hasUniqueItems;
 
   /**
    * @throws IllegalArgumentException when it is not valid
@@ -34,9 +33,6 @@ public final class JsonSchema implements ParsedSchema {
   public JsonSchema(SchemaSource source) {
     tree = JsonText.schema(source.text().getBytes(UTF_8));
     referenced = source.referenced();
-    hasUniqueItems =
-        source.text().contains("uniqueItems")
-            || referenced.stream().anyMatch(other -> other.text().contains("uniqueItems"));
     bytes =
         source.text().length()
             + referenced.stream().mapToLong(other -> other.text().length()).sum();
@@ -100,11 +96,7 @@ public final class JsonSchema implements ParsedSchema {
 
   @Override
   public void check(byte[] record, int payloadOffset) {
-    JsonNode value = PlainJson.read(record, payloadOffset);
-    if (hasUniqueItems) {
-      PlainJson.checkCollisions(value);
-    }
-    validate(value, record.length);
+    validate(PlainJson.read(record, payloadOffset), record.length);
   }
 
   private void validate(JsonNode value, int textBytes) {

@@ -4,18 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.Utf8;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 
 /** Reads a producer's JSON for a broker, which has less memory for a record than a client. */
 final class PlainJson {
   /** A tree of this many values takes up to about 40 MB. */
   static final int MAX_VALUES = 200_000;
-
-  /** Different items of an array that have the same hash code. */
-  static final int MAX_COLLISIONS = 1_000;
 
   private PlainJson() {}
 
@@ -34,25 +27,6 @@ final class PlainJson {
           "It has more than " + MAX_VALUES + " values, which is too many to validate.");
     }
     return JsonText.record(offset == 0 ? bytes : Arrays.copyOfRange(bytes, offset, bytes.length));
-  }
-
-  /**
-   * For {@code uniqueItems}, the validator fills a hash set, and {@link Effort} can't interrupt
-   * that.
-   *
-   * @throws IllegalArgumentException if it would take quadratic time
-   */
-  static void checkCollisions(JsonNode value) {
-    if (value.isArray() && value.size() > MAX_COLLISIONS) {
-      Set<JsonNode> items = new HashSet<>();
-      Map<Integer, Integer> byHash = new HashMap<>();
-      for (JsonNode item : value) {
-        if (items.add(item) && byHash.merge(item.hashCode(), 1, Integer::sum) > MAX_COLLISIONS) {
-          throw new IllegalArgumentException("Comparing the items of an array takes too long.");
-        }
-      }
-    }
-    value.forEach(PlainJson::checkCollisions);
   }
 
   /** An empty object or array counts twice. */

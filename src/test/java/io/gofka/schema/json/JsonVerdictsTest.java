@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.language.SchemaSource;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,13 @@ class JsonVerdictsTest {
       """)
   void numbersAreComparedByValue(String schema, String valid, String invalid) {
     assertVerdicts(schema, valid, invalid);
+  }
+
+  @Test
+  void uniqueItemsMayHaveTheSameHashCode() {
+    String pairs =
+        IntStream.range(0, 20_000).mapToObj(i -> List.of(i, -31 * i)).toList().toString();
+    assertVerdicts("{\"uniqueItems\":true}", pairs, pairs.replace("]]", "],[0,0]]"));
   }
 
   @Test

@@ -4,11 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.schema.SchemaType;
-import io.gofka.schema.language.SchemaSource;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,22 +23,5 @@ class PlainJsonTest {
     byte[] array = ("[" + many + "1]").getBytes(UTF_8);
     assertThrows(IllegalArgumentException.class, () -> PlainJson.read(array, 0));
     assertEquals('"' + many, PlainJson.read(("\"\\\"" + many + '"').getBytes(UTF_8), 0).asText());
-  }
-
-  @Test
-  void searchForEqualItemsIsBounded() {
-    var unique =
-        new JsonSchema(new SchemaSource(SchemaType.JSON, "{\"uniqueItems\": true}", List.of()));
-    unique.check(pairs(1), 0);
-    assertThrows(IllegalArgumentException.class, () -> unique.check(pairs(-31), 0));
-  }
-
-  /** With the factor -31, all pairs have the same hash code. */
-  private static byte[] pairs(int factor) {
-    return IntStream.rangeClosed(0, PlainJson.MAX_COLLISIONS)
-        .mapToObj(i -> List.of(i, factor * i))
-        .toList()
-        .toString()
-        .getBytes(UTF_8);
   }
 }

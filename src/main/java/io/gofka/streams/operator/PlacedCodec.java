@@ -110,7 +110,7 @@ public record PlacedCodec<T>(Codec<T> codec, String topic, boolean isKey, String
   }
 
   /** To decode a record that has these headers. */
-  static <T> Codec<T> withHeaders(Codec<T> codec, List<Header> headers) {
+  public static <T> Codec<T> withHeaders(Codec<T> codec, List<Header> headers) {
     return codec instanceof PlacedCodec<T> placed
         ? Codecs.of(bytes -> placed.codec.decodeFrom(placed.context(headers), bytes), codec::encode)
         : codec;

@@ -2,6 +2,7 @@ package io.gofka.streams.task;
 
 import io.gofka.client.Codec;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.client.value.TypedTopic;
 import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
@@ -10,6 +11,7 @@ import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.topology.JoinPlan;
 import io.gofka.streams.topology.StreamCodecs;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * The branch of a stream that waits for a join, while another branch computes what the join needs.
@@ -20,6 +22,7 @@ import java.nio.ByteBuffer;
 final class DelayedStream<K, V> extends DelayedLane {
   private final Codec<K> keyCodec;
   private final Codec<V> codec;
+  private final Optional<TypedTopic<K, V>> inputTopic;
   private Datum<K> chosenKey;
 
   DelayedStream(
@@ -30,7 +33,11 @@ final class DelayedStream<K, V> extends DelayedLane {
       TaskContext task) {
     super(way, stage, keeper, task);
     this.keyCodec = codecs.key();
-    this.codec = PlacedCodec.value(codecs.value(), changelog + "." + name);
+    this.inputTopic = codecs.input();
+    this.codec =
+        inputTopic.isPresent()
+            ? codecs.value()
+            : PlacedCodec.value(codecs.value(), changelog + "." + name);
   }
 
   @Override
@@ -44,9 +51,16 @@ final class DelayedStream<K, V> extends DelayedLane {
             .number(record.timestampMs())
             .bytes(new Fields.Writer().origin(task.step.input()).done())
             .bytes(typed.key() == null ? null : typed.key().bytes(keyCodec))
-            .bytes(Datum.encode(typed.value(), codec))
+            .bytes(bytesOf(typed.value()))
             .headers(record.headers())
             .done());
+  }
+
+  /** An input's codec may be unable to write, or may write less than it has read. */
+  private byte[] bytesOf(V value) {
+    return inputTopic.isPresent()
+        ? PlacedCodec.withIdsInData(task.step.origin(), inputTopic.get()).value()
+        : Datum.encode(value, codec);
   }
 
   @Override
@@ -76,9 +90,8 @@ final class DelayedStream<K, V> extends DelayedLane {
     return new Release() {
       @Override
       public void run() {
-        stage.accept(
-            way.port(),
-            new Element<>(key, Datum.decode(stored.value(), codec), timestampMs, stored.headers()));
+        V value = Datum.decode(stored.value(), PlacedCodec.withHeaders(codec, stored.headers()));
+        stage.accept(way.port(), new Element<>(key, value, timestampMs, stored.headers()));
         queue.removeFirst();
       }
 

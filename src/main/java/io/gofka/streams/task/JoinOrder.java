@@ -71,11 +71,27 @@ final class JoinOrder {
       stages.values().stream().filter(stage -> stage.paged().isPresent()).forEach(this::watchPages);
       stages.values().forEach(this::addExpiryLane);
     }
+    maybeWarnOfMissingCodecs();
     this.isUsed =
         !delayed.isEmpty()
             || inputs.values().stream()
                 .anyMatch(lane -> lane.senders != null || !lane.calls.isEmpty())
             || stages.values().stream().anyMatch(stage -> stage.stamper != null);
+  }
+
+  private void maybeWarnOfMissingCodecs() {
+    List<String> places =
+        plan.withoutCodec().stream()
+            .map(way -> "between %s and %s".formatted(way.input().node(), way.node()))
+            .toList();
+    if (!places.isEmpty()) {
+      task.warn(
+          TaskEffect.Subject.CANNOT_WAIT,
+          null,
+          () ->
+              "A join can miss rows or see rows of another time, above all while the application catches up. Its records have to wait in state, and have no codec: add .withCodec(…) "
+                  + String.join(", and ", places));
+    }
   }
 
   private void delay(JoinPlan.Delayed way) {

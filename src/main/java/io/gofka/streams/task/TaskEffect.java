@@ -15,6 +15,7 @@ public sealed interface TaskEffect {
     AHEAD,
     WRONG_PARTITION,
     MANY_WAITING,
+    CANNOT_WAIT,
     TRIED_AGAIN,
     GIVEN_UP
   }

@@ -45,6 +45,12 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   final Optional<Codec<V>> codec;
   final boolean hasGrace;
 
+  /** See {@link StreamCodecs#input}. */
+  private Optional<TypedTopic<K, V>> input = Optional.empty();
+
+  /** A merge has added values that the program has never stored with {@link #codec}. */
+  private boolean hasForeignValues;
+
   DescribedStream(
       Description app,
       Node.Input output,
@@ -56,6 +62,14 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     this.keyCodec = keyCodec;
     this.codec = codec;
     this.hasGrace = hasGrace;
+  }
+
+  static <K, V> DescribedStream<K, V> reading(
+      Description app, Node.Input records, TypedTopic<K, V> topic) {
+    var stream =
+        new DescribedStream<>(app, records, topic.key(), Optional.of(topic.value()), false);
+    stream.input = Optional.of(topic);
+    return stream;
   }
 
   private <T> DescribedStream<K, T> own(KeyedStream<K, T> other) {
@@ -82,13 +96,27 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   Optional<StreamCodecs<?, ?>> storingCodecs() {
     return codec
-        .filter(app.storingCodecs::contains)
-        .map(value -> new StreamCodecs<>(keyCodec, value));
+        .filter(
+            value -> input.isPresent() || (!hasForeignValues && app.storingCodecs.contains(value)))
+        .map(value -> new StreamCodecs<>(keyCodec, value, input));
   }
 
   /** The stream behind a node that passes these values on. */
   KeyedStream<K, V> sameValues(Node node) {
-    return new DescribedStream<>(app, node.output(0), keyCodec, codec, hasGrace);
+    return sameValues(node, hasGrace);
+  }
+
+  private DescribedStream<K, V> sameValues(Node node, boolean withGrace) {
+    var next = new DescribedStream<>(app, node.output(0), keyCodec, codec, withGrace);
+    next.hasForeignValues = hasForeignValues;
+    return next;
+  }
+
+  /** The stream behind a node that passes records on at once and unchanged. */
+  private KeyedStream<K, V> sameRecords(Node node, boolean withGrace) {
+    DescribedStream<K, V> next = sameValues(node, withGrace);
+    next.input = input;
+    return next;
   }
 
   /** The stream behind a node that makes new values. */
@@ -98,6 +126,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   Codec<V> codecFor(String call) {
     codec.ifPresent(app.storingCodecs::add);
+    hasForeignValues = false;
     return codec.orElseThrow(
         () ->
             new IllegalStateException(
@@ -116,7 +145,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   @Override
   public KeyedStream<K, V> filter(Predicate<? super V> keep) {
     Objects.requireNonNull(keep, "keep");
-    return sameValues(
+    return sameRecords(
         add(
             "filter",
             context ->
@@ -124,7 +153,8 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                   if (keep.test(record.value())) {
                     context.emit(record);
                   }
-                }));
+                }),
+        hasGrace);
   }
 
   @Override
@@ -249,14 +279,16 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                   }
                 });
     node.deadlines = new Deadlines(graceMs, graceMs, false);
-    return new DescribedStream<>(app, node.output(0), keyCodec, codec, true);
+    return sameRecords(node, true);
   }
 
   @Override
   public KeyedStream<K, V> merge(KeyedStream<K, ? extends V> other) {
     DescribedStream<K, ? extends V> second = own(other);
     Node node = into(second.into(app.addPlain("merge", List.of(output, second.output))));
-    return new DescribedStream<>(app, node.output(0), keyCodec, codec, hasGrace && second.hasGrace);
+    DescribedStream<K, V> merged = sameValues(node, hasGrace && second.hasGrace);
+    merged.hasForeignValues |= second.hasForeignValues || !codec.equals(second.codec);
+    return merged;
   }
 
   @Override

@@ -101,7 +101,7 @@ public final class Description implements Streams {
   private <K, V> KeyedStream<K, V> stream(
       TypedTopic<K, V> topic, Optional<Function<? super V, Instant>> timestamp) {
     Node.Input records = use(readable(topic, Source.Kind.STREAM, timestamp));
-    return new DescribedStream<>(this, records, topic.key(), Optional.of(topic.value()), false);
+    return DescribedStream.reading(this, records, topic);
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * <p>No input waits for its own results, which would cost a commit for each record, or deadlock. A
  * table that would have to wait for them runs ahead, and its reader gets the changes {@link
  * Delayed}. A stream runs ahead in the same way, and only its branch to the join is delayed. A
- * branch without a codec goes on without the results.
+ * branch without a codec goes on without the results: see {@link #withoutCodec}.
  */
 public final class JoinPlan {
   /** A sequence of records in a task that can wait while other sequences go on. */
@@ -79,6 +80,7 @@ public final class JoinPlan {
 
   private final Topology topology;
   private final Set<Delayed> delayed = new LinkedHashSet<>();
+  private final Set<Delayed> withoutCodec = new LinkedHashSet<>();
   private final Map<Lane, Set<Lane>> waits = new LinkedHashMap<>();
   private final Map<Lane, Set<Calls>> calls = new HashMap<>();
   private final Set<Lane> awaited = new LinkedHashSet<>();
@@ -96,7 +98,7 @@ public final class JoinPlan {
   /** Returns an input that has to be delayed, after which the planning begins again. */
   private Optional<Delayed> plan() {
     List.of(waits, calls).forEach(Map::clear);
-    List.of(awaited, streams, tables, wanted).forEach(Set::clear);
+    List.of(awaited, streams, tables, wanted, withoutCodec).forEach(Set::clear);
     topology.nodes().forEach(this::wantJoins);
     Set<Wait> decided = new HashSet<>();
     while (decided.size() < wanted.size()) {
@@ -112,10 +114,13 @@ public final class JoinPlan {
       } else {
         Optional<Delayed> table =
             wait.reason() == Reason.ORDER ? tableToDelay(wait.at(), wait) : Optional.empty();
-        Optional<Delayed> way = table.or(() -> streamToDelay(wait));
+        Optional<Delayed> way =
+            table.or(() -> streamToDelay(wait, each -> each.codecs().isPresent()));
         if (way.isPresent()) {
           return way;
         }
+        streamToDelay(wait, each -> each.node().streams.containsKey(each.port()))
+            .ifPresent(withoutCodec::add);
       }
     }
     return Optional.empty();
@@ -236,7 +241,7 @@ public final class JoinPlan {
   }
 
   /** The awaited lane may depend on the waiting lane, or on a stream that is merged with it. */
-  private Optional<Delayed> streamToDelay(Wait wait) {
+  private Optional<Delayed> streamToDelay(Wait wait, Predicate<Delayed> canBeStored) {
     Set<Node> feeding = new HashSet<>();
     for (Lane lane : withOrigins(wait.awaited())) {
       if (isInternal(lane)) {
@@ -245,7 +250,7 @@ public final class JoinPlan {
     }
     return Stream.concat(Stream.of(wait.lane()), lanesBefore(wait.at()).stream())
         .filter(lane -> !isLookup(lane) && dependsOnResults(wait.awaited(), lane))
-        .flatMap(lane -> streamToDelay(wait.at(), lane, feeding).stream())
+        .flatMap(lane -> streamToDelay(wait.at(), lane, feeding, canBeStored).stream())
         .findFirst();
   }
 
@@ -255,7 +260,8 @@ public final class JoinPlan {
    *
    * @param feeding the nodes that compute what is awaited, and so must not be delayed
    */
-  private Optional<Delayed> streamToDelay(Node node, Lane lane, Set<Node> feeding) {
+  private Optional<Delayed> streamToDelay(
+      Node node, Lane lane, Set<Node> feeding, Predicate<Delayed> canBeStored) {
     for (int port = 0; port < node.inputs().size() && !feeding.contains(node); port++) {
       var way = new Delayed(node, port);
       Set<Lane> lanes = lanesInto(node, port, null);
@@ -263,11 +269,11 @@ public final class JoinPlan {
         continue;
       }
       boolean fits =
-          way.codecs().isPresent()
+          canBeStored.test(way)
               && keeperOf(node).isPresent()
               && lanes.stream().noneMatch(each -> dependsOnResults(each, /* other= */ lane));
       Optional<Delayed> found =
-          fits ? Optional.of(way) : streamToDelay(way.input().node(), lane, feeding);
+          fits ? Optional.of(way) : streamToDelay(way.input().node(), lane, feeding, canBeStored);
       if (found.isPresent()) {
         return found;
       }
@@ -377,6 +383,11 @@ public final class JoinPlan {
         .anyMatch(way -> !Collections.disjoint(senders, origins(way)));
   }
 
+  /** The streams that would be delayed if they had a codec. */
+  public List<Delayed> withoutCodec() {
+    return List.copyOf(withoutCodec);
+  }
+
   public List<Delayed> delayed() {
     return List.copyOf(delayed);
   }
@@ -397,7 +408,8 @@ public final class JoinPlan {
                     place.apply(way).equals(place.apply(stream))
                         && way.node().id() < stream.node().id())
             .count();
-    return "stream-" + Integer.toHexString(place.apply(stream).hashCode()) + "-" + earlier;
+    String kind = stream.codecs().orElseThrow().input().isPresent() ? "input-" : "stream-";
+    return kind + Integer.toHexString(place.apply(stream).hashCode()) + "-" + earlier;
   }
 
   private String nameOfTable(Delayed table) {

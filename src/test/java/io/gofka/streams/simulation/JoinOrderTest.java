@@ -297,17 +297,16 @@ class JoinOrderTest {
   }
 
   @Test
-  void streamThatJoinsItsOwnAggregateIsNotStoredWithACodecThatOnlyReads() {
+  void streamThatJoinsItsOwnAggregateWaitsAlsoWithACodecThatOnlyReads() {
     var onlyRead =
         Topic.of(ORDERS.name(), TEXT, Codecs.<String>of(TEXT::decode, value -> new byte[0]));
     history(
         app -> {
-          var orders = app.stream(onlyRead);
+          var orders = app.stream(onlyRead).grace(Duration.ZERO).filter(order -> !order.isEmpty());
           return orders.leftJoin(
-              moved(orders, "by").aggregate("n", Aggregate.count()),
-              (order, count) -> both(order, "seen"));
+              moved(orders, "by").aggregate("n", Aggregate.count()), JoinOrderTest::both);
         },
-        (order, last) -> "seen");
+        (order, last) -> order.earlierOrdersThatNameItsKey());
   }
 
   @Test

@@ -1,0 +1,138 @@
+package io.gofka.streams.task;
+
+import static io.gofka.streams.task.OwnedTask.bytes;
+import static io.gofka.streams.task.OwnedTask.list;
+import static io.gofka.streams.task.OwnedTask.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.Codec;
+import io.gofka.client.CodecContext;
+import io.gofka.client.Header;
+import io.gofka.client.Topic;
+import io.gofka.client.value.Codecs;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Streams;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+/** A stream that joins its own aggregate. */
+class DelayedStreamTest {
+  private static final Codec<String> TEXT = Codec.string();
+
+  private final Streams app = Streams.named("app");
+
+  /** Writes the topic before the text, as a registry's codec writes an id, and needs a header. */
+  private static final class ContextCodec implements Codec<String> {
+    @Override
+    public byte[] encode(String value) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String decode(byte[] bytes) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public byte[] encodeFor(CodecContext context, String value) {
+      return bytes(context.topic() + value);
+    }
+
+    @Override
+    public String decodeFrom(CodecContext context, byte[] bytes) {
+      assertEquals(1, context.headers().size());
+      assertTrue(text(bytes).startsWith(context.topic()));
+      return text(bytes).substring(context.topic().length());
+    }
+  }
+
+  private OwnedTask join(KeyedStream<String, String> branch, KeyedStream<String, String> counted) {
+    var counts = counted.repartition("moved").aggregate("n", Aggregate.count());
+    branch.leftJoin(counts, (value, count) -> value).to(Topic.ofStrings("out"));
+    var owner = new OwnedTask(app);
+    owner.fetch("app.moved.repartition");
+    return owner;
+  }
+
+  /** The records wait across a reopening, until an instance of 0.2.0 joins the group. */
+  private static List<String> outputAfterWaiting(OwnedTask owner) {
+    assertEquals(List.of(), OwnedTask.output(owner.runAndCommit()));
+    assertTrue(owner.task.hasDeferredWork());
+    owner.openAgain();
+    owner.fetch("in");
+    owner.fetch("app.moved.repartition");
+    owner.task.setMayDefer(false);
+    List<String> output = OwnedTask.output(owner.runAndCommit());
+    assertFalse(owner.task.hasDeferredWork());
+    return output;
+  }
+
+  private static void fetchWithHeader(OwnedTask owner, String value) {
+    var record =
+        new StoredRecord(
+            "in", 0, 0, 5, bytes("k"), bytes(value), List.of(new Header("type", bytes("text"))));
+    owner.skipOffsets("in", 1);
+    owner.task.onFetched(
+        new Fetched(new TopicPartition("in", 0), List.of(record), 1, 1, 1, owner.now()));
+  }
+
+  @Test
+  void inputIsDecodedWithItsTopicAndHeadersAfterWaiting() {
+    var input = app.stream(Topic.of("in", TEXT, new ContextCodec()));
+    OwnedTask owner = join(input, input.withCodec(TEXT));
+    fetchWithHeader(owner, "inA");
+
+    assertEquals(list("k=A@5"), outputAfterWaiting(owner));
+  }
+
+  @Test
+  void computedValueIsDecodedWithItsHeadersAfterWaiting() {
+    var mapped =
+        app.stream(Topic.ofStrings("in")).map(value -> value + "B").withCodec(new ContextCodec());
+    OwnedTask owner = join(mapped, mapped);
+    fetchWithHeader(owner, "A");
+
+    assertEquals(list("k=AB@5"), outputAfterWaiting(owner));
+  }
+
+  @Test
+  void mergedValuesAreNotStoredWithTheCodecOfTheOtherStream() {
+    Codec<String> lowerCase =
+        Codecs.of(TEXT::decode, value -> bytes(value.toLowerCase(Locale.ROOT)));
+    var input = app.stream(Topic.of("in", TEXT, lowerCase));
+    OwnedTask owner =
+        join(input.merge(input.map(value -> "B")).filter(value -> !value.equals("a")), input);
+    owner.fetch("in", "k=a@5");
+
+    assertEquals(list("k=B@5"), outputAfterWaiting(owner));
+    assertEquals(List.of(), owner.take(TaskEffect.Warning.class));
+  }
+
+  @Test
+  void nothingWaitsBesideAnInstanceThatCannotReadTheQueue() {
+    var input = app.stream(Topic.ofStrings("in"));
+    OwnedTask owner = join(input, input);
+    owner.task.setMayDefer(false);
+    owner.fetch("in", "k=a@5");
+    SealedBatch batch = owner.runAndCommit();
+
+    assertEquals(list("k=a@5"), OwnedTask.output(batch));
+    batch.offsets().values().forEach(offset -> assertEquals(List.of(), offset.waiting()));
+  }
+
+  @Test
+  void branchThatCannotWaitIsLoggedWithARemedy() {
+    KeyedStream<String, String> mapped = app.stream(Topic.ofStrings("in")).map(String::strip);
+    OwnedTask owner = join(mapped, mapped.withCodec(TEXT));
+    owner.run();
+
+    String warnings = owner.take(TaskEffect.Warning.class).toString();
+    assertTrue(warnings.contains("add .withCodec(…) between map and leftJoin n"), warnings);
+  }
+}

@@ -61,7 +61,9 @@ final class Wiring {
   private void add(Step step) {
     switch (step.kind().output) {
       case STREAM -> {
-        var stream = newStream(step).withCodec(TEXT);
+        // Without withCodec, input records wait for a join as they were read.
+        boolean hasCodec = step.kind() == Step.Kind.STREAM || step.kind() == Step.Kind.FILTER;
+        var stream = hasCodec ? newStream(step) : newStream(step).withCodec(TEXT);
         stream.to(topic(step, Output.RECORDS));
         streams.put(step.id(), stream);
       }

@@ -10,6 +10,9 @@ import java.util.Map;
  * The deletions of a table with a time to live. They wait for the same lanes as the table's
  * records, because a quiet table's time runs on while a stream has older records to join. No lane
  * waits for the deletions.
+ *
+ * <p>Windows and timers between a {@link DelayedStream} and a join wait in the same way, because
+ * that stream's time runs ahead of the rows that their results have to see.
  */
 final class ExpiryLane extends Lane {
   private final TaskContext task;

@@ -136,7 +136,7 @@ final class JoinOrder {
   }
 
   private void addExpiryLane(Stage stage) {
-    if (stage.node.expiresRows()) {
+    if (stage.node.expiresRows() || plan.isBetweenDelayedStreamAndJoin(stage.node)) {
       stage.expiryLane = new ExpiryLane(task, inTask(plan.lanesBefore(stage.node)), stages);
     }
   }

@@ -383,6 +383,20 @@ public final class JoinPlan {
         .anyMatch(way -> !Collections.disjoint(senders, origins(way)));
   }
 
+  /** Whether a node has the records of a delayed stream, and is or leads to a join with a table. */
+  public boolean isBetweenDelayedStreamAndJoin(Node node) {
+    if (delayed.isEmpty()
+        || lanesBefore(node).stream()
+            .noneMatch(lane -> lane instanceof Delayed way && way.table() == null)) {
+      return false;
+    }
+    Set<Node> beforeJoins = new HashSet<>();
+    topology.nodes().stream()
+        .filter(each -> each.inputs().stream().anyMatch(Node.Input::isLookup))
+        .forEach(join -> addWithAncestors(join, beforeJoins));
+    return beforeJoins.contains(node);
+  }
+
   /** The streams that would be delayed if they had a codec. */
   public List<Delayed> withoutCodec() {
     return List.copyOf(withoutCodec);

@@ -57,6 +57,18 @@ final class Examples {
         List.of(history("s0", "r4", 0), history("s0", "r0", 1), history("s0", "r8", 2)));
   }
 
+  static Scenario windowBetweenJoinsWithOwnResults() {
+    return scenario(
+        List.of(
+            step(0, Kind.STREAM),
+            step(1, Kind.KEY_BY, 0),
+            step(2, Kind.SUM, 1),
+            step(3, Kind.JOIN_TABLE, 0, 2),
+            step(4, Kind.TUMBLING, 3),
+            step(5, Kind.JOIN_TABLE, 4, 2)),
+        List.of(history("s0", "v6", 19_000), history("s0", "v7", 28_000)));
+  }
+
   static Scenario scenario(List<Step> steps, List<Write> writes) {
     return new Scenario(
         steps,

@@ -42,6 +42,13 @@ class StreamsOracleTest {
   }
 
   @Test
+  void windowResultSeesTheRowsThatItsOwnRecordsHaveCaused() {
+    check(
+        Examples.windowBetweenJoinsWithOwnResults()
+            .on(new Scenario.Cluster(516, 1, Set.of(), 1, false)));
+  }
+
+  @Test
   void skippedRowLeavesNoTraceInItsGroup() {
     check(Examples.rowThatIsSometimesBad());
   }

@@ -28,8 +28,8 @@ import java.util.TreeSet;
  *       goes to the best copy first.
  *   <li>Nobody gets a task while another member owns one of its inputs or states (KIP-429).
  *   <li>Standbys go to other members, preferably to those with a copy.
- *   <li>Members of release 0.2.0 get no task while another member may have deferred work: see
- *       {@link Deferral}.
+ *   <li>Members of release 0.2.0 get no task while any task may have deferred work: see {@link
+ *       Deferral}.
  * </ol>
  */
 public final class Assignor {
@@ -50,9 +50,9 @@ public final class Assignor {
       }
     }
     instances.sort(Comparator.comparing(Instance::id));
-    Deferral deferral = deferralOf(instances);
+    Deferral deferral = deferralOf(members, instances, partitions);
     if (deferral != Deferral.FORBIDDEN) {
-      instances.replaceAll(each -> new Instance(each.joined, each.told.withAllChangelogs()));
+      instances = withAllChangelogs(instances);
     }
     Group group = new Group(members, instances, partitions);
     Moves.decide(group);
@@ -62,12 +62,34 @@ public final class Assignor {
     return assigned;
   }
 
-  private static Deferral deferralOf(List<Instance> instances) {
+  private static Deferral deferralOf(
+      List<Joined> members, List<Instance> instances, Map<String, Integer> partitions) {
     if (instances.stream().noneMatch(each -> each.told.isOfOldRelease())) {
       return Deferral.ALLOWED;
     }
-    boolean mustWait = instances.stream().anyMatch(each -> each.told.mayHaveDeferred());
+    boolean mustWait =
+        instances.stream().anyMatch(each -> each.told.mayHaveDeferred())
+            || (instances.stream().noneMatch(Assignor::isOldWithTasks)
+                && hasAbandonedState(new Group(members, withAllChangelogs(instances), partitions)));
     return mustWait ? Deferral.ENDING : Deferral.FORBIDDEN;
+  }
+
+  /** Such a member shows that an earlier round has found no deferred work. */
+  private static boolean isOldWithTasks(Instance instance) {
+    return instance.told.isOfOldRelease()
+        && !(instance.joined.owned().isEmpty() && instance.told.promised().isEmpty());
+  }
+
+  /** An owner that has crashed or left can't tell whether its tasks have deferred work. */
+  private static boolean hasAbandonedState(Group group) {
+    return group.tasks().stream()
+        .anyMatch(task -> task.hasState() && task.holder == null && task.owners.isEmpty());
+  }
+
+  private static List<Instance> withAllChangelogs(List<Instance> instances) {
+    return instances.stream()
+        .map(each -> new Instance(each.joined, each.told.withAllChangelogs()))
+        .toList();
   }
 
   private static void handOver(Task task) {

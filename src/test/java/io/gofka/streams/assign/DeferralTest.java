@@ -40,6 +40,7 @@ class DeferralTest {
   @Test
   void releasesShareTheTasksAndNoWorkIsDeferredUntilTheLastOldMemberIsGone() {
     Instance old = startOld();
+    group.settle();
     Instance upgraded = group.start(joining);
     group.settle();
     assertEquals(List.of(6, 6), group.activeCounts());
@@ -83,6 +84,55 @@ class DeferralTest {
     assertTrue(second.membership.onDeferredWorkDone());
     group.settle();
     assertEquals(List.of(4, 4, 4), group.activeCounts());
+  }
+
+  @Test
+  void oldMemberWaitsForTheTasksOfAMemberThatCrashedWithDeferredWork() {
+    Instance quick = group.start(joining);
+    Instance crashing = group.start(joining);
+    group.settle();
+    startOld();
+    group.settle();
+    assertTrue(quick.membership.onDeferredWorkDone());
+    group.settle();
+
+    group.instances.remove(crashing);
+    group.settle();
+    assertEquals(List.of(12, 0), group.activeCounts());
+
+    assertTrue(quick.membership.onDeferredWorkDone());
+    group.settle();
+    assertEquals(List.of(6, 6), group.activeCounts());
+  }
+
+  @Test
+  void oldMemberWaitsForAMemberThatRestartedWithDeferredWork() {
+    Instance crashing = group.start(joining);
+    group.settle();
+    startOld();
+    group.settle();
+
+    group.instances.remove(crashing);
+    Instance restarted = group.start(joining);
+    group.settle();
+    assertEquals(List.of(0, 12), group.activeCounts());
+
+    assertTrue(restarted.membership.onDeferredWorkDone());
+    group.settle();
+    assertEquals(List.of(6, 6), group.activeCounts());
+  }
+
+  @Test
+  void oldMemberThatRunsTasksKeepsThemWhenAnotherMemberCrashes() {
+    startOld();
+    group.settle();
+    group.start(joining);
+    Instance crashing = group.start(joining);
+    group.settle();
+
+    group.instances.remove(crashing);
+    group.settle();
+    assertEquals(List.of(6, 6), group.activeCounts());
   }
 
   @Test

@@ -46,23 +46,36 @@ final class KeyCodecCheck<K> {
   }
 
   /**
-   * @param key of the first record since the task was opened
+   * @param key of a current record
+   * @return false when this key decides nothing, so that the next key is needed
    * @throws StoreException when the codec reproduces none of a sample of the stored keys
    */
   @SuppressWarnings("unchecked") // The description has checked the types.
-  void check(Datum<?> key) {
+  boolean check(Datum<?> key) {
+    Codec<K> codec = state.keyCodec();
     // Input keys are stored as they came for this codec, also if they are no valid text.
-    if (state.keyCodec().equals(Codec.string()) || stored().scan(KeyRange.ALL, 1).isEmpty()) {
-      return;
+    if (codec.equals(Codec.string()) || stored().scan(KeyRange.ALL, 1).isEmpty()) {
+      return true;
     }
-    byte[] current = encode(((Datum<K>) key)::value);
+    Datum<K> typed = (Datum<K>) key;
+    byte[] current = orNull(() -> Datum.encode(typed.value(), codec));
     if (current == null || !Arrays.equals(current, rewrite(current))) {
-      return;
+      return true;
     }
+    byte[] received = typed.bytes(codec);
+    if (!Arrays.equals(received, current)) {
+      // The codec normalizes keys, or an earlier codec has left the record in a repartition topic.
+      return isWrittenForItsText(received);
+    }
+    checkSampleAround(current);
+    return true;
+  }
+
+  private void checkSampleAround(byte[] current) {
     boolean hasLostKeys = false;
     for (byte[] stored : sampleAround(current)) {
       byte[] rewritten = rewrite(stored);
-      if (Arrays.equals(rewritten, stored)) {
+      if (Arrays.equals(rewritten, stored) || isWrittenForItsText(stored)) {
         return;
       }
       // A codec may turn all that it can't read into one default key, and so reproduce that key.
@@ -98,13 +111,22 @@ final class KeyCodecCheck<K> {
   }
 
   private byte[] rewrite(byte[] key) {
-    return encode(() -> Datum.decode(key, state.keyCodec()));
+    return orNull(() -> Datum.encode(Datum.decode(key, state.keyCodec()), state.keyCodec()));
+  }
+
+  /** A codec of strings may trim a key or fold its case on decoding, yet write it as it is. */
+  @SuppressWarnings("unchecked") // The codec has just returned a string.
+  private boolean isWrittenForItsText(byte[] key) {
+    Codec<K> codec = state.keyCodec();
+    return orNull(() -> Datum.decode(key, codec)) instanceof String
+        && Arrays.equals(
+            key, orNull(() -> Datum.encode((K) Datum.decode(key, Codec.string()), codec)));
   }
 
   /** {@code null} when the codec fails. */
-  private byte[] encode(Supplier<K> key) {
+  private static <T> T orNull(Supplier<T> coding) {
     try {
-      return Datum.encode(key.get(), state.keyCodec());
+      return coding.get();
     } catch (GofkaException failure) {
       if (CodecFailures.isOutage(failure)) {
         throw failure;

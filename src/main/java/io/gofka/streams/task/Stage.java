@@ -208,8 +208,9 @@ final class Stage implements OperatorContext {
     task.stage = this;
     records++;
     if (!hasCheckedKeyCodecs && record.key() != null) {
-      node.keyedStates().forEach(state -> new KeyCodecCheck<>(state, task).check(record.key()));
-      hasCheckedKeyCodecs = true;
+      hasCheckedKeyCodecs =
+          node.keyedStates().stream()
+              .allMatch(state -> new KeyCodecCheck<>(state, task).check(record.key()));
     }
     if (port == 1 && operator instanceof Operator.WithSecond<?, ?, ?> two) {
       ((Operator.WithSecond<Object, Object, Object>) two)

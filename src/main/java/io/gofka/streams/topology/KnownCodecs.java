@@ -23,6 +23,12 @@ final class KnownCodecs {
         .toList();
   }
 
+  /** Whether {@code string} has replaced a key codec that may have written other bytes. */
+  static boolean keysBecameStrings(Graph.Name before, Graph.Name after) {
+    return before.codecs().indexOf("") == 0
+        && after.codecs().indexOf(NAMES.get(Codec.string())) == 0;
+  }
+
   /** Says which known codec has been replaced by another. */
   static Optional<String> change(Graph.Name before, Graph.Name after) {
     for (int i = 0; i < Math.min(before.codecs().size(), after.codecs().size()); i++) {

@@ -161,6 +161,18 @@ public final class Upgrades {
         : fill.feeds().stream().anyMatch(feed -> !isNew(feed.table().name()));
   }
 
+  /**
+   * The names whose keys had a custom codec, and are strings now. That codec reads any bytes, so
+   * the stored keys don't show whether they are still found.
+   */
+  public List<String> withUncheckedKeys() {
+    return next.names().stream()
+        .filter(name -> !isNew(name.name()))
+        .filter(name -> KnownCodecs.keysBecameStrings(old.get(name.name()), name))
+        .map(Graph.Name::name)
+        .toList();
+  }
+
   /** The names that have topics, and that the new version lacks. */
   public List<Graph.Name> unused() {
     return old.values().stream().filter(name -> !has(next, name.name())).toList();

@@ -12,6 +12,9 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.TestDriver;
 import io.gofka.streams.Windows;
 import io.gofka.streams.state.StoreException;
+import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Topology;
+import io.gofka.streams.topology.Upgrades;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -95,6 +98,56 @@ class KeyCodecCheckTest {
 
       assertEquals(List.of(1L, 2L), driver.take(OUT).stream().map(each -> each.value()).toList());
     }
+  }
+
+  @Test
+  void unchangedCodecThatNormalizesKeysOnDecodingGoesOn() {
+    Codec<Id> stripping = Codec.string().map(key -> new Id(key.strip()), Id::id);
+    Streams app = Streams.named("app");
+    app.stream(IN)
+        .keyBy("by", id -> new Id(id + " "), stripping)
+        .aggregate("n", Aggregate.count())
+        .changes()
+        .map(change -> change.after())
+        .to(OUT, count -> "n");
+    TestDriver driver = upgraded(app, app);
+    driver.take(OUT);
+
+    driver.send(IN.record("k", "7"));
+
+    assertEquals(List.of(2L), driver.take(OUT).stream().map(each -> each.value()).toList());
+  }
+
+  @Test
+  void normalizingCodecGoesOnWhenOnlyTheCurrentKeyIsInNormalForm() {
+    Codec<String> stripping = Codec.string().map(String::strip, key -> key);
+    Streams app = Streams.named("app");
+    app.stream(IN)
+        .keyBy("by", id -> id.equals("new") ? id : id + " ", stripping)
+        .aggregate("n", Aggregate.count())
+        .changes()
+        .map(change -> change.after())
+        .to(OUT, count -> "n");
+    TestDriver driver = upgraded(app, app);
+    driver.take(OUT);
+
+    driver.send(IN.record("k", "new"));
+    driver.send(IN.record("k", "7"));
+
+    assertEquals(List.of(1L, 2L), driver.take(OUT).stream().map(each -> each.value()).toList());
+  }
+
+  @Test
+  void changeFromACustomCodecToStringIsNamed() {
+    Topology json = Description.of(counting(Id::new, Codec.json(Id.class))).finish();
+    Topology text = Description.of(counting(id -> id, Codec.string())).finish();
+    assertEquals(List.of("by", "n"), withUncheckedKeys(json, text));
+    assertEquals(List.of(), withUncheckedKeys(json, json));
+    assertEquals(List.of(), withUncheckedKeys(text, text));
+  }
+
+  private static List<String> withUncheckedKeys(Topology before, Topology after) {
+    return new Upgrades(List.of(before.graph()), topic -> true, after).withUncheckedKeys();
   }
 
   private static <K> Streams joining(Function<String, K> key, Codec<K> codec) {

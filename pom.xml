@@ -1144,6 +1144,8 @@
                   <excludes>
                     <exclude>**/*JNI*</exclude>
                     <exclude>**/*Unsafe*</exclude>
+                    <exclude>**/LZ4Block*Stream*</exclude>
+                    <exclude>**/*WithLength*</exclude>
                     <exclude>net/jpountz/util/*/*/*</exclude>
                   </excludes>
                 </filter>
@@ -1356,9 +1358,16 @@
                     <exclude>io/gofka/client/inspect/**</exclude>
                     <exclude>io/gofka/schema/manage/**</exclude>
                     <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
+                    <exclude>**/package-info.class</exclude>
+                    <exclude>%regex[io.gofka.client.fetch.(RawBatches|RawFetcher|SessionFetcher)[.$].*]</exclude>
+                    <exclude>%regex[io.gofka.common.(ClusterSecret|FoundNodes?|LargeBuffers|MovableClock|NodeFaults)[.$].*]</exclude>
+                    <exclude>%regex[io.gofka.common.tls.(CertificateAuthority|PrincipalRules|ServerTls)[.$].*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.record.(BatchThinning|BatchValidator|Filler|RawRecords|Recompressor|RefusedSequences)[.$].*]</exclude>
+                    <exclude>%regex[io.gofka.schema.rest.Rest(Api|Request)[.$].*]</exclude>
+                    <exclude>%regex[io.gofka.streams.status.(Summary|SummaryJson|TimeHolder)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|Controller|DelegationToken|QuorumEpoch|ShareGroupState|Snapshot|Telemetry).*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|DescribeTiers|Envelope|RestoreTopic|StreamsGroupHeartbeat|UpdateRaftVoter|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|DescribeTiers|DescribeTopicPartitions|Envelope|ListConfigResources|RestoreTopic|StreamsGroupHeartbeat|UpdateRaftVoter|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
                   </excludes>
                 </filter>
                 <!-- Only for the text of the Apache License, which the jars of Vert.x and Netty lack. -->

@@ -1,6 +1,7 @@
 package io.gofka.schema;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -32,6 +33,10 @@ public record Envelope(SchemaId id, boolean inHeader, byte[] bytes, int payloadO
                 header == null
                     ? new Envelope(id, false, data, rest.position())
                     : new Envelope(id, true, joined(rest, data), 0));
+  }
+
+  public byte[] payload() {
+    return Arrays.copyOfRange(bytes, payloadOffset, bytes.length);
   }
 
   private static byte[] joined(ByteBuffer indexes, byte[] data) {

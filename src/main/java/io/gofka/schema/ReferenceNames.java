@@ -3,7 +3,8 @@ package io.gofka.schema;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,9 +15,14 @@ import java.util.Set;
  * the {@code types.json} of {@code b/part.json} is named {@code b/types.json}.
  */
 public final class ReferenceNames {
+  /** Two references of a JSON Schema that no {@code $ref} can tell apart. */
+  public record Clash(String name, Reference first, Reference second) {}
+
   private final boolean areRelative;
   private final Map<String, Reference> owners = new HashMap<>();
-  private final Set<String> given = new HashSet<>();
+  private final Map<String, Reference> given = new HashMap<>();
+  private final Map<String, Reference> byPath = new HashMap<>();
+  private final Set<Clash> clashes = new LinkedHashSet<>();
 
   public ReferenceNames(Schema root) {
     areRelative = root.type() == SchemaType.JSON;
@@ -32,7 +38,23 @@ public final class ReferenceNames {
     Reference owner = owners.computeIfAbsent(reference.name(), name -> reference);
     String name =
         areRelative && !owner.equals(reference) ? path(referrer, reference) : reference.name();
-    return given.add(name) ? Optional.of(name) : Optional.empty();
+    Reference earlier = given.putIfAbsent(name, reference);
+    if (areRelative) {
+      String path = path(referrer, reference);
+      noteClash(name, earlier, reference);
+      noteClash(path, byPath.putIfAbsent(path, reference), reference);
+    }
+    return earlier == null ? Optional.of(name) : Optional.empty();
+  }
+
+  private void noteClash(String name, Reference earlier, Reference reference) {
+    if (earlier != null && !earlier.equals(reference)) {
+      clashes.add(new Clash(name, earlier, reference));
+    }
+  }
+
+  public List<Clash> clashes() {
+    return List.copyOf(clashes);
   }
 
   public int size() {

@@ -8,6 +8,7 @@ import io.gofka.client.inspect.JsonPrinter;
 import io.gofka.client.inspect.TimeText;
 import io.gofka.client.value.SchemaIdHeader;
 import io.gofka.schema.Envelope;
+import io.gofka.schema.SchemaId;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -145,26 +146,7 @@ record JsonLines(
       throws BadLineException {
     JsonSource readable = json.get(name + "Json");
     if (readable != null && schemas.encodes(name)) {
-      JsonSource about = json.getOrDefault(name + "Schema", JsonSource.NULL);
-      JsonSource message =
-          about.isObject() ? fields(about, SCHEMA_FIELDS, "").get("message") : null;
-      byte[] stored = data(json, name, format);
-      Optional<Envelope> envelope = Envelope.of(stored, SchemaIdHeader.of(name).valueIn(headers));
-      byte[] encoded =
-          schemas.encode(
-              name,
-              readable.json(),
-              message == null ? Optional.empty() : Optional.of(message.text()),
-              stored,
-              headers);
-      boolean mayBeEdited =
-          envelope.isEmpty() || (envelope.get().inHeader() && DataFormat.isText(stored));
-      if (json.containsKey(name) && mayBeEdited && !Arrays.equals(stored, encoded)) {
-        warnings.accept(
-            "%1$sJson is sent, and %1$s is not; to send %1$s, remove %1$sJson and %1$sSchema"
-                .formatted(name));
-      }
-      return encoded;
+      return encoded(json, name, data(json, name, format), headers);
     }
     if (readable != null && !json.containsKey(name)) {
       throw new BadLineException(
@@ -187,6 +169,43 @@ record JsonLines(
       return schemas.encode(name, data, Optional.empty(), null, headers);
     }
     return format == DataFormat.AUTO ? schemas.onPlain(name, data) : data;
+  }
+
+  /**
+   * Encodes {@code keyJson} or {@code valueJson}. If the stored bytes say something else, either
+   * field may be the edited field.
+   */
+  private byte[] encoded(
+      Map<String, JsonSource> json, String name, byte[] stored, List<Header> headers)
+      throws BadLineException {
+    JsonSource schema = json.getOrDefault(name + "Schema", JsonSource.NULL);
+    Map<String, JsonSource> about =
+        schema.isObject() ? fields(schema, SCHEMA_FIELDS, "") : Map.of();
+    Optional<String> message =
+        about.containsKey("message") ? Optional.of(about.get("message").text()) : Optional.empty();
+    SchemaIdHeader header = SchemaIdHeader.of(name);
+    Optional<Envelope> before = Envelope.of(stored, header.valueIn(headers));
+    byte[] encoded = schemas.encode(name, json.get(name + "Json").json(), message, stored, headers);
+    byte[] payload = Envelope.of(encoded, header.valueIn(headers)).orElseThrow().payload();
+    if (!json.containsKey(name)
+        || Arrays.equals(before.map(Envelope::payload).orElse(stored), payload)) {
+      return encoded;
+    }
+    if (before.isEmpty() || hasOtherId(before.get(), about)) {
+      throw new BadLineException(
+          "has an edited %1$s beside %1$sJson; remove %1$s, or else %1$sJson and %1$sSchema"
+              .formatted(name));
+    }
+    warnings.accept(
+        "%1$sJson is sent, and %1$s is not; to send %1$s, remove %1$sJson and %1$sSchema"
+            .formatted(name));
+    return encoded;
+  }
+
+  private static boolean hasOtherId(Envelope data, Map<String, JsonSource> about) {
+    return data.id() instanceof SchemaId.Id number
+        && has(about, "id")
+        && !about.get("id").written().equals(Integer.toString(number.id()));
   }
 
   /** What isn't a string is sent as JSON; null only where the object itself says that format. */

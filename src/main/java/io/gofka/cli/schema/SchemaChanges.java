@@ -105,10 +105,7 @@ final class SchemaChanges {
 
     @Override
     int run(Registry registry) {
-      List<Integer> all =
-          given(version).isPresent()
-              ? List.of(await(registry.version(subject, version, permanent)).version())
-              : await(registry.versions(subject, permanent));
+      List<Integer> all = await(Subjects.toDelete(registry, subject, given(version), permanent));
       String what = all.size() == 1 ? "version " + all.get(0) : "all " + all.size() + " versions";
       String effect =
           permanent

@@ -83,11 +83,11 @@ public record SchemaEncoder(SchemaCache.Registered schema, Optional<String> mess
   public byte[] encodeAgain(byte[] json, byte[] before, SchemaIdHeader place, List<Header> headers)
       throws BadDataException {
     byte[] header = place.valueIn(headers);
-    byte[] encoded = payload(Envelope.of(encode(json), null).orElseThrow());
+    byte[] encoded = Envelope.of(encode(json), null).orElseThrow().payload();
     byte[] payload =
         Envelope.of(before, header)
             .filter(stored -> saysTheSame(stored, encoded))
-            .map(SchemaEncoder::payload)
+            .map(Envelope::payload)
             .orElse(encoded);
     if (header == null) {
       return WireFormat.write(schema.entry().id(), payload);
@@ -107,10 +107,6 @@ public record SchemaEncoder(SchemaCache.Registered schema, Optional<String> mess
     return new SchemaId.Guid(schema.guid());
   }
 
-  private static byte[] payload(Envelope data) {
-    return Arrays.copyOfRange(data.bytes(), data.payloadOffset(), data.bytes().length);
-  }
-
   private byte[] indexes(byte[] payload) {
     return Arrays.copyOf(payload, schema.entry().parsed().indexBytes(payload));
   }
@@ -120,7 +116,7 @@ public record SchemaEncoder(SchemaCache.Registered schema, Optional<String> mess
    */
   private boolean saysTheSame(Envelope stored, byte[] encoded) {
     ParsedSchema parsed = schema.entry().parsed();
-    byte[] payload = payload(stored);
+    byte[] payload = stored.payload();
     try {
       return Arrays.equals(payload, encoded)
           || (Arrays.equals(parsed.toJson(payload, 0), parsed.toJson(encoded, 0))

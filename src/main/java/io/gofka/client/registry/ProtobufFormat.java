@@ -76,10 +76,7 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
     // Written-out entries leave no doubt about the indexes.
     return MessageIndexes.isBehindMap(schema)
         ? new SchemaText(
-            type(),
-            ProtobufSchema.textWithEntries(schema.getFile()),
-            usual.imports(),
-            Optional.of(usual.text()))
+            type(), usual.alternative().orElseThrow(), usual.imports(), Optional.of(usual.text()))
         : usual;
   }
 
@@ -94,7 +91,12 @@ public final class ProtobufFormat<T extends Message> implements Format<Descripto
         imports.put(name, known.get(name));
       }
     }
-    return new SchemaText(SchemaType.PROTOBUF, ProtobufSchema.textOf(file), imports);
+    String folded = ProtobufSchema.textOf(file);
+    return new SchemaText(
+        SchemaType.PROTOBUF,
+        folded,
+        imports,
+        Optional.of(ProtobufSchema.textWithEntries(file)).filter(text -> !text.equals(folded)));
   }
 
   /** Without the indexes, which depend on the schema that is registered. */

@@ -14,10 +14,12 @@ import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.Version;
 import io.gofka.schema.Warning;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,11 +46,13 @@ final class LoadedTopic {
           + " 'gofka schemas take-over', or PUT /mode?force=true with {\"mode\":\"READWRITE\"}.";
 
   private static final int MAX_WARNINGS = 20;
+  private static final int MAX_WARNED_VERSIONS = 1_000;
 
   private final UUID topicId;
   private final Subjects subjects;
   private final long maxBytes;
   private final Consumer<String> warnings;
+  private final Set<SubjectVersion> warnedVersions = new HashSet<>();
 
   /** By Gofka's key, how other registries have spelled it. Each needs a tombstone of its own. */
   private final Map<String, Set<String>> spellings = new HashMap<>();
@@ -255,6 +259,12 @@ final class LoadedTopic {
                         name.subject(),
                         "Version %s has the id of another schema. The take-over deletes this version."
                             .formatted(name.version()))));
+  }
+
+  void warnOnce(Version about, String text) {
+    if (warnedVersions.size() < MAX_WARNED_VERSIONS && warnedVersions.add(Subjects.name(about))) {
+      warnings.accept(text.replaceAll("\\p{Cntrl}", " "));
+    }
   }
 
   private void warn(long at, String why) {

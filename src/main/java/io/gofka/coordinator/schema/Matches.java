@@ -89,6 +89,12 @@ final class Matches {
     return first(versions, each -> match(wanted, each) == Match.OTHER_INDEXES);
   }
 
+  boolean isLegacyForm(Schema wanted, Version stored) {
+    return wanted.type() == SchemaType.PROTOBUF
+        && !differsInLayout(wanted, stored.schema())
+        && match(wanted, stored) == Match.LEGACY;
+  }
+
   boolean isSame(Schema wanted, Version stored) {
     return match(wanted, stored).isFound();
   }

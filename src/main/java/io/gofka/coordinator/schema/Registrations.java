@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 final class Registrations {
   private static final int MAX_REASONS = 20;
 
+  private final LoadedTopic topic;
   private final Subjects subjects;
   private final Queries queries;
   private final Changes changes;
@@ -52,6 +53,7 @@ final class Registrations {
       String subject,
       Schema schema,
       boolean normalize) {
+    this.topic = topic;
     this.subjects = topic.subjects();
     this.queries = new Queries(topic);
     this.changes = new Changes(topic);
@@ -125,25 +127,41 @@ final class Registrations {
     if (same.isEmpty()) {
       return add(live, id, version);
     }
+    Version known = same.get();
+    Optional<String> lack = lackOf(known);
+    if (lack.isEmpty() || id.isPresent()) {
+      return Decision.unchanged(known);
+    }
+    if (!last(live).contains(known)) {
+      return kept(known, lack.get(), "An older schema would become the latest.");
+    }
     try {
-      return isLatestWithoutConfig(same.get(), live)
-          ? add(live, id, version)
-          : Decision.unchanged(same.get());
+      return add(live, id, version);
     } catch (RegistryException refused) {
-      // A config must not stop the producers of a schema that is registered.
-      return Decision.unchanged(same.get());
+      return kept(known, lack.get(), refused.getMessage());
     }
   }
 
-  /**
-   * The latest schema gets a new version if it lacks the config's defaults and overrides. An older
-   * schema gets none, because it would become the latest.
-   */
-  private boolean isLatestWithoutConfig(Version known, List<Version> live) {
-    return policy.changesContracts()
-        && queries.mode(Optional.of(subject), true) == Mode.READWRITE
-        && last(live).contains(known)
-        && !Contracts.match(withAnyNumber(completed()), known);
+  /** What a new version of a registered schema would have, and the known version lacks. */
+  private Optional<String> lackOf(Version known) {
+    if (policy.changesContracts() && !Contracts.match(withAnyNumber(completed()), known)) {
+      return Optional.of("the config's defaults and overrides");
+    }
+    // With a new id, a key would move to another partition. An importing file would not be found.
+    return subject.endsWith("-value")
+            && subjects.referrers(known).findAny().isEmpty()
+            && matches.isLegacyForm(given, known)
+        ? Optional.of("the map entries that the producer counts in its message indexes")
+        : Optional.empty();
+  }
+
+  /** The producers of a registered schema are never stopped. */
+  private Decision<Version> kept(Version known, String lack, String why) {
+    topic.warnOnce(
+        known,
+        "A registration got version %s of '%s', which lacks %s. No version was added: %s"
+            .formatted(known.version(), subject, lack, why));
+    return Decision.unchanged(known);
   }
 
   private static OptionalInt explicit(OptionalInt version) {
@@ -234,7 +252,8 @@ final class Registrations {
    * evolve.
    */
   private List<String> newFlaws() {
-    Set<String> flaws = new LinkedHashSet<>(policy.refusesFlaws() ? parsed().flaws() : List.of());
+    Set<String> flaws =
+        new LinkedHashSet<>(policy.refusesFlaws() ? sources.flaws(given, parsed()) : List.of());
     Stream.concat(
             latest().stream(),
             given.references().stream().map(each -> sources.target(each).schema()))
@@ -245,7 +264,7 @@ final class Registrations {
 
   private List<String> flawsOf(Schema stored) {
     try {
-      return sources.parse(stored).flaws();
+      return sources.flaws(stored, sources.parse(stored));
     } catch (RegistryException invalid) {
       return List.of();
     }

@@ -82,6 +82,10 @@ final class Review {
             version,
             "has a nested message behind a map, as release 0.2.0 stored it. Consumers may misread records whose own type is that message. Declare nested messages before maps, and register that version.");
       }
+      sources
+          .clashes(version.schema())
+          .findFirst()
+          .ifPresent(clash -> add(version, "is ambiguous. " + clash));
     } catch (RegistryException invalid) {
       String why = invalid.getMessage();
       add(

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Parses a schema together with the stored versions that it refers to. */
 final class Sources {
@@ -37,6 +38,31 @@ final class Sources {
           SchemaLimits.MAX_BYTES_WITH_REFERENCES);
     }
     return parser.apply(new SchemaSource(schema.type(), schema.text(), referenced));
+  }
+
+  /** What a new schema must not have, though stored schemas may. */
+  List<String> flaws(Schema schema, ParsedSchema parsed) {
+    return Stream.concat(parsed.flaws().stream(), clashes(schema)).toList();
+  }
+
+  /** A sentence for each name that stands for two different schemas. */
+  Stream<String> clashes(Schema schema) {
+    ReferenceNames names = new ReferenceNames(schema);
+    collect("", schema, names, new ArrayList<>());
+    return names.clashes().stream()
+        .filter(clash -> differ(target(clash.first()).schema(), target(clash.second()).schema()))
+        .map(
+            clash ->
+                "The reference '%s' names both %s and %s, and only one of them would validate records."
+                    .formatted(clash.name(), inWords(clash.first()), inWords(clash.second())));
+  }
+
+  private static boolean differ(Schema first, Schema second) {
+    return !first.text().equals(second.text()) || !first.references().equals(second.references());
+  }
+
+  private static String inWords(Reference reference) {
+    return "version %s of '%s'".formatted(reference.version(), reference.subject());
   }
 
   private void collect(

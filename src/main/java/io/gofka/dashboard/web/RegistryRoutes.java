@@ -9,6 +9,7 @@ import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.MetricsLogin;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
+import io.gofka.schema.rest.ClientTraits;
 import io.gofka.schema.rest.RestApi;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -94,7 +95,7 @@ public final class RegistryRoutes {
                     method,
                     OF_CLUSTER.matcher(uri).replaceFirst(""),
                     body,
-                    request.headers().contains(RestApi.TAKES_ALL_FIELDS, "true", true),
+                    ClientTraits.of(request.headers()),
                     logins.rule().clusterId()))
         .transform(result -> write(request, result))
         .onComplete(done -> bytesInProgress -= BYTES_OF_REQUEST + body.length());

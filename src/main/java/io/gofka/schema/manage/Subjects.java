@@ -147,6 +147,36 @@ public final class Subjects {
     return done.compose(all -> settings(registry, subject));
   }
 
+  /**
+   * The versions that {@link #delete} would delete. Refuses an alias, which a registry follows when
+   * it reads, but not when it deletes.
+   */
+  public static Future<List<Integer>> toDelete(
+      Registry registry, String subject, OptionalInt version, boolean permanent) {
+    Future<List<Integer>> numbers =
+        version.isPresent()
+            ? Future.succeededFuture(List.of(version.getAsInt()))
+            : registry.versions(subject, permanent);
+    return numbers
+        .compose(
+            all ->
+                registry.version(subject, all.isEmpty() ? Version.LATEST : all.get(0), permanent))
+        .map(
+            first -> {
+              if (!withoutContext(first.subject()).equals(withoutContext(subject))) {
+                throw new RegistryException(
+                    RegistryException.NOT_PERMITTED,
+                    "Subject '%s' is an alias of '%s'. Name that subject to delete its versions, or delete the config of '%1$s' to end the alias."
+                        .formatted(subject, first.subject()));
+              }
+              return version.isPresent() ? List.of(first.version()) : numbers.result();
+            });
+  }
+
+  private static String withoutContext(String subject) {
+    return subject.replaceFirst("^:\\.[^:]*:", "");
+  }
+
   /** A registry deletes for good only what is deleted softly, so this does both. */
   public static Future<?> delete(
       Registry registry, String subject, OptionalInt version, boolean permanent) {

@@ -18,23 +18,17 @@ interface MapForm {
   boolean writesOut(Descriptor entry);
 
   /**
-   * The form for a schema that is given as a descriptor. Confluent's clients for Python and .NET
-   * count the entries. The client for Node.js doesn't, and it sends the JSON name of every field,
-   * which protoc leaves out of generated code.
+   * protoc and the parsers for Go refuse written-out entries, so they stay only if an index needs
+   * them.
    */
-  static MapForm ofDescriptor(FileDescriptor file) {
-    return matters(file) && !hasAllJsonNames(file) ? WRITTEN_OUT : FOLDED;
+  default MapForm foldedIfEqual(FileDescriptor file) {
+    return indexes(file).equals(FOLDED.indexes(file)) ? FOLDED : this;
   }
 
   static boolean hasAllJsonNames(FileDescriptor file) {
     return Symbols.messages(file).stream()
         .flatMap(message -> message.getFields().stream())
         .allMatch(field -> field.toProto().hasJsonName());
-  }
-
-  /** Whether any message of the file is nested behind a map. */
-  static boolean matters(FileDescriptor file) {
-    return !WRITTEN_OUT.indexes(file).equals(FOLDED.indexes(file));
   }
 
   /** The nested messages that have an index. */

@@ -30,8 +30,8 @@ public final class ProtobufSchema implements ParsedSchema {
     GOFKA,
     /** Release 0.2.0 stored it, with a message behind a map that may have been written out. */
     LEGACY,
-    /** A descriptor with all JSON names, whose client may count entries or not. */
-    FULL_DESCRIPTOR,
+    /** A {@link NodeJsDescriptor}. */
+    NODE_JS,
     /** A person, a client or another registry. */
     OTHER
   }
@@ -62,18 +62,23 @@ public final class ProtobufSchema implements ParsedSchema {
     }
     FileDescriptor given = read(FILE_NAME, source.text(), imports);
     boolean isText = isText(source.text());
-    canonical = ProtoPrinter.canonical(given, symbols, isText ? form : MapForm.ofDescriptor(given));
+    boolean isOfNodeJs = !isText && NodeJsDescriptor.isMarked(source.text());
+    MapForm ofDescriptor = isOfNodeJs ? MapForm.FOLDED : MapForm.WRITTEN_OUT;
+    canonical =
+        ProtoPrinter.canonical(given, symbols, (isText ? form : ofDescriptor).foldedIfEqual(given));
     // The canonical text is what gets stored, so it must be readable, and it alone counts.
     SchemaLimits.check("Its canonical text", canonical);
     file = canonical.equals(source.text()) ? given : read(FILE_NAME, canonical, imports);
-    indexes =
-        new MessageIndexes(fileOfRecords(), symbols, form, !source.text().contains(NAMED_KEY));
+    // Other registries store a descriptor from Node.js, which has all JSON names, with its entries.
+    boolean mayBeOfNodeJs =
+        isText ? source.text().contains(NAMED_KEY) : MapForm.hasAllJsonNames(given);
+    indexes = new MessageIndexes(fileOfRecords(), symbols, form, !mayBeOfNodeJs);
     if (canonical.equals(source.text())) {
       origin = Origin.GOFKA;
     } else if (ProtoPrinter.inLegacyLayout(canonical).equals(source.text())) {
       origin = Origin.LEGACY;
     } else {
-      origin = !isText && MapForm.hasAllJsonNames(given) ? Origin.FULL_DESCRIPTOR : Origin.OTHER;
+      origin = isOfNodeJs ? Origin.NODE_JS : Origin.OTHER;
     }
   }
 
@@ -111,9 +116,9 @@ public final class ProtobufSchema implements ParsedSchema {
     return ProtoPrinter.canonical(file, symbols, form);
   }
 
-  /** Like {@link #textOf}, with the entries of maps written out. */
+  /** Like {@link #textOf}, with the entries of maps written out if an index depends on them. */
   public static String textWithEntries(FileDescriptor file) {
-    return textOf(file, MapForm.WRITTEN_OUT);
+    return textOf(file, MapForm.WRITTEN_OUT.foldedIfEqual(file));
   }
 
   /** Whether a schema may import this file without a reference. */
@@ -150,15 +155,6 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   @Override
-  public String toStore(Normalization normalization) {
-    // A client that hasn't asked for normalization goes on counting as its own text does.
-    boolean changesIndexes = !form.indexes(file).equals(MapForm.FOLDED.indexes(file));
-    return normalization == Normalization.CONFIGURED && changesIndexes
-        ? canonical
-        : ParsedSchema.super.toStore(normalization);
-  }
-
-  @Override
   public Optional<String> legacyText(Normalization normalization) {
     return Optional.of(ProtoPrinter.inLegacyLayout(toStore(normalization)));
   }
@@ -170,23 +166,30 @@ public final class ProtobufSchema implements ParsedSchema {
     if (isOurLayout && !folded(normalization).equals(other.folded(normalization))) {
       return Match.NONE;
     }
-    MapForm counting = normalization == Normalization.REQUESTED ? MapForm.FOLDED : form;
-    if (counting.indexes(file).equals(other.form.indexes(other.file))) {
+    MapForm counting = normalization == Normalization.NONE ? form : MapForm.FOLDED;
+    Map<String, Integer> storedIndexes = other.form.indexes(other.file);
+    if (counting.indexes(file).equals(storedIndexes)) {
       return toStore(normalization).equals(other.toStore(normalization))
           ? Match.SAME
           : Match.EQUIVALENT;
     }
-    return other.isLegacy()
-            || (origin == Origin.FULL_DESCRIPTOR && !isOurLayout)
-            || normalization == Normalization.CONFIGURED
-        ? Match.TOLERATED
-        : Match.OTHER_INDEXES;
+    if (other.isLegacy()) {
+      return Match.LEGACY;
+    }
+    // A client that hasn't asked for normalization goes on counting as its own text does.
+    if (normalization == Normalization.CONFIGURED && form.indexes(file).equals(storedIndexes)) {
+      return Match.EQUIVALENT;
+    }
+    return origin == Origin.NODE_JS && !isOurLayout ? Match.TOLERATED : Match.OTHER_INDEXES;
+  }
+
+  /** The canonical text with {@code map<…>} for every map. It compiles to the same descriptor. */
+  public String folded() {
+    return ProtoPrinter.canonical(file, symbols, MapForm.FOLDED);
   }
 
   private String folded(Normalization normalization) {
-    return normalization == Normalization.NONE
-        ? ProtoPrinter.canonical(file, symbols, MapForm.FOLDED)
-        : normalized();
+    return normalization == Normalization.NONE ? folded() : normalized();
   }
 
   @Override

@@ -11,6 +11,10 @@ import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
+import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.protobuf.NodeJsDescriptor;
+import io.gofka.schema.protobuf.ProtobufSchema;
+import io.gofka.schema.rest.ClientTraits.Language;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -104,12 +108,14 @@ public final class RestApi {
   private final Registry registry;
   private final RestRequest asked;
   private final boolean allFields;
+  private final Language language;
   private final String clusterId;
 
   private RestApi(
-      Vertx vertx, Registry registry, RestRequest asked, boolean allFields, String clusterId) {
+      Vertx vertx, Registry registry, RestRequest asked, ClientTraits client, String clusterId) {
     this.clusterId = clusterId;
-    this.allFields = allFields;
+    this.allFields = client.takesAllFields();
+    this.language = client.language();
     this.vertx = vertx;
     this.registry = registry;
     this.asked = asked;
@@ -129,7 +135,8 @@ public final class RestApi {
    */
   public static Future<Object> answer(
       Vertx vertx, Registry registry, String method, String uri, Buffer body, boolean allFields) {
-    return answer(vertx, registry, method, uri, body, allFields, "");
+    return answer(
+        vertx, registry, method, uri, body, new ClientTraits(allFields, Language.OTHER), "");
   }
 
   /** The same for a server that tells clients the id of its cluster. */
@@ -139,12 +146,12 @@ public final class RestApi {
       String method,
       String uri,
       Buffer body,
-      boolean allFields,
+      ClientTraits client,
       String clusterId) {
     return Future.succeededFuture()
         .compose(
             start ->
-                new RestApi(vertx, registry, new RestRequest(uri, body), allFields, clusterId)
+                new RestApi(vertx, registry, new RestRequest(uri, body), client, clusterId)
                     .route(method));
   }
 
@@ -293,9 +300,19 @@ public final class RestApi {
     return listed(registry.referencedBy(asked.subject(), asked.version()));
   }
 
+  /** An import, which has an id, keeps its text. */
+  private Schema sentSchema() {
+    Schema schema = asked.schema();
+    return language == Language.NODE_JS
+            && schema.type() == SchemaType.PROTOBUF
+            && asked.given("id").isEmpty()
+        ? schema.withText(NodeJsDescriptor.marked(schema.text()))
+        : schema;
+  }
+
   private Future<?> lookup() {
     return registry
-        .lookup(asked.subject(), asked.schema(), asked.flag("normalize"), asked.flag("deleted"))
+        .lookup(asked.subject(), sentSchema(), asked.flag("normalize"), asked.flag("deleted"))
         .compose(this::formatted);
   }
 
@@ -334,7 +351,7 @@ public final class RestApi {
             ? registry
                 .version(asked.subject(), Version.LATEST, false)
                 .map(latest -> asked.withTextOf(latest.schema()))
-            : Future.succeededFuture(asked.schema());
+            : Future.succeededFuture(sentSchema());
     return schema.compose(this::register);
   }
 
@@ -354,13 +371,11 @@ public final class RestApi {
   private Future<?> test(OptionalInt version) {
     boolean verbose = asked.flag("verbose");
     return registry
-        .incompatibilities(asked.subject(), version, asked.schema(), asked.flag("normalize"))
+        .incompatibilities(asked.subject(), version, sentSchema(), asked.flag("normalize"))
         .recover(
             cause ->
-                verbose
-                        && cause instanceof RegistryException refusal
-                        && refusal.code() == RegistryException.INVALID_SCHEMA
-                    ? Future.succeededFuture(List.of(refusal.getMessage()))
+                verbose && isInvalidSchema(cause)
+                    ? Future.succeededFuture(List.of(cause.getMessage()))
                     : Future.failedFuture(cause))
         .map(
             reasons -> {
@@ -433,14 +448,32 @@ public final class RestApi {
         schema.type() == SchemaType.AVRO
             && format.equals("resolved")
             && !schema.references().isEmpty();
-    if (!serialized && !resolved) {
-      return Future.succeededFuture(json);
+    if (serialized || resolved) {
+      return printed(schema, json, serialized ? ParsedSchema::serialized : ParsedSchema::resolved);
     }
+    if (language == Language.GO
+        && schema.type() == SchemaType.PROTOBUF
+        && schema.text().contains("option map_entry")) {
+      return printed(schema, json, parsed -> ((ProtobufSchema) parsed).folded())
+          .recover(
+              cause ->
+                  isInvalidSchema(cause)
+                      ? Future.succeededFuture(json)
+                      : Future.failedFuture(cause));
+    }
+    return Future.succeededFuture(json);
+  }
+
+  private static boolean isInvalidSchema(Throwable cause) {
+    return cause instanceof RegistryException refusal
+        && refusal.code() == RegistryException.INVALID_SCHEMA;
+  }
+
+  private Future<JsonObject> printed(
+      Schema schema, JsonObject json, Function<ParsedSchema, String> printer) {
     return new SchemaCache(vertx, registry, Clock.SYSTEM)
         .parse(schema)
-        .compose(
-            parsed ->
-                vertx.executeBlocking(serialized ? parsed::serialized : parsed::resolved, false))
+        .compose(parsed -> vertx.executeBlocking(() -> printer.apply(parsed), false))
         .map(text -> json.put("schema", text));
   }
 }

@@ -28,6 +28,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,8 @@ class RoundTripTest {
   private static final Vertx VERTX = Vertx.vertx();
   private static final HexFormat HEX = HexFormat.of();
   private static final String SUBJECT = "orders-value";
+  private static final String NOT_SENT =
+      "valueJson is sent, and value is not; to send value, remove valueJson and valueSchema";
 
   private final SchemasInMemory stored = new SchemasInMemory();
   private final List<String> warnings = new ArrayList<>();
@@ -153,7 +156,7 @@ class RoundTripTest {
 
     assertArrayEquals(
         WireFormat.write(id, HEX.parseHex(expected)), produce(line, schemas(SUBJECT)).value());
-    assertEquals(List.of(), warnings);
+    assertEquals(List.of(NOT_SENT), warnings);
   }
 
   @Test
@@ -164,11 +167,30 @@ class RoundTripTest {
     assertEquals(List.of(), warnings);
 
     produce(line.replaceFirst("\\[1]", "[2]"), schemas(SUBJECT));
-    produce("{\"value\":null,\"valueJson\":[1]}", schemas(SUBJECT));
 
-    String warning =
-        "valueJson is sent, and value is not; to send value, remove valueJson and valueSchema";
-    assertEquals(List.of(warning, warning), warnings);
+    assertEquals(List.of(NOT_SENT), warnings);
+  }
+
+  @Test
+  void valueThatConsumeCannotHavePrintedBesideItsJsonIsRefused() throws BadLineException {
+    byte[] value = WireFormat.write(stored.add(SUBJECT, AVRO, "\"int\""), new byte[] {2});
+    stored.add("other", AVRO, "\"long\"");
+    String line = consume(value);
+    produce(line, schemas("other"));
+    assertEquals(List.of(), warnings);
+
+    for (String edited :
+        List.of("null", base64(Records.utf8("2")), base64(WireFormat.write(2, new byte[] {4})))) {
+      var refusal =
+          assertThrows(
+              BadLineException.class,
+              () -> produce(line.replace(base64(value), edited), schemas(SUBJECT)));
+      assertTrue(refusal.getMessage().contains("has an edited value"), refusal.getMessage());
+    }
+  }
+
+  private static String base64(byte[] data) {
+    return '"' + Base64.getEncoder().encodeToString(data) + '"';
   }
 
   private static Header header(SchemaType type, String text, String indexes) {

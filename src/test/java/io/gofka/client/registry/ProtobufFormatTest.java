@@ -1,6 +1,7 @@
 package io.gofka.client.registry;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.language.SchemaSource;
@@ -19,5 +20,14 @@ class ProtobufFormatTest {
     assertArrayEquals(
         new byte[] {4, 0, 2},
         ProtobufFormat.dynamic().writer(paid, stored, true).apply(new byte[0]));
+  }
+
+  @Test
+  void topLevelMessageAlsoLooksUpTheFormThatJavasSerializerRegisters() {
+    SchemaText text =
+        ProtobufFormat.dynamic().text(OrderFile.descriptor().getMessageTypes().get(0));
+
+    assertTrue(text.text().contains("map<"));
+    assertTrue(text.alternative().orElseThrow().contains("message TagsEntry"));
   }
 }

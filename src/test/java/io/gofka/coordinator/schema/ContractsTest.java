@@ -2,6 +2,7 @@ package io.gofka.coordinator.schema;
 
 import static io.gofka.coordinator.schema.MemoryTopic.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.schema.Compatibility;
 import io.gofka.schema.Mode;
@@ -139,6 +140,11 @@ class ContractsTest {
     topic.configure("a", "{'defaultMetadata':{'properties':{'p':'d'}}}");
 
     assertEquals(latest, topic.register("a", "x"));
+    assertEquals(latest, topic.register("a", "x"));
+    assertEquals(1, topic.warnings.size());
+    assertTrue(
+        topic.warnings.get(0).matches(".*version 2 of .*defaults and overrides.*incompatible.*"),
+        topic.warnings.get(0));
   }
 
   @Test

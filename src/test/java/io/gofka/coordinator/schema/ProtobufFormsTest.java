@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
+import io.gofka.schema.Reference;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
@@ -46,8 +47,12 @@ class ProtobufFormsTest {
   }
 
   private void storeWithId7(String text) {
+    storeWithId7("a", text);
+  }
+
+  private void storeWithId7(String subject, String text) {
     topic.append(
-        "{'keytype':'SCHEMA','subject':'a','version':1,'magic':1}",
+        "{'keytype':'SCHEMA','subject':'" + subject + "','version':1,'magic':1}",
         JsonObject.of("id", 7, "schemaType", "PROTOBUF", "schema", text).encode());
     topic.read();
     topic.setMode(Mode.READWRITE, true);
@@ -74,16 +79,29 @@ class ProtobufFormsTest {
     refused(SCHEMA_NOT_FOUND, () -> lookupNormalized(stored));
   }
 
-  @Test
-  void normalizationByConfigKeepsTheIndexes() {
+  private void normalizeByConfig() {
     topic.commit(
         topic
             .changes()
             .setConfig(
                 Optional.empty(),
                 new Config(Optional.empty(), Optional.of(true), Optional.empty())));
+  }
 
-    assertTrue(register(FROM_JAVA).schema().text().contains("message TagsEntry"));
+  @Test
+  void normalizationByConfigFoldsMapsAsConfluentDoes() {
+    normalizeByConfig();
+
+    assertTrue(register(FROM_JAVA).schema().text().contains("map<"));
+  }
+
+  @Test
+  void normalizationByConfigGivesWrittenOutEntriesOnlyToClientsThatSendThem() {
+    register(FROM_JAVA);
+    normalizeByConfig();
+
+    assertEquals(1, register(FROM_JAVA).id());
+    assertEquals(2, register(OrderFile.fromNodeJs()).id());
   }
 
   @Test
@@ -155,5 +173,65 @@ class ProtobufFormsTest {
     var warnings = new Review(topic.loaded, Languages::parse).step(topic.loaded).orElseThrow();
     assertEquals(1, warnings.size());
     assertTrue(warnings.get(0).line().contains("(id 7) has a nested message behind a map"));
+  }
+
+  @Test
+  void descriptorFromBufGetsJavasForm() {
+    storeWithId7(WITH_MAP + "// Another registry has stored this.");
+
+    assertEquals(8, register(OrderFile.fromBuf()).id());
+    assertEquals(8, lookup(FROM_JAVA));
+  }
+
+  /** protoc and the parsers for Go refuse written-out entries. */
+  @Test
+  void entriesThatChangeNoIndexAreFolded() {
+    String text =
+        "syntax = 'proto3'; message A { repeated MEntry m = 1; message MEntry { option map_entry = true; bool key = 1; bool value = 2; } }";
+
+    assertTrue(register(text).schema().text().contains("map<bool, bool> m"));
+  }
+
+  @Test
+  void registrationAddsTheWrittenOutFormOfAValueThatWasStoredFolded() {
+    storeWithId7("a-value", WITH_MAP);
+    assertEquals(7, topic.about("a-value", schema(FROM_JAVA), false).lookup(false).id());
+    topic.setMode(Mode.READONLY, false);
+    assertEquals(7, topic.register("a-value", schema(FROM_JAVA)).id());
+    topic.setMode(Mode.READWRITE, false);
+
+    Version added = topic.register("a-value", schema(FROM_JAVA));
+
+    assertTrue(added.schema().text().contains("message TagsEntry"));
+    assertEquals(added, topic.register("a-value", schema(OrderFile.fromPython())));
+    assertEquals(7, topic.register("a-value", schema(OrderFile.fromNodeJs())).id());
+  }
+
+  @Test
+  void keyThatWasStoredFoldedKeepsItsId() {
+    storeWithId7("a-key", WITH_MAP);
+
+    assertEquals(7, topic.register("a-key", schema(FROM_JAVA)).id());
+  }
+
+  @Test
+  void importedFileThatWasStoredFoldedKeepsItsId() {
+    storeWithId7("a-value", WITH_MAP);
+    topic.register(
+        "b",
+        Schema.of(
+            SchemaType.PROTOBUF,
+            "import 'a.proto';",
+            List.of(new Reference("a.proto", "a-value", 1))));
+
+    assertEquals(7, topic.register("a-value", schema(FROM_JAVA)).id());
+  }
+
+  @Test
+  void olderFileThatWasStoredFoldedDoesNotBecomeTheLatest() {
+    storeWithId7("a-value", WITH_MAP);
+    topic.register("a-value", schema(WITH_MAP.replace("reason", "cause")));
+
+    assertEquals(7, topic.register("a-value", schema(FROM_JAVA)).id());
   }
 }

@@ -43,8 +43,13 @@ public final class OrderFile {
     return ProtobufSchemaTest.parse(WITH_MAP).file();
   }
 
-  /** A descriptor in which every field has its JSON name. */
+  /** As the REST API passes it on. */
   public static String fromNodeJs() {
+    return NodeJsDescriptor.marked(fromBuf());
+  }
+
+  /** A descriptor in which every field has its JSON name. */
+  public static String fromBuf() {
     return ProtobufSchemaTest.parse(WITH_MAP).serialized();
   }
 

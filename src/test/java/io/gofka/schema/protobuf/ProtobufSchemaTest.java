@@ -91,7 +91,8 @@ class ProtobufSchemaTest {
   void textInAnyLayoutAndItsDescriptorHaveOneCanonicalText() {
     ProtobufSchema schema = parse("\uFEFF" + ORDER.replace("\n", " /* { */\t") + "// }");
     assertEquals(ORDER, schema.canonical());
-    assertEquals(ORDER, parse(schema.serialized()).canonical());
+    assertEquals(ORDER, parse(NodeJsDescriptor.marked(schema.serialized())).canonical());
+    assertEquals(ORDER, parse(schema.serialized()).folded());
     assertEquals(ORDER, ProtobufSchema.textOf(schema.file()));
     assertEquals(Optional.of("shop.Order"), schema.name());
   }

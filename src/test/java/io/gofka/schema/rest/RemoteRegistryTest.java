@@ -9,6 +9,7 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
+import io.gofka.schema.manage.Subjects;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -182,5 +183,29 @@ class RemoteRegistryTest {
     VERTX.deployVerticle(first).compose(VERTX::undeploy).await();
 
     assertEquals(TEXT, registry.schema(1).await());
+  }
+
+  @Test
+  void deletionOfAnAliasIsRefusedBeforeItsPreview() {
+    String first = "{'subject':'a','version':1,'id':7,'schema':'text'}";
+    RemoteRegistry registry =
+        at(
+            server(
+                Map.of(
+                    "/subjects/a/versions",
+                    "[1,2]",
+                    "/subjects/a/versions/1",
+                    first,
+                    "/subjects/b/versions",
+                    "[1,2]",
+                    "/subjects/b/versions/1",
+                    first)));
+
+    assertEquals(
+        List.of(1, 2), Subjects.toDelete(registry, "a", OptionalInt.empty(), false).await());
+    for (OptionalInt version : List.of(OptionalInt.empty(), OptionalInt.of(1))) {
+      String refusal = failure(Subjects.toDelete(registry, "b", version, false)).getMessage();
+      assertTrue(refusal.contains("'b' is an alias of 'a'"), refusal);
+    }
   }
 }

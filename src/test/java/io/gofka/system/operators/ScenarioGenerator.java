@@ -33,6 +33,10 @@ final class ScenarioGenerator {
       compression.lz4.level=1|17
       compression.type=uncompressed|zstd|lz4|snappy|gzip|producer
       compression.zstd.level=-5|9
+      confluent.key.schema.validation=true
+      confluent.key.subject.name.strategy=RecordNameStrategy
+      confluent.value.schema.validation=true
+      confluent.value.subject.name.strategy=RecordNameStrategy
       delete.retention.ms=0|500
       errors.deadletterqueue.group.enable=true
       file.delete.delay.ms=0|100
@@ -40,7 +44,12 @@ final class ScenarioGenerator {
       flush.ms=0|100
       follower.replication.throttled.replicas=*
       gofka.durability=os|fsync
+      gofka.key.schema.validation=none|id|payload|json
+      gofka.key.subject.name.strategy=RecordNameStrategy
       gofka.remote.upload.ms=1|1000
+      gofka.schema.validation.mode=count
+      gofka.value.schema.validation=none|id|payload|json
+      gofka.value.subject.name.strategy=RecordNameStrategy
       index.interval.bytes=0|200
       internal.segment.bytes=1024|4096
       leader.replication.throttled.replicas=*
@@ -54,6 +63,10 @@ final class ScenarioGenerator {
       min.cleanable.dirty.ratio=0.0|0.9
       min.compaction.lag.ms=500|86400000
       min.insync.replicas=1|2
+      redpanda.key.schema.id.validation=true
+      redpanda.key.subject.name.strategy=RecordNameStrategy
+      redpanda.value.schema.id.validation=true
+      redpanda.value.subject.name.strategy=RecordNameStrategy
       remote.log.copy.disable=true|false
       remote.log.delete.on.disable=true|false
       remote.storage.enable=true|false
@@ -291,10 +304,19 @@ final class ScenarioGenerator {
     }
   }
 
+  /** The records have no schema, so validation only counts them. */
+  private Map<String, String> anyTopicSettings() {
+    Map<String, String> settings = someOf(TOPIC_SETTINGS, 3);
+    if (settings.keySet().stream().anyMatch(name -> name.contains(".validation"))) {
+      settings.put("gofka.schema.validation.mode", "count");
+    }
+    return settings;
+  }
+
   private Step anyStep(String topic) {
     return switch (random.nextInt(setup.nodes() == 1 ? 22 : 29)) {
       case 0, 1, 2, 3, 4, 5 -> write(topic);
-      case 6, 7, 8, 9, 10, 11 -> new Step.Configure(topic, someOf(TOPIC_SETTINGS, 3));
+      case 6, 7, 8, 9, 10, 11 -> new Step.Configure(topic, anyTopicSettings());
       case 12, 13 -> new Step.DeleteRecords(topic, pick(List.of(10, 35, 60, 100)));
       case 14 -> new Step.EndTransaction(random.nextBoolean());
       case 15 -> new Step.ConfigureBrokers(someOf(BROKER_SETTINGS, 1));

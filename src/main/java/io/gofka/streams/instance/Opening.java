@@ -171,6 +171,27 @@ final class Opening {
                   task, changelogs, List.copyOf(inputs.keySet()), scope, parts, listener);
           running.start(offsets);
           listener.onOpened(running);
+        },
+        this::onFailure);
+  }
+
+  /**
+   * An instance that was paused may have lost the task without knowing. It then restores state that
+   * is newer than its offsets, which is no reason to stop.
+   */
+  private void onFailure(Throwable cause) {
+    if (!(cause instanceof GofkaException.Refused)) {
+      scope.stopInstance(cause);
+      return;
+    }
+    scope.ask(
+        () -> parts.access().committedOffsets(inputs.keySet()),
+        latest -> {
+          if (latest.equals(committed)) {
+            scope.stopInstance(cause);
+          } else {
+            listener.onBroken();
+          }
         });
   }
 

@@ -30,6 +30,11 @@ class StreamsOracleTest {
   }
 
   @Test
+  void formerOwnerThatRestoresNewerStateDoesNotStop() {
+    check(Scenarios.ofOwnResults(200_440));
+  }
+
+  @Test
   void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() {
     for (long seed : Seeds.of(4, 4, 100)) {
       check(Examples.historyBehindKeyBy().on(new Scenario.Cluster(seed, 3, Set.of(), 1, false)));

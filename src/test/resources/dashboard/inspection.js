@@ -30,7 +30,7 @@ function received(frame) {
 
 const frame = () => new Promise(requestAnimationFrame);
 const modal = () => document.querySelector('dialog:modal');
-const sentence = () => document.querySelector('#main:not(.coming) .said')?.textContent.trim();
+const sentence = () => document.querySelector('#main:not(.coming) :is(.said, .manual h1)')?.textContent.trim();
 
 async function drawn(isThere) {
   const deadline = performance.now() + DRAWN_MS;
@@ -72,8 +72,8 @@ async function press(selector) {
 const isFile = link => link.hasAttribute('download') || link.target || link.dataset.outside !== undefined;
 const anchors = () => [...document.querySelectorAll('a[href]:not(.skip)')].filter(link => link.origin === location.origin);
 
-/** The addresses of the links that the page handles itself. */
-const links = () => [...new Set(anchors().filter(link => !isFile(link)).map(link => link.pathname + link.search + link.hash))];
+/** The addresses of the links that the page handles itself. LinksTest checks the links inside the manual. */
+const links = () => [...new Set(anchors().filter(link => !isFile(link) && !link.closest('.manual')).map(link => link.pathname + link.search + link.hash))];
 
 /** The other links, as far as the node does not answer them. */
 async function deadFiles() {

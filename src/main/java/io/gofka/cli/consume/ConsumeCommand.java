@@ -147,7 +147,11 @@ public final class ConsumeCommand implements Callable<Integer> {
     registry.check(connection);
     var decoder =
         new RecordDecoder(formats.key(), formats.value())
-            .with(new RecordSchemas(() -> registry.find(connection, admin), Clock.SYSTEM));
+            .with(
+                new RecordSchemas(
+                    () -> registry.find(connection, admin),
+                    Clock.SYSTEM,
+                    connection.timeout().toMillis()));
     printer = connection.checked(() -> output.printer(connection, formats, decoder));
     var chosen = connection.checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()));
     var notes =

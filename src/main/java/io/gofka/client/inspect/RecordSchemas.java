@@ -43,7 +43,7 @@ public final class RecordSchemas {
   /** The pause after a failure is so many times the wait for it. */
   private static final int PAUSE_FACTOR = 10;
 
-  private static final long MAX_WAIT_MS = 10_000;
+  private static final long DEFAULT_WAIT_MS = 10_000;
   private static final int MAX_USUAL_ID = 1 << 24;
   private static final int MAX_IDS = 10_000;
 
@@ -87,6 +87,7 @@ public final class RecordSchemas {
 
   private final Supplier<Future<SchemaCache>> source;
   private final Clock clock;
+  private final long waitMs;
   private final Map<SchemaId, List<SubjectVersion>> uses = new HashMap<>();
   private final Map<SchemaId, Problem> unparsable = new HashMap<>();
   private final Map<Kind, Set<SchemaId>> misses = new HashMap<>();
@@ -100,8 +101,14 @@ public final class RecordSchemas {
    * @param source asked when the first schema is needed, and again after it has failed
    */
   public RecordSchemas(Supplier<Future<SchemaCache>> source, Clock clock) {
+    this(source, clock, DEFAULT_WAIT_MS);
+  }
+
+  /** The same, with the longest wait for a schema. */
+  public RecordSchemas(Supplier<Future<SchemaCache>> source, Clock clock, long waitMs) {
     this.source = source;
     this.clock = clock;
+    this.waitMs = waitMs;
   }
 
   /**
@@ -150,7 +157,8 @@ public final class RecordSchemas {
     long begunMs = clock.nowMs();
     return cache()
         .compose(schemas -> lookUp(schemas, data))
-        .timeout(MAX_WAIT_MS, TimeUnit.MILLISECONDS)
+        .timeout(
+            data.isDoubtful() ? Math.min(waitMs, DEFAULT_WAIT_MS) : waitMs, TimeUnit.MILLISECONDS)
         .andThen(done -> onAnswer(data, done.result(), done.cause(), begunMs))
         .<Void>mapEmpty()
         .otherwiseEmpty();
@@ -210,10 +218,10 @@ public final class RecordSchemas {
     }
   }
 
-  private static RegistryException late() {
+  private RegistryException late() {
     return new RegistryException(
         RegistryException.UNREACHABLE,
-        "The schema registry has not answered within " + MAX_WAIT_MS / 1_000 + " s.");
+        "The schema registry has not answered within " + waitMs / 1_000 + " s.");
   }
 
   /** Empty for what is probably other data. */

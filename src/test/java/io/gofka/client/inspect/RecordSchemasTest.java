@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.common.Clock;
 import io.gofka.common.ManualClock;
 import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
@@ -19,7 +20,9 @@ import io.gofka.schema.SchemasInMemory;
 import io.gofka.schema.Version;
 import io.gofka.schema.WireFormat;
 import io.gofka.schema.protobuf.OrderFile;
+import io.gofka.support.Hang;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -58,6 +61,21 @@ class RecordSchemasTest {
     return SchemaEncoder.of(cache, subject, Version.LATEST, Optional.empty())
         .await()
         .encode(utf8(json));
+  }
+
+  @Test
+  void silentRegistryIsAwaitedForTheGivenTime() throws Exception {
+    var waiting =
+        new RecordSchemas(() -> Promise.<SchemaCache>promise().future(), Clock.SYSTEM, 1_000);
+    byte[] value = {0, 0, 0, 0, 1, 0};
+
+    Hang.await(
+        waiting.fetch(
+            RecordSchemas.Candidate.of("orders", "value", value, List.of()).orElseThrow()));
+
+    assertEquals(
+        "The schema registry has not answered within 1 s.",
+        waiting.trouble().orElseThrow().getMessage());
   }
 
   @Test

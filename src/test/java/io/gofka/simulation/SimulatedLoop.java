@@ -1,5 +1,8 @@
 package io.gofka.simulation;
 
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.VertxLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -49,6 +52,11 @@ final class SimulatedLoop {
   /** Who runs the work that verticles give to pools of their own. */
   void runPoolsBy(Function<Callable<Object>, Future<Object>> workers) {
     pools = workers;
+  }
+
+  /** For classes that run without a verticle. */
+  Loop over(Bus bus) {
+    return new VertxLoop(context, bus, process);
   }
 
   /** Starts a verticle. A bug in what it does at once breaks the run. */
@@ -105,6 +113,9 @@ final class SimulatedLoop {
 
   @SuppressWarnings("unchecked") // As above.
   private Object onPool(String method, Object[] arguments) {
+    if (method.equals("close")) {
+      return Future.succeededFuture();
+    }
     if (!method.equals("executeBlocking")) {
       throw new UnsupportedOperationException(method);
     }

@@ -17,6 +17,7 @@ import io.gofka.log.shard.SimulatedShard;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.disk.MemoryDisk;
 import io.vertx.core.Future;
@@ -265,5 +266,10 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
     if (!workload.disk(broker).hasDied()) {
       throw new Violation("shards don't fail", broker.name() + ": " + bug, bug);
     }
+  }
+
+  @Override
+  public Loop loop() {
+    return broker.services().loop().over(broker.services().bus());
   }
 }

@@ -46,8 +46,11 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.Pool;
+import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FileBreakableDisk;
@@ -124,6 +127,7 @@ public final class LogShardVerticle extends VerticleBase {
   private FileRemovalShell removal;
   // For syncs, and writes that must not block the event loop.
   private WorkerExecutor writes;
+  private VertxLoop loop;
   private LogShard core;
   private boolean started;
   private boolean ended;
@@ -184,6 +188,7 @@ public final class LogShardVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     own = (ContextInternal) context;
+    loop = new VertxLoop(context, bus, clock);
     String name = "log-shard-" + shard;
     ordered = vertx.createSharedWorkerExecutor(name, THREADS, MAX_WORK_MINUTES, TimeUnit.MINUTES);
     unordered =
@@ -417,7 +422,8 @@ public final class LogShardVerticle extends VerticleBase {
         .eventually(() -> unordered.close())
         .eventually(() -> inflating.close())
         .eventually(() -> writes.close())
-        .eventually(() -> removal.close());
+        .eventually(() -> removal.close())
+        .eventually(() -> loop.close());
   }
 
   /** Fails the stop unless everything is durable: the node must not record a clean stop then. */
@@ -438,15 +444,7 @@ public final class LogShardVerticle extends VerticleBase {
     Function<Q, Future<R>> served =
         request -> {
           Promise<R> promise = Promise.promise();
-          // Callers on the same event loop call this directly, in a Vert.x context of their own.
-          // Timers and other things that the shard starts now must belong to the shard's context,
-          // which lives longer.
-          ContextInternal before = own.beginDispatch();
-          try {
-            handler.handle(request, promise::complete);
-          } finally {
-            own.endDispatch(before);
-          }
+          handler.handle(request, promise::complete);
           return promise.future();
         };
     return handlers.serve(address.at(shard), served);
@@ -492,6 +490,23 @@ public final class LogShardVerticle extends VerticleBase {
           result -> turn.afterwards(own, () -> done.accept(result)),
           failure -> turn.afterwards(own, () -> failed.accept(failure)));
       turn.over = true;
+    }
+
+    @Override
+    public <T> void work(
+        Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+      loop.work(pool, work, done, failed);
+    }
+
+    @Override
+    public <Q, R> void ask(
+        Address<Q, R> address, Q message, Consumer<R> answered, Consumer<Throwable> failed) {
+      loop.ask(address, message, answered, failed);
+    }
+
+    @Override
+    public <T> void announce(Announcement<T> announcement, T event) {
+      loop.announce(announcement, event);
     }
 
     @Override

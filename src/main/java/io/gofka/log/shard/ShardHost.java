@@ -1,6 +1,5 @@
 package io.gofka.log.shard;
 
-import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HeapShare;
 import io.gofka.log.disk.WriteBack;
@@ -17,6 +16,7 @@ import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.tier.UploadHost;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bus.Loop;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * The environment of a {@link LogShard}. All methods are called on the shard's thread, and all
  * callbacks run on it, never within the call itself. Only the clocks may be read on any thread.
  */
-public interface ShardHost extends Clock {
+public interface ShardHost extends Loop {
   /** Runs work on a worker thread, after all work given to this method before. */
   <T> void inOrder(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed);
 
@@ -75,16 +75,6 @@ public interface ShardHost extends Clock {
 
   /** Blocks the calling worker thread; not for the shard's own thread. */
   void pause(long durationMs);
-
-  /**
-   * @return a number for {@link #cancel}
-   */
-  long after(long delayMs, Runnable action);
-
-  void cancel(long timer);
-
-  /** Runs the action after the current turn of the event loop. */
-  void soon(Runnable action);
 
   /** The state of the log directories has changed. */
   void onDirectories(LogDirState.Changed states);

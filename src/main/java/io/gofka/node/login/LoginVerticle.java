@@ -28,7 +28,6 @@ import io.gofka.platform.security.sasl.ScramExchange;
 import io.gofka.platform.security.sasl.TokenKey;
 import io.gofka.platform.security.sasl.Users;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.security.SecureRandom;
@@ -90,25 +89,8 @@ public final class LoginVerticle extends VerticleBase {
             listening ->
                 bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(now -> image = now.metadataOffset() >= image.metadataOffset() ? now : image)
-        .compose(next -> handlers.serve(LoginAddresses.SASL_STEP, inOwnContext(this::evaluate)))
-        .compose(
-            next ->
-                handlers.serve(
-                    LoginAddresses.CHECK_PASSWORD, inOwnContext(this::checkForAllListeners)));
-  }
-
-  /**
-   * A caller on the same event loop brings its own context. Workers, timers and clients that were
-   * created in that would be closed together with the caller's listener.
-   */
-  private <Q> Function<Q, Future<LoginResult>> inOwnContext(
-      Function<Q, Future<LoginResult>> handler) {
-    return asked -> {
-      Promise<Q> here = Promise.promise();
-      Future<LoginResult> result = here.future().compose(handler);
-      context.runOnContext(now -> here.complete(asked));
-      return result;
-    };
+        .compose(next -> handlers.serve(LoginAddresses.SASL_STEP, this::evaluate))
+        .compose(next -> handlers.serve(LoginAddresses.CHECK_PASSWORD, this::checkForAllListeners));
   }
 
   @Override

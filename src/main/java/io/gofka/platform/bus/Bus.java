@@ -94,7 +94,7 @@ public class Bus {
   public <Q, R> Future<R> request(Address<Q, R> address, Q message) {
     Local<Q, R> owner = localOwner(address);
     if (owner != null && owner.context.nettyEventLoop().inEventLoop()) {
-      return call(address.name(), owner.handler, message);
+      return callDirectly(address.name(), owner, message);
     }
     return eventBus
         .<Reply<R>>request(address.name(), message, optionsFor(message))
@@ -170,6 +170,24 @@ public class Bus {
     return (Local<Q, R>) owners.get(address.name());
   }
 
+  /**
+   * Runs the handler in the owner's context, so that its timers and workers don't end with the
+   * caller.
+   */
+  private static <Q, R> Future<R> callDirectly(String address, Local<Q, R> owner, Q message) {
+    Future<R> reply;
+    ContextInternal caller = owner.context.beginDispatch();
+    try {
+      reply = call(address, owner.handler, message);
+    } finally {
+      owner.context.endDispatch(caller);
+    }
+    Promise<R> answer = caller == null ? Promise.promise() : caller.promise();
+    reply.onComplete(
+        (value, cause) -> answer.complete(value, cause == null ? null : refusal(cause)));
+    return answer.future();
+  }
+
   /** Logs a bug of the handler here, because a sender may keep only the error code. */
   private static <Q, R> Future<R> call(String address, Function<Q, Future<R>> handler, Q message) {
     try {
@@ -194,11 +212,14 @@ public class Bus {
   }
 
   private static void fail(Message<?> message, Throwable cause) {
-    if (cause instanceof ApiException refused) {
-      message.fail(refused.errorCode().code(), refused.getMessage());
-      return;
-    }
-    message.fail(ErrorCode.UNKNOWN_SERVER_ERROR.code(), cause.toString());
+    ApiException refused = refusal(cause);
+    message.fail(refused.errorCode().code(), refused.getMessage());
+  }
+
+  private static ApiException refusal(Throwable cause) {
+    return cause instanceof ApiException refused
+        ? refused
+        : new ApiException(ErrorCode.UNKNOWN_SERVER_ERROR, cause.toString());
   }
 
   private static ApiException asApiException(Address<?, ?> address, Throwable cause) {
@@ -213,7 +234,7 @@ public class Bus {
       return new ApiException(
           ErrorCode.COORDINATOR_NOT_AVAILABLE, address.name() + " has no handler");
     }
-    return new ApiException(ErrorCode.UNKNOWN_SERVER_ERROR, String.valueOf(cause));
+    return refusal(cause);
   }
 
   /** Wraps a reply, which may be null, because the codec can't transfer null. */

@@ -20,13 +20,18 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.log.tier.read.RemoteReads;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
+import io.gofka.platform.bus.Pool;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.config.RemoteRequests;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.UUID;
@@ -55,6 +60,7 @@ public class ManualShardHost implements ShardHost {
   private Optional<String> brokenDirectories = Optional.empty();
   private final CopyThrottles throttles = new CopyThrottles(BrokerConfig.DEFAULTS, 0);
   private final ManualClock clock = new ManualClock(0, NOW);
+  private final Map<Address<?, ?>, Handler<?, ?>> handlers = new HashMap<>();
   private long nextId;
 
   @Override
@@ -121,6 +127,39 @@ public class ManualShardHost implements ShardHost {
   @Override
   public <T> void write(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
     writes.add(() -> run(work, done, failed));
+  }
+
+  @Override
+  public <T> void work(Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+    queue(pool).add(() -> run(work, done, failed));
+  }
+
+  @Override
+  public <Q, R> void ask(
+      Address<Q, R> address, Q message, Consumer<R> answered, Consumer<Throwable> failed) {
+    @SuppressWarnings("unchecked") // An address is served with its own types.
+    var handler = (Handler<Q, R>) handlers.get(address);
+    soon.add(() -> handler.handle(message, answered, failed));
+  }
+
+  @Override
+  public <T> void announce(Announcement<T> announcement, T event) {
+    throw new UnsupportedOperationException("no listener");
+  }
+
+  /** Answers the requests to an address. */
+  public interface Handler<Q, R> {
+    void handle(Q message, Consumer<R> answered, Consumer<Throwable> failed);
+  }
+
+  /** The handler is called at the end of the turn. */
+  public <Q, R> void serve(Address<Q, R> address, Handler<Q, R> handler) {
+    handlers.put(address, handler);
+  }
+
+  /** Where the work of a pool waits for the test. */
+  protected Deque<Runnable> queue(Pool pool) {
+    return beside;
   }
 
   private static <T> void run(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {

@@ -47,6 +47,10 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
+import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
@@ -83,6 +87,8 @@ public final class SimulatedShard {
   /** The broker's process and what it is connected to. */
   public interface Surroundings extends Clock {
     boolean isDiskSlow();
+
+    Loop loop();
 
     /** In a later turn of this life, after so much time on its clock. */
     void after(long delayMs, Runnable action);
@@ -520,6 +526,23 @@ public final class SimulatedShard {
       }
       done.accept(result);
       around.touched();
+    }
+
+    @Override
+    public <T> void work(
+        Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+      around.loop().work(pool, work, done.andThen(any -> around.touched()), failed);
+    }
+
+    @Override
+    public <Q, R> void ask(
+        Address<Q, R> address, Q message, Consumer<R> answered, Consumer<Throwable> failed) {
+      around.loop().ask(address, message, answered.andThen(any -> around.touched()), failed);
+    }
+
+    @Override
+    public <T> void announce(Announcement<T> announcement, T event) {
+      around.loop().announce(announcement, event);
     }
 
     @Override

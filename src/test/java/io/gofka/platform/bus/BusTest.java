@@ -14,6 +14,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -134,6 +135,31 @@ class BusTest {
           assertEquals(how.equals("refused") ? 0 : 1, lines.count("test.who failed"), how);
         }
       }
+    }
+  }
+
+  @Test
+  void handlerAndCallerKeepTheirContextsOnASharedLoop() throws Exception {
+    Address<String, Context> where = new Address<>("test.where");
+    Context neighbour = ((ContextInternal) owner).toBuilder().build();
+    on(owner, () -> bus.serve(where, any -> vertx.timer(1).map(due -> Vertx.currentContext())));
+
+    assertEquals(
+        List.of(owner, neighbour),
+        on(
+            neighbour,
+            () -> bus.request(where, "").map(handler -> List.of(handler, Vertx.currentContext()))));
+  }
+
+  @Test
+  void bugArrivesAsUnknownServerErrorFromAnyLoop() throws Exception {
+    on(owner, () -> bus.serve(WHO, any -> Future.failedFuture(new IllegalStateException("bug"))));
+    for (Context caller : List.of(owner, newLoop())) {
+      var thrown =
+          assertThrows(ExecutionException.class, () -> on(caller, () -> bus.request(WHO, "")));
+      ApiException refused = assertInstanceOf(ApiException.class, thrown.getCause());
+      assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR, refused.errorCode());
+      assertEquals("java.lang.IllegalStateException: bug", refused.getMessage());
     }
   }
 

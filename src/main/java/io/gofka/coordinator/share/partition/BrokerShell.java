@@ -14,6 +14,7 @@ import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -27,7 +28,7 @@ final class BrokerShell {
   /** Negative, so that they differ from the ids of fetches. Unique in the process. */
   private static final AtomicLong READ_IDS = new AtomicLong(Long.MIN_VALUE / 2);
 
-  private final Scheduler scheduler;
+  private final Loop loop;
   private final Bus bus;
   private final int id;
   private final LogShards shards;
@@ -41,7 +42,7 @@ final class BrokerShell {
   private long heldBytes;
 
   BrokerShell(
-      Scheduler scheduler,
+      Loop loop,
       Bus bus,
       int id,
       LogShards shards,
@@ -49,7 +50,7 @@ final class BrokerShell {
       Clock clock,
       SharePartitionCount sharePartitions) {
     this.sharePartitions = sharePartitions;
-    this.scheduler = scheduler;
+    this.loop = loop;
     this.bus = bus;
     this.id = id;
     this.shards = shards;
@@ -131,17 +132,17 @@ final class BrokerShell {
   }
 
   long after(long delayMs, Runnable action) {
-    return scheduler.after(delayMs, action);
+    return loop.after(delayMs, action);
   }
 
   void cancel(long timer) {
     if (timer != NO_TIMER) {
-      scheduler.cancel(timer);
+      loop.cancel(timer);
     }
   }
 
   void soon(Runnable action) {
-    scheduler.soon(action);
+    loop.soon(action);
   }
 
   // ---- counters

@@ -11,10 +11,10 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.internal.ContextInternal;
 import java.util.Optional;
 
 /**
@@ -33,7 +33,7 @@ public final class SharePartitionsVerticle extends VerticleBase {
   private final SharePartitionCount count;
   private Optional<ShareGroupsShell> groups = Optional.empty();
   private Optional<ClusterImage> image = Optional.empty();
-  private boolean stopped;
+  private VertxLoop loop;
 
   /**
    * @param shard which of the {@code shards.count()} verticles this is
@@ -59,6 +59,7 @@ public final class SharePartitionsVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    loop = new VertxLoop(context, bus, clock);
     return bus.listen(ImageAddresses.METADATA_CHANGED, this::onMetadataChanged)
         .compose(next -> bus.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved))
         .compose(
@@ -81,9 +82,9 @@ public final class SharePartitionsVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    stopped = true;
+
     groups.ifPresent(shell -> shell.close());
-    return handlers.withdraw();
+    return Future.join(loop.close(), handlers.withdraw());
   }
 
   private Future<MeasureShares.Measures> measure() {
@@ -93,8 +94,7 @@ public final class SharePartitionsVerticle extends VerticleBase {
 
   private ShareGroupsShell groups() {
     if (groups.isEmpty()) {
-      BrokerShell broker =
-          new BrokerShell(new LoopScheduler(), bus, brokerId, shards, config, clock, count);
+      BrokerShell broker = new BrokerShell(loop, bus, brokerId, shards, config, clock, count);
       broker.onImage(image.orElseThrow());
       groups = Optional.of(new ShareGroupsShell(broker));
     }
@@ -108,30 +108,5 @@ public final class SharePartitionsVerticle extends VerticleBase {
 
   private void onClockMoved(MovableClock.Moved moved) {
     groups.ifPresent(shell -> shell.onTimeSkipped(moved.byMs()));
-  }
-
-  private final class LoopScheduler implements Scheduler {
-    /** On this verticle's context, also during a direct call from a connection on the same loop. */
-    @Override
-    public long after(long delayMs, Runnable action) {
-      return ((ContextInternal) context)
-          .setTimer(
-              Math.max(1, delayMs),
-              timer -> {
-                if (!stopped) {
-                  action.run();
-                }
-              });
-    }
-
-    @Override
-    public void cancel(long timer) {
-      vertx.cancelTimer(timer);
-    }
-
-    @Override
-    public void soon(Runnable action) {
-      context.runOnContext(nothing -> action.run());
-    }
   }
 }

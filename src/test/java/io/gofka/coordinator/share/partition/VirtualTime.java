@@ -2,12 +2,17 @@ package io.gofka.coordinator.share.partition;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.common.Clock;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
+import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /** One thread's timers and clock, for tests that decide when time passes. */
-final class VirtualTime implements Scheduler, Clock {
+final class VirtualTime implements Loop {
   static final long FIRST_TIMESTAMP_MS = 1_000_000_000;
 
   /** A loop without a timer would never let the time pass. */
@@ -57,5 +62,21 @@ final class VirtualTime implements Scheduler, Clock {
       next.action().run();
     }
     nowMs = untilMs;
+  }
+
+  @Override
+  public <T> void work(Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+    throw new UnsupportedOperationException("share partitions have no workers");
+  }
+
+  @Override
+  public <Q, R> void ask(
+      Address<Q, R> address, Q message, Consumer<R> answered, Consumer<Throwable> failed) {
+    throw new UnsupportedOperationException("ShareWorld is the bus");
+  }
+
+  @Override
+  public <T> void announce(Announcement<T> announcement, T event) {
+    throw new UnsupportedOperationException("ShareWorld is the bus");
   }
 }

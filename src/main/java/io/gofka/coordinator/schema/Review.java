@@ -7,6 +7,7 @@ import io.gofka.schema.Version;
 import io.gofka.schema.Warning;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaSource;
+import io.gofka.schema.protobuf.ProtobufSchema;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -43,7 +44,11 @@ final class Review {
     }
     topic.skipped().forEach(this::add);
     for (Optional<String> subject : subjects.configured().toList()) {
-      for (String field : subjects.config(subject).orElseThrow().unsupportedFields()) {
+      Config config = subjects.config(subject).orElseThrow();
+      new Aliases(subjects)
+          .obstacle(subject, config)
+          .ifPresent(why -> add(new Warning(subject, "The alias is not applied: " + why + ".")));
+      for (String field : config.unsupportedFields()) {
         add(
             new Warning(
                 subject, "The config field " + ClientName.shown(field) + " is not applied."));
@@ -72,7 +77,11 @@ final class Review {
 
   private void check(Version version, Sources sources) {
     try {
-      sources.parse(version.schema());
+      if (sources.parse(version.schema()) instanceof ProtobufSchema file && file.isLegacy()) {
+        add(
+            version,
+            "has a nested message behind a map, as release 0.2.0 stored it. Consumers may misread records whose own type is that message. Declare nested messages before maps, and register that version.");
+      }
     } catch (RegistryException invalid) {
       String why = invalid.getMessage();
       add(

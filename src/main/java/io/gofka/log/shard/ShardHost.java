@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
@@ -75,6 +76,13 @@ public interface ShardHost extends Loop {
 
   /** Blocks the calling worker thread; not for the shard's own thread. */
   void pause(long durationMs);
+
+  /**
+   * Passes on a result that may come on any thread. The default suits a host with a single thread.
+   */
+  default <T> void whenDone(CompletionStage<T> result, Consumer<T> done) {
+    result.thenAccept(value -> soon(() -> done.accept(value)));
+  }
 
   /** The state of the log directories has changed. */
   void onDirectories(LogDirState.Changed states);

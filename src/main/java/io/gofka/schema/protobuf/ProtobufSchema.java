@@ -21,6 +21,9 @@ public final class ProtobufSchema implements ParsedSchema {
   /** A registry knows no name of the file, but its serialized form needs one. */
   private static final String FILE_NAME = "default";
 
+  /** In an entry that Confluent's registry has written out for a descriptor with all JSON names. */
+  private static final String NAMED_KEY = "key = 1 [json_name = \"key\"]";
+
   /** What the given text tells about who wrote it. */
   private enum Origin {
     /** The canonical text. */
@@ -34,6 +37,7 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   private final Symbols symbols = Symbols.withConfluentOptions();
+  private final ProtobufChecker checker = new ProtobufChecker(symbols);
   private final FileDescriptor file;
   private final String canonical;
   private final MapForm form = entry -> !symbols.foldedEntries.contains(entry.getFullName());
@@ -62,7 +66,8 @@ public final class ProtobufSchema implements ParsedSchema {
     // The canonical text is what gets stored, so it must be readable, and it alone counts.
     SchemaLimits.check("Its canonical text", canonical);
     file = canonical.equals(source.text()) ? given : read(FILE_NAME, canonical, imports);
-    indexes = new MessageIndexes(fileOfRecords(), symbols, form);
+    indexes =
+        new MessageIndexes(fileOfRecords(), symbols, form, !source.text().contains(NAMED_KEY));
     if (canonical.equals(source.text())) {
       origin = Origin.GOFKA;
     } else if (ProtoPrinter.inLegacyLayout(canonical).equals(source.text())) {
@@ -172,7 +177,7 @@ public final class ProtobufSchema implements ParsedSchema {
           : Match.EQUIVALENT;
     }
     return other.isLegacy()
-            || origin == Origin.FULL_DESCRIPTOR
+            || (origin == Origin.FULL_DESCRIPTOR && !isOurLayout)
             || normalization == Normalization.CONFIGURED
         ? Match.TOLERATED
         : Match.OTHER_INDEXES;
@@ -238,5 +243,18 @@ public final class ProtobufSchema implements ParsedSchema {
                         ? "The schema has no message."
                         : "The schema has no message \"%s\". It has %s."
                             .formatted(name, Symbols.some(all, Descriptor::getFullName))));
+  }
+
+  @Override
+  public void check(byte[] bytes, int payloadOffset) {
+    checker.check(indexes.candidates(bytes, payloadOffset), bytes);
+  }
+
+  @Override
+  public boolean hasRecordName(String fullName) {
+    return symbols
+        .find(fullName, Descriptor.class)
+        .filter(type -> type.getFile().getName().equals(FILE_NAME))
+        .isPresent();
   }
 }

@@ -11,6 +11,7 @@ import io.gofka.schema.Mode;
 import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaId;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
 import io.gofka.schema.Warning;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,7 +177,7 @@ class MovingInTest {
         "{'compatibilityLevel':'FULL_TRANSITIVE'}");
     topic.append(
         "{'keytype':'CONFIG','subject':'old','magic':0}",
-        "{'alias':'a','compatibilityGroup':'major','validateFields':false}");
+        "{'alias':'a','compatibilityGroup':'major','validateFields':true}");
     topic.append("{'keytype':'ASSOC','magic':0}", "{}");
     store(
         "a",
@@ -191,7 +193,7 @@ class MovingInTest {
         List.of(
             "The context .test is skipped: its subjects and ids are unknown here.",
             "Records of the type ASSOC are skipped.",
-            "old: The config field alias is not applied.",
+            "old: The config field validateFields is not applied.",
             "a: Version 1 (id 1) has an encryption rule, and Gofka has no registry of encryption keys."),
         warnings());
     topic.setMode(Mode.READWRITE, true);
@@ -226,5 +228,42 @@ class MovingInTest {
     assertEquals(List.of(7), topic.queries().idsOf(md5OfText));
     topic.purge("b");
     refused(RegistryException.SCHEMA_NOT_FOUND, () -> topic.queries().idsOf(stored));
+  }
+
+  @Test
+  void storedInvalidDefaultIsAcceptedForANewSubjectInItsStoredLayout() {
+    String text = record("R", ID, INVALID).replace(",", ", ");
+    takeOverWith(text);
+
+    assertEquals(7, topic.register("b", text).id());
+  }
+
+  @Test
+  void aliasThatIsNotFollowedIsReportedAndStopsNoProducer() {
+    topic.append("{'keytype':'CONFIG','magic':0}", "{'alias':'z'}");
+    topic.append("{'keytype':'CONFIG','subject':'a','magic':0}", "{'alias':'z'}");
+    takeOverWith(record("R", ID));
+
+    assertEquals(7, topic.register("b", record("R", ID)).id());
+    assertEquals(2, topic.register("a", record("R", ID, OPTIONAL)).version());
+    assertEquals(
+        List.of(
+            "The alias is not applied: only a subject can be an alias.",
+            "a: The alias is not applied: the subject has versions of its own."),
+        warnings());
+  }
+
+  @Test
+  void topicThatValidatesFindsItsSchemasThroughAnAlias() {
+    SchemaId id = new SchemaId.Id(topic.register("a", record("R", ID)).id());
+    topic.configure("old", "{'alias':':.:a'}");
+    SchemaQuery anywhere = new SchemaQuery.Anywhere(id);
+    Set<SchemaQuery> queries =
+        Set.of(anywhere, new SchemaQuery.InSubject(id, "old"), new SchemaQuery.Latest("old"));
+
+    var found = new SchemaMatches(topic.loaded.subjects()).of(queries);
+
+    assertEquals(queries, found.keySet());
+    assertEquals(Set.of("a", "old"), found.get(anywhere).subjects());
   }
 }

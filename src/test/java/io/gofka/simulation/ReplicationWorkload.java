@@ -122,7 +122,7 @@ class ReplicationWorkload extends MetadataWorkload {
   }
 
   /** Called once in each life of a broker; empty if it has no bucket. */
-  Optional<SimulatedShard.Tier> startTier(SimulatedBroker broker) {
+  Optional<SimulatedTier> startTier(SimulatedBroker broker) {
     return Optional.empty();
   }
 
@@ -398,7 +398,7 @@ class ReplicationWorkload extends MetadataWorkload {
     unclean.add(broker);
     SimulatedReplicas dead = replicas.remove(broker);
     if (dead != null) {
-      dead.shard().die();
+      dead.die();
     }
     streams.onCrash(broker);
   }
@@ -466,7 +466,7 @@ class ReplicationWorkload extends MetadataWorkload {
     }
     SimulatedReplicas gone = replicas.remove(broker);
     if (gone != null) {
-      gone.shard().die();
+      gone.die();
     }
     disks.get(broker).kill();
     streams.onCrash(broker);

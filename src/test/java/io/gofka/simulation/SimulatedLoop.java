@@ -1,8 +1,5 @@
 package io.gofka.simulation;
 
-import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.Loop;
-import io.gofka.platform.bus.VertxLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -16,7 +13,7 @@ import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /**
  * The event loop of one life of a simulated process, for verticles as they are: what they ask of
@@ -33,7 +30,13 @@ final class SimulatedLoop {
   private final Vertx vertx = proxy(Vertx.class, this::onVertx);
   private final ContextInternal context = proxy(ContextInternal.class, this::onContext);
   private long nextTimer;
-  private Function<Callable<Object>, Future<Object>> pools = this::executeBlocking;
+  private Workers pools = (pool, work) -> executeBlocking(work);
+  private Consumer<Runnable> turns = Runnable::run;
+
+  /** Runs the work of the pool with a name. */
+  interface Workers {
+    Future<Object> run(String pool, Callable<Object> work);
+  }
 
   /** What a call comes to. */
   private interface Calls {
@@ -50,13 +53,13 @@ final class SimulatedLoop {
   }
 
   /** Who runs the work that verticles give to pools of their own. */
-  void runPoolsBy(Function<Callable<Object>, Future<Object>> workers) {
+  void runPoolsBy(Workers workers) {
     pools = workers;
   }
 
-  /** For classes that run without a verticle. */
-  Loop over(Bus bus) {
-    return new VertxLoop(context, bus, process);
+  /** The runner gets each timer and each later turn when it is due. */
+  void runTurnsBy(Consumer<Runnable> runner) {
+    turns = runner;
   }
 
   /** Starts a verticle. A bug in what it does at once breaks the run. */
@@ -92,7 +95,9 @@ final class SimulatedLoop {
       case "cancelTimer" -> timers.remove((long) arguments[0]);
       case "runOnContext" -> runOnContext((Handler<Void>) arguments[0]);
       case "executeBlocking" -> executeBlocking((Callable<Object>) arguments[0]);
-      case "createSharedWorkerExecutor" -> proxy(WorkerExecutor.class, this::onPool);
+      case "createSharedWorkerExecutor" ->
+          proxy(
+              WorkerExecutor.class, (called, with) -> onPool((String) arguments[0], called, with));
       case "hashCode" -> System.identityHashCode(this);
       case "toString" -> "simulated";
       default -> throw new UnsupportedOperationException(method);
@@ -112,14 +117,14 @@ final class SimulatedLoop {
   }
 
   @SuppressWarnings("unchecked") // As above.
-  private Object onPool(String method, Object[] arguments) {
+  private Object onPool(String pool, String method, Object[] arguments) {
     if (method.equals("close")) {
       return Future.succeededFuture();
     }
     if (!method.equals("executeBlocking")) {
       throw new UnsupportedOperationException(method);
     }
-    return pools.apply((Callable<Object>) arguments[0]);
+    return pools.run(pool, (Callable<Object>) arguments[0]);
   }
 
   private long setTimer(long delayMs, Handler<Long> handler) {
@@ -129,7 +134,7 @@ final class SimulatedLoop {
         delayMs,
         () -> {
           if (timers.remove(id)) {
-            handler.handle(id);
+            turns.accept(() -> handler.handle(id));
           }
         });
     return id;
@@ -147,31 +152,34 @@ final class SimulatedLoop {
         periodMs,
         () -> {
           if (timers.contains(id)) {
-            handler.handle(id);
+            turns.accept(() -> handler.handle(id));
             again(id, periodMs, handler);
           }
         });
   }
 
   private Object runOnContext(Handler<Void> handler) {
-    process.afterwards(0, () -> handler.handle(null));
+    process.afterwards(0, () -> turns.accept(() -> handler.handle(null)));
     return null;
   }
 
   private Future<Object> executeBlocking(Callable<Object> work) {
     Promise<Object> done = Promise.promise();
-    process.afterwards(
-        process.world().about(WORK_MICROS),
-        () -> {
-          Object result;
-          try {
-            result = work.call();
-          } catch (Exception failed) {
-            done.fail(failed);
-            return;
-          }
-          done.complete(result);
-        });
+    process.afterwards(process.world().about(WORK_MICROS), () -> run(work, done));
     return done.future();
+  }
+
+  /** Does a worker's work as a whole. */
+  static void run(Callable<Object> work, Promise<Object> done) {
+    Object result;
+    try {
+      result = work.call();
+    } catch (Violation found) {
+      throw found;
+    } catch (Throwable failed) {
+      done.fail(failed);
+      return;
+    }
+    done.complete(result);
   }
 }

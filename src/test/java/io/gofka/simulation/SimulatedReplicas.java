@@ -1,62 +1,82 @@
 package io.gofka.simulation;
 
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.SimulatedCoordinator;
+import io.gofka.log.disk.DiskPace;
 import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogShards;
-import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.replica.ChangeIsrs;
 import io.gofka.log.replica.FindLeaderEpochs;
-import io.gofka.log.replica.FollowerMessage;
-import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.IsrVerticle;
-import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.LeadershipVerticle;
 import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.log.replica.ToFollower;
+import io.gofka.log.replica.ToLeader;
 import io.gofka.log.shard.SimulatedShard;
-import io.gofka.metadata.image.ImageAddresses;
-import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.bus.Address;
-import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Announcement;
+import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.ToBroker;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.io.IOException;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiConsumer;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** The replicas of a simulated broker in one life: a real shard of logs on the broker's disk. */
-final class SimulatedReplicas implements SimulatedShard.Surroundings {
+/** The replicas of a simulated broker in one life: a real LogShardVerticle on the broker's disk. */
+final class SimulatedReplicas {
+  /** A slow disk pushes the shard's clock ahead of the broker's, by at most this time. */
+  private static final long MAX_AHEAD_MS = 2_000;
+
   private final ReplicationWorkload workload;
   private final SimulatedBroker broker;
-  private final int life;
+
   private final int brokerId;
   private final SimulatedShard shard;
-  private final List<ImageChange> early = new ArrayList<>();
+  private final Optional<SimulatedTier> tier;
+  private final Deque<Runnable> orderedWork = new ArrayDeque<>();
+  private boolean dead;
   private boolean started;
 
   SimulatedReplicas(ReplicationWorkload workload, SimulatedBroker broker, MemoryDisk disk) {
     this.workload = workload;
     this.broker = broker;
-    this.life = broker.incarnation();
+
     this.brokerId = broker.registration().brokerId();
-    try {
-      this.shard =
-          new SimulatedShard(
-              brokerId,
-              broker.registration().brokerEpoch(),
-              workload.lagTimeMaxMs(),
-              workload.checkpointIntervalMs(),
-              disk,
-              this);
-    } catch (IOException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    this.tier = workload.startTier(broker);
+    BrokerConfig config =
+        BrokerConfig.of(
+            Map.of(
+                "replica.lag.time.max.ms",
+                String.valueOf(workload.lagTimeMaxMs()),
+                "replica.high.watermark.checkpoint.interval.ms",
+                String.valueOf(workload.checkpointIntervalMs()),
+                "log.retention.check.interval.ms",
+                "2000",
+                "producer.id.expiration.ms",
+                String.valueOf(Integer.MAX_VALUE)));
+    this.shard =
+        new SimulatedShard(
+            new ShardBus(),
+            brokerId,
+            broker.registration().brokerEpoch(),
+            config,
+            disk,
+            tier.map(SimulatedTier::ofShard),
+            new ShardClock(),
+            this::unique);
   }
 
   /**
@@ -72,63 +92,35 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
         .loop()
         .start(new LeadershipVerticle(bus, new LogShards(1), broker.registration().brokerEpoch()));
     bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(), this::findLeaderEpochs);
+    bus.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(0), this::toLeader);
+    bus.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER, this::toFollower);
+    bus.listen(LogAddresses.LOG_DIRECTORIES_CHANGED, this::requireOnline);
     bus.listen(
-        ImageAddresses.METADATA_CHANGED,
-        change -> {
-          if (started) {
-            shard.onChange(change);
-          } else {
-            early.add(change);
-          }
-        });
-    shard.start(
-        broker.services().currentImage(),
-        () -> {
-          started = true;
-          broker.trace("has opened its logs");
-          early.forEach(shard::onChange);
-          early.clear();
-          serve(bus);
-          broker
-              .services()
-              .loop()
-              .start(
-                  SimulatedCoordinator.verticle(
-                      new FarBus(bus, broker),
-                      brokerId,
-                      workload.groupSettings(),
-                      broker,
-                      name -> name + "-" + unique()));
-          workload.onLogsOpened(broker);
-          whenReady.run();
-        });
-  }
+        LogAddresses.LOG_DIRECTORIES_BROKEN,
+        broken -> failed(new IllegalStateException(broken.toString())));
+    SimulatedLoop loop = new SimulatedLoop(broker, 0);
+    loop.runTurnsBy(this::turn);
+    loop.runPoolsBy(this::work);
+    loop.start(shard.verticle())
+        .onFailure(this::failed)
+        .onSuccess(
+            opened -> {
+              started = true;
+              broker.trace("has opened its logs");
 
-  private void serve(SimulatedBus bus) {
-    serve(bus, LogAddresses.LOG_APPEND, shard::append);
-    serve(bus, LogAddresses.LOG_WRITE_MARKERS, shard::writeMarkers);
-    serve(
-        bus,
-        LogAddresses.LOG_DOUBTFUL_TRANSACTIONS,
-        (request, reply) -> reply.accept(shard.doubtfulTransactions()));
-    serve(
-        bus,
-        LogAddresses.LOG_LIST_EPOCHS,
-        (request, reply) -> reply.accept(shard.listEpochs(request)));
-    serve(bus, LogAddresses.LOG_APPEND_MIRRORED, shard::appendMirrored);
-    serve(bus, LogAddresses.LOG_FIND_MIRRORED_ENDS, shard::findMirroredEnds);
-    serve(bus, LogAddresses.LOG_MOVE_MIRRORED_STARTS, shard::moveMirroredStarts);
-    serve(bus, LogAddresses.LOG_END_MIRRORING, shard::endMirroring);
-    serve(bus, LogAddresses.LOG_READ, shard::read);
-    serve(bus, LogAddresses.LOG_FIND_OFFSETS, shard::findOffsets);
-    serve(
-        bus,
-        LogAddresses.LOG_FIND_EPOCH_ENDS,
-        (request, reply) -> reply.accept(shard.findEpochEnds(request)));
-    serve(
-        bus,
-        LogAddresses.LOG_FIND_SUCCESSORS,
-        (claim, reply) -> reply.accept(shard.successors(claim)));
+              broker
+                  .services()
+                  .loop()
+                  .start(
+                      SimulatedCoordinator.verticle(
+                          new FarBus(bus, broker),
+                          brokerId,
+                          workload.groupSettings(),
+                          broker,
+                          name -> name + "-" + unique()));
+              workload.onLogsOpened(broker);
+              whenReady.run();
+            });
   }
 
   private Future<List<Integer>> findLeaderEpochs(ToBroker<FindLeaderEpochs> asked) {
@@ -146,17 +138,6 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
             workload.sessionTimeoutMs());
   }
 
-  private <Q, R> void serve(
-      SimulatedBus bus, Address<Q, R> address, BiConsumer<Q, Consumer<R>> handler) {
-    bus.serve(
-        address.at(0),
-        request -> {
-          Promise<R> answer = Promise.promise();
-          handler.accept(request, answer::tryComplete);
-          return answer.future();
-        });
-  }
-
   SimulatedShard shard() {
     return shard;
   }
@@ -169,107 +150,151 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
     return brokerId;
   }
 
-  @Override
-  public long timestampMs() {
-    return broker.timestampMs();
+  /** The process has died: nothing that it has begun comes to an end. */
+  void die() {
+    dead = true;
   }
 
-  @Override
-  public long nowMs() {
-    return broker.nowMs();
-  }
-
-  @Override
-  public boolean isDiskSlow() {
-    return workload.isDiskSlow(broker);
-  }
-
-  @Override
-  public void after(long delayMs, Runnable action) {
-    if (delayMs == 0) {
-      broker.afterwards(0, action);
-    } else {
-      broker.afterMs(delayMs, action);
+  /** Runs code of the shard, and then checks its logs. */
+  private void turn(Runnable action) {
+    if (!dead) {
+      action.run();
+      workload.onTouched(broker);
     }
   }
 
-  @Override
-  public void afterWork(boolean onDisk, Runnable action) {
-    broker.afterwards(workload.workMicros(broker, onDisk), action);
-  }
-
-  @Override
-  public void toLeader(int leaderId, List<FollowerMessage> messages) {
-    workload.streams().toLeader(broker, leaderId, messages);
-  }
-
-  @Override
-  public void toFollower(
-      int followerId, List<LeaderMessage> messages, Runnable written, Runnable lost) {
-    workload.streams().toFollower(broker, followerId, messages, written, lost);
-  }
-
-  @Override
-  public void changeIsrs(
-      List<IsrChange> changes, Consumer<List<ErrorCode>> answered, Consumer<Throwable> failed) {
-    if (broker.world().tracing()) {
-      broker.trace("wants %s", changes);
+  /** Only the ordered disk tasks keep their order: the shard may rely on no other order. */
+  private Future<Object> work(String pool, Callable<Object> work) {
+    Promise<Object> done = Promise.promise();
+    Runnable task = () -> turn(() -> SimulatedLoop.run(work, done));
+    switch (pool) {
+      case "log-shard-0" -> {
+        orderedWork.add(task);
+        if (orderedWork.size() == 1) {
+          scheduleOrderedWork();
+        }
+      }
+      case "log-shard-0-unordered", "log-inflating" ->
+          broker.afterwards(workload.workMicros(broker, false), task);
+      case "tier-calls" -> tier.orElseThrow().call(work, done);
+      case "tier-uploads" -> tier.orElseThrow().transfer(work, done);
+      default -> broker.afterwards(workload.workMicros(broker, true), task);
     }
-    broker
-        .services()
-        .bus()
-        .request(ReplicaAddresses.REPLICA_CHANGE_ISRS, new ChangeIsrs(changes))
-        .onComplete(
-            errors -> inThisLife(() -> answered.accept(errors)),
-            cause -> inThisLife(() -> failed.accept(cause)));
+    return done.future();
   }
 
-  @Override
-  public void askTransactionCoordinator(
-      PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {
-    broker
-        .services()
-        .bus()
-        .request(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, asked)
-        .otherwise(cause -> asked.forAll(ErrorCode.COORDINATOR_NOT_AVAILABLE))
-        .onSuccess(errors -> inThisLife(() -> answered.accept(errors)));
+  private void scheduleOrderedWork() {
+    broker.afterwards(
+        workload.workMicros(broker, true),
+        () -> {
+          orderedWork.element().run();
+          orderedWork.remove();
+          if (!orderedWork.isEmpty()) {
+            scheduleOrderedWork();
+          }
+        });
   }
 
-  private void inThisLife(Runnable action) {
-    if (broker.isUp() && broker.incarnation() == life) {
-      broker.afterwards(
-          0,
-          () -> {
-            action.run();
-            touched();
-          });
-    }
+  private Future<Void> toLeader(ToLeader sent) {
+    workload.streams().toLeader(broker, sent.leaderId(), sent.messages());
+    return Future.succeededFuture();
   }
 
-  @Override
-  public Optional<SimulatedShard.Tier> startTier() {
-    return workload.startTier(broker);
+  private Future<Void> toFollower(ToFollower sent) {
+    Promise<Void> written = Promise.promise();
+    workload
+        .streams()
+        .toFollower(
+            broker,
+            sent.followerId(),
+            sent.messages(),
+            written::complete,
+            () -> written.fail(new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "no stream")));
+    return written.future();
   }
 
-  @Override
-  public UUID unique() {
+  private UUID unique() {
     return new UUID(broker.world().random().nextLong(), broker.world().random().nextLong());
   }
 
-  @Override
-  public void touched() {
-    workload.onTouched(broker);
+  private void requireOnline(LogDirState.Changed states) {
+    for (LogDirState state : states.directories()) {
+      if (state.failure().isPresent()) {
+        failed(new IllegalStateException("a directory is offline: " + state));
+      }
+    }
   }
 
-  @Override
-  public void failed(Throwable bug) {
+  private void failed(Throwable bug) {
     if (!workload.disk(broker).hasDied()) {
       throw new Violation("shards don't fail", broker.name() + ": " + bug, bug);
     }
   }
 
-  @Override
-  public Loop loop() {
-    return broker.services().loop().over(broker.services().bus());
+  /** While the disk is slow, time passes between two reads, so the shard lets workers write. */
+  private final class ShardClock implements Clock {
+    private long aheadMs;
+
+    @Override
+    public long nowMs() {
+      if (workload.isDiskSlow(broker) && aheadMs < MAX_AHEAD_MS) {
+        aheadMs += DiskPace.SLOW_WRITE_MS + 1;
+      }
+      return broker.nowMs() + aheadMs;
+    }
+
+    @Override
+    public long timestampMs() {
+      return broker.timestampMs();
+    }
+  }
+
+  /** The broker's bus, with a check of the logs after each message to the shard. */
+  private final class ShardBus extends Bus {
+    private final SimulatedBus bus = broker.services().bus();
+
+    @Override
+    public <Q, R> Future<R> request(Address<Q, R> address, Q message) {
+      Promise<R> answer = Promise.promise();
+      if (dead) {
+        return answer.future();
+      }
+      if (message instanceof ChangeIsrs || message instanceof TierUpdate) {
+        broker.trace("asks for %s", message);
+      }
+      Future<R> reply = bus.request(address, message);
+      // A push ends even after the process has died, so that its records are released.
+      if (reply.isComplete() || message instanceof ToFollower) {
+        return reply;
+      }
+      reply.onComplete(outcome -> turn(() -> answer.handle(outcome)));
+      return answer.future();
+    }
+
+    @Override
+    public <Q, R> Future<Void> serve(Address<Q, R> address, Function<Q, Future<R>> handler) {
+      return bus.serve(
+          address,
+          request -> {
+            Future<R> reply = handler.apply(request);
+            workload.onTouched(broker);
+            return reply;
+          });
+    }
+
+    @Override
+    public Future<Void> withdraw(Address<?, ?> address) {
+      return bus.withdraw(address);
+    }
+
+    @Override
+    public <T> void announce(Announcement<T> announcement, T event) {
+      bus.announce(announcement, event);
+    }
+
+    @Override
+    public <T> Future<Void> listen(Announcement<T> announcement, Consumer<T> listener) {
+      return bus.listen(announcement, event -> turn(() -> listener.accept(event)));
+    }
   }
 }

@@ -15,22 +15,25 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.log.tier.read.RemoteReads;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bus.Address;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.config.RemoteRequests;
-import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.simulation.TierWorkload.Situation;
 import io.netty.buffer.ByteBuf;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * What a simulated broker has for its bucket in one life: a real {@link TierVerticle}, and real
  * {@link RemoteReads} with a small cache.
  */
-final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
+final class SimulatedTier implements RemoteReads.Host {
   /** Of the verticle's clock, so that a deleted folder is forgotten after five minutes. */
   private static final int CLOCK_SPEED = 12;
 
@@ -81,7 +84,7 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
         };
     MetadataServices services = broker.services();
     lazy = new LazyBucket(() -> bucket);
-    services.loop().runPoolsBy(work -> bucket.work(broker, work));
+    services.loop().runPoolsBy((pool, work) -> bucket.work(broker, work));
     services
         .loop()
         .start(
@@ -93,6 +96,26 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
                 lazy,
                 fast,
                 broker.world().random().split()));
+    serve(
+        LogAddresses.LOG_READ_LAST_META,
+        (asked, reply) -> readLastMeta(asked, reply::complete, reply::fail));
+    serve(LogAddresses.LOG_READ_REMOTE, (asked, reply) -> read(asked, reply::complete));
+    serve(LogAddresses.LOG_AWAIT_REMOTE, (asked, reply) -> await(asked, reply::complete));
+    serve(
+        LogAddresses.LOG_FIND_REMOTE, (asked, reply) -> find(asked, reply::complete, reply::fail));
+  }
+
+  private <Q, R> void serve(Address<Q, R> address, BiConsumer<Q, Promise<R>> handler) {
+    broker
+        .services()
+        .bus()
+        .serve(
+            address,
+            asked -> {
+              Promise<R> reply = Promise.promise();
+              handler.accept(asked, reply);
+              return reply.future();
+            });
   }
 
   /** In a later turn of this life. */
@@ -104,50 +127,23 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
 
   // ---- uploads
 
-  @Override
-  public <T> void call(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    long micros = bucket.delayMicros();
-    bucket
-        .work(broker, () -> work.run(bucket))
-        .onComplete(later(micros, done)::accept, later(micros, failed)::accept);
+  SimulatedShard.Tier ofShard() {
+    return new SimulatedShard.Tier(lazy, workload.pieceBytes());
   }
 
-  @Override
-  public <T> void transfer(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+  void call(Callable<Object> work, Promise<Object> done) {
+    Consumer<AsyncResult<Object>> ended = later(bucket.delayMicros(), done::handle);
+    bucket.work(broker, work).onComplete(ended::accept);
+  }
+
+  void transfer(Callable<Object> work, Promise<Object> done) {
     workload.maybeStrikeWithin(broker, Situation.FAULT_DURING_AN_UPLOAD, 0.02);
-    call(work, done, failed);
-  }
-
-  @Override
-  public void update(TierUpdate update, Runnable accepted, Consumer<Throwable> failed) {
-    broker.trace("asks for %s", update);
-    Consumer<Void> done = later(0, any -> accepted.run());
-    broker
-        .services()
-        .bus()
-        .request(LogAddresses.TIER_UPDATE, update)
-        .onComplete(done::accept, later(0, failed)::accept);
-  }
-
-  @Override
-  public Optional<String> whyUploadsWait() {
-    return lazy.whyUploadsWait();
-  }
-
-  @Override
-  public long retentionCheckMs() {
-    return 5_000;
-  }
-
-  @Override
-  public int pieceBytes() {
-    return workload.pieceBytes();
+    call(work, done);
   }
 
   // ---- reads
 
-  @Override
-  public void readLastMeta(
+  private void readLastMeta(
       TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
     Consumer<PieceMeta> adopt =
         meta -> {
@@ -158,8 +154,7 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
     reads.lastMeta(asked, later(0, adopt), later(0, failed));
   }
 
-  @Override
-  public void read(ReadRemote asked, Consumer<List<Result>> read) {
+  private void read(ReadRemote asked, Consumer<List<Result>> read) {
     List<Result> results = reads.read(asked);
     served.removeIf(bytes -> bytes.refCnt() == 0);
     results.stream().map(Result::records).filter(ByteBuf::isReadable).forEach(served::add);
@@ -167,13 +162,11 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
     later(0, read).accept(results);
   }
 
-  @Override
-  public void await(ReadRemote asked, Consumer<Boolean> ended) {
+  private void await(ReadRemote asked, Consumer<Boolean> ended) {
     reads.await(asked, later(0, ended));
   }
 
-  @Override
-  public void find(FindRemote asked, Consumer<Optional<Found>> found, Consumer<Throwable> failed) {
+  private void find(FindRemote asked, Consumer<Optional<Found>> found, Consumer<Throwable> failed) {
     reads.find(asked, later(0, found), later(0, failed));
   }
 

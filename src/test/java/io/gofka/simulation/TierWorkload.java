@@ -208,7 +208,7 @@ final class TierWorkload extends ReplicationWorkload {
   }
 
   @Override
-  Optional<SimulatedShard.Tier> startTier(SimulatedBroker broker) {
+  Optional<SimulatedTier> startTier(SimulatedBroker broker) {
     Optional.ofNullable(tiers.put(broker, new SimulatedTier(this, broker)))
         .ifPresent(SimulatedTier::close);
     return Optional.of(tiers.get(broker));

@@ -1,5 +1,6 @@
 package io.gofka.simulation;
 
+import io.vertx.core.impl.future.FutureBase;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SplittableRandom;
@@ -25,6 +26,7 @@ public final class World {
   private final boolean tracing;
   private final long maxEvents;
   private final Deque<String> trace = new ArrayDeque<>();
+  private final Deque<Throwable> thrownByCallbacks = new ArrayDeque<>();
   private long nowMicros;
   private long events;
   private long hash = 0x9E3779B97F4A7C15L;
@@ -83,8 +85,14 @@ public final class World {
 
   /** Lets happen what happens before this time, which it is then. */
   public void runUntil(long timeMicros) {
-    while (!queue.isEmpty() && queue.nextTime() <= timeMicros) {
-      step();
+    // Vert.x catches what the callback of a future throws.
+    FutureBase.exceptionHandler(Thread.currentThread(), thrownByCallbacks::add);
+    try {
+      while (!queue.isEmpty() && queue.nextTime() <= timeMicros) {
+        step();
+      }
+    } finally {
+      FutureBase.exceptionHandler(Thread.currentThread(), null);
     }
     nowMicros = Math.max(nowMicros, timeMicros);
   }
@@ -97,6 +105,10 @@ public final class World {
     }
     event.run();
     Violation.rethrow(); // Whoever was called from code that lets nothing through.
+    if (!thrownByCallbacks.isEmpty()) {
+      Throwable bug = thrownByCallbacks.remove();
+      throw new Violation("callbacks don't throw", bug.toString(), bug);
+    }
   }
 
   /** Mixes something that happened into the hash. */

@@ -2,8 +2,7 @@
  * What partition logs need from their disk beyond {@code io.gofka.platform.disk}: {@link LogFiles}
  * has the names of all files, {@link Stamp} protects the small files next to the segments. {@link
  * DiskPace} and {@link WriteBack} detect when the disk is too slow for writes on an event loop.
- * {@link DiskTask} is work that has to wait for the disk, {@link FileRemovalShell} deletes files on
- * a thread of its own. {@link CaseSensitiveDisk} keeps partitions apart where the file system
- * ignores case.
+ * {@link DiskTask} is work that has to wait for the disk. {@link CaseSensitiveDisk} keeps
+ * partitions apart where the file system ignores case.
  */
 package io.gofka.log.disk;

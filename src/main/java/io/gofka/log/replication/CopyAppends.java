@@ -7,8 +7,8 @@ import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.LeaderMessage.Pushed;
 import io.gofka.log.shard.LogShard;
-import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
@@ -20,11 +20,11 @@ import java.util.function.Consumer;
  */
 final class CopyAppends {
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
 
-  CopyAppends(LogShard shard, ShardHost host) {
+  CopyAppends(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   /**
@@ -99,7 +99,7 @@ final class CopyAppends {
     partition.appends().beginWriting();
     LogAppend copies;
     try {
-      copies = log.beginCopied(batches, host.timestampMs());
+      copies = log.beginCopied(batches, loop.timestampMs());
       shard.work().runDiskTasks(partition);
     } catch (IOException failure) {
       shard.failures().onFailure(partition, failure);
@@ -121,6 +121,6 @@ final class CopyAppends {
         .writes()
         .write(
             partition,
-            new CopyWrite(log, copies, host.timestampMs(), written, () -> done.accept(false)));
+            new CopyWrite(log, copies, loop.timestampMs(), written, () -> done.accept(false)));
   }
 }

@@ -1,9 +1,11 @@
 package io.gofka.log.replication;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.log.replica.ChangeIsrs;
 import io.gofka.log.replica.IsrChange;
-import io.gofka.log.shard.ShardHost;
+import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.platform.bus.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,14 +39,14 @@ final class IsrRequests {
     void unanswered(Asker asker, IsrChange change);
   }
 
-  private final ShardHost host;
+  private final Loop loop;
   private final OnAnswer onAnswer;
   private final OnUnanswered onUnanswered;
   private final Deque<Wanted> waiting = new ArrayDeque<>();
   private boolean underWay;
 
-  IsrRequests(ShardHost host, OnAnswer onAnswer, OnUnanswered onUnanswered) {
-    this.host = host;
+  IsrRequests(Loop loop, OnAnswer onAnswer, OnUnanswered onUnanswered) {
+    this.loop = loop;
     this.onAnswer = onAnswer;
     this.onUnanswered = onUnanswered;
   }
@@ -53,7 +55,7 @@ final class IsrRequests {
     waiting.add(new Wanted(asker, change));
     if (!underWay) {
       underWay = true;
-      host.soon(this::ask); // Further proposals of this turn go into the same request.
+      loop.soon(this::ask); // Further proposals of this turn go into the same request.
     }
   }
 
@@ -69,8 +71,9 @@ final class IsrRequests {
       underWay = false;
       return;
     }
-    host.changeIsrs(
-        asked.stream().map(Wanted::change).toList(),
+    loop.ask(
+        ReplicaAddresses.REPLICA_CHANGE_ISRS,
+        new ChangeIsrs(asked.stream().map(Wanted::change).toList()),
         results -> {
           for (int i = 0; i < asked.size(); i++) {
             onAnswer.answer(asked.get(i).asker(), asked.get(i).change(), results.get(i));

@@ -3,8 +3,8 @@ package io.gofka.log.replication;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.LogShard;
-import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -15,11 +15,11 @@ import java.util.function.Consumer;
  */
 public final class LogTruncations {
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
 
-  public LogTruncations(LogShard shard, ShardHost host) {
+  public LogTruncations(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   /** The truncation itself; a worker runs it while nothing else uses the log. */
@@ -95,7 +95,7 @@ public final class LogTruncations {
             () -> {}, // After all earlier disk tasks.
             () -> apply(partition, truncation, done),
             // In a later turn, when the partition refuses writes.
-            () -> host.soon(() -> goOn(partition, done, false)));
+            () -> loop.soon(() -> goOn(partition, done, false)));
   }
 
   private void goOn(ShardPartition partition, Consumer<Boolean> done, boolean isTruncated) {
@@ -114,7 +114,7 @@ public final class LogTruncations {
     shard
         .work()
         .inOrder(
-            () -> truncation.apply(log, host.timestampMs()),
+            () -> truncation.apply(log, loop.timestampMs()),
             left -> {
               if (!partition.state().isWhole() || partition.log() != log) {
                 if (left != log) {

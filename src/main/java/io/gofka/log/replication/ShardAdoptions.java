@@ -6,17 +6,18 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.FindOpenTransactions.Open;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.shard.LogShard;
-import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
 import io.gofka.log.tier.LastCopyCheck;
 import io.gofka.log.tier.LastMetaSearch;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -58,7 +59,7 @@ final class ShardAdoptions {
   private static final short ACKS_LEADER = 1;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final ShardLeading leading;
   private final Consumer<ShardPartition> updateRole;
   private final LogTruncations truncations;
@@ -66,12 +67,12 @@ final class ShardAdoptions {
   private long logFailuresFromMs = Long.MIN_VALUE;
 
   ShardAdoptions(
-      LogShard shard, ShardHost host, ShardLeading leading, Consumer<ShardPartition> updateRole) {
+      LogShard shard, Loop loop, ShardLeading leading, Consumer<ShardPartition> updateRole) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.leading = leading;
     this.updateRole = updateRole;
-    this.truncations = new LogTruncations(shard, host);
+    this.truncations = new LogTruncations(shard, loop);
   }
 
   /**
@@ -99,7 +100,8 @@ final class ShardAdoptions {
       found.accept(Optional.empty());
       return;
     }
-    host.readLastMeta(
+    loop.ask(
+        LogAddresses.LOG_READ_LAST_META,
         pointer,
         last -> found.accept(Optional.of(last)),
         failure -> {
@@ -107,7 +109,10 @@ final class ShardAdoptions {
           boolean leads = partition.image().leader() == shard.brokerId();
           boolean isCurrent =
               shard.image().tiers().pointer(partition.id()).equals(Optional.of(pointer));
-          if (leads && isCurrent && host.uploads().isPresent() && !shard.isStopping()) {
+          if (leads
+              && isCurrent
+              && shard.resources().uploads().isPresent()
+              && !shard.isStopping()) {
             searchLastMeta(partition, found, failed);
           } else {
             failed.run();
@@ -116,8 +121,8 @@ final class ShardAdoptions {
   }
 
   private void warnOfWait(ShardPartition partition, Throwable failure) {
-    if (host.nowMs() >= logFailuresFromMs) {
-      logFailuresFromMs = host.nowMs() + FAILURE_LOG_INTERVAL_MS;
+    if (loop.nowMs() >= logFailuresFromMs) {
+      logFailuresFromMs = loop.nowMs() + FAILURE_LOG_INTERVAL_MS;
       LOG.warn(
           "{}: this replica waits until the bucket can be read: {}",
           partition.id(),
@@ -127,7 +132,9 @@ final class ShardAdoptions {
 
   private void searchLastMeta(
       ShardPartition partition, Consumer<Optional<PieceMeta>> found, Runnable failed) {
-    host.uploads()
+    shard
+        .resources()
+        .uploads()
         .orElseThrow()
         .call(
             new LastMetaSearch(shard.image().tiers(), partition.id()),
@@ -135,7 +142,7 @@ final class ShardAdoptions {
               if (result.meta().isPresent()) {
                 found.accept(result.meta());
               } else if (result.isManifestLost()) {
-                host.after(SEARCH_PAUSE_MS, failed);
+                loop.after(SEARCH_PAUSE_MS, failed);
               } else {
                 failed.run();
               }
@@ -151,11 +158,13 @@ final class ShardAdoptions {
       Consumer<Boolean> done) {
     Optional<LastCopyCheck> check =
         partition.state().isWhole() ? LastCopyCheck.of(partition.log(), pointer) : Optional.empty();
-    if (check.isEmpty() || host.uploads().isEmpty() || shard.isStopping()) {
+    if (check.isEmpty() || shard.resources().uploads().isEmpty() || shard.isStopping()) {
       emptyLog(partition, pointer.nextOffset(), last, Optional.empty(), wanted, done);
       return;
     }
-    host.uploads()
+    shard
+        .resources()
+        .uploads()
         .get()
         .call(
             check.get(),
@@ -188,7 +197,7 @@ final class ShardAdoptions {
               log.logEndOffset(),
               offset);
           if (loss.isPresent()) {
-            String stray = LogDirectory.stray(log.folder(), host.unique());
+            String stray = LogDirectory.stray(log.folder(), shard.newUniqueId());
             LOG.warn(
                 "{} may have the last copy of records, and is kept as {}. {}",
                 log.folder(),
@@ -279,7 +288,7 @@ final class ShardAdoptions {
 
   private void retry(ShardPartition partition) {
     if (!shard.isStopping()) {
-      host.after(
+      loop.after(
           RETRY_MS,
           () -> {
             preparing.remove(partition);
@@ -324,7 +333,7 @@ final class ShardAdoptions {
    */
   private Predicate<Open> isKnownTo(PieceMeta last, ShardPartition partition) {
     ProducerMemory memory = partition.log().producers().memory().forWorker();
-    var stored = ProducerState.decode(last.producers(), host.timestampMs(), memory);
+    var stored = ProducerState.decode(last.producers(), loop.timestampMs(), memory);
     return open ->
         last.abortsLater(open.producerId())
             || stored
@@ -339,6 +348,6 @@ final class ShardAdoptions {
     var type = aborts ? EndTxnMarker.Type.ABORT : EndTxnMarker.Type.COMMIT;
     return new EndTxnMarker(type, Math.max(0, coordinatorEpoch))
         .batch(
-            UnpooledByteBufAllocator.DEFAULT, open.producerId(), open.epoch(), host.timestampMs());
+            UnpooledByteBufAllocator.DEFAULT, open.producerId(), open.epoch(), loop.timestampMs());
   }
 }

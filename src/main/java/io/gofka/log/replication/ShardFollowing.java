@@ -7,6 +7,8 @@ import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.FollowerReplica;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.LeaderMessage.Pushed;
+import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.log.replica.ToLeader;
 import io.gofka.log.replication.FollowedPartition.Adopt;
 import io.gofka.log.replication.FollowedPartition.Append;
 import io.gofka.log.replication.FollowedPartition.Step;
@@ -14,9 +16,9 @@ import io.gofka.log.replication.FollowedPartition.Sync;
 import io.gofka.log.replication.FollowedPartition.TruncateFullyAndStartAt;
 import io.gofka.log.replication.FollowedPartition.TruncateTo;
 import io.gofka.log.shard.LogShard;
-import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -46,7 +48,7 @@ final class ShardFollowing {
   static final int MAX_QUEUED_BYTES = 16 << 20;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final int brokerId;
   private final CopyAppends copies;
   private final LogTruncations truncations;
@@ -58,12 +60,12 @@ final class ShardFollowing {
   private long queuedBytes;
   private long copiedBytes;
 
-  ShardFollowing(LogShard shard, ShardHost host, int brokerId, ShardAdoptions adoptions) {
+  ShardFollowing(LogShard shard, Loop loop, int brokerId, ShardAdoptions adoptions) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.brokerId = brokerId;
-    this.copies = new CopyAppends(shard, host);
-    this.truncations = new LogTruncations(shard, host);
+    this.copies = new CopyAppends(shard, loop);
+    this.truncations = new LogTruncations(shard, loop);
     this.adoptions = adoptions;
   }
 
@@ -95,7 +97,7 @@ final class ShardFollowing {
     FollowedPartition next = new FollowedPartition(image.leader(), image.leaderEpoch(), replica);
     partition.follow(next);
     if (streams.contains(image.leader())) {
-      perform(partition, next, replica.onStream(true, host.nowMs()));
+      perform(partition, next, replica.onStream(true, loop.nowMs()));
     }
     flush();
   }
@@ -129,7 +131,7 @@ final class ShardFollowing {
     queuedBytes -= pushed.records().readableBytes();
     pushed.records().release();
     while (queuedBytes <= MAX_QUEUED_BYTES && !waitingForRoom.isEmpty()) {
-      host.soon(waitingForRoom.remove());
+      loop.soon(waitingForRoom.remove());
     }
   }
 
@@ -146,7 +148,7 @@ final class ShardFollowing {
       partition
           .followed()
           .filter(each -> each.leaderId() == leaderId)
-          .ifPresent(each -> perform(partition, each, each.replica().onStream(up, host.nowMs())));
+          .ifPresent(each -> perform(partition, each, each.replica().onStream(up, loop.nowMs())));
     }
     flush();
   }
@@ -165,7 +167,7 @@ final class ShardFollowing {
         perform(
             partition.get(),
             followed.get(),
-            followed.get().replica().onLeader(message, host.nowMs()));
+            followed.get().replica().onLeader(message, loop.nowMs()));
       }
     }
     flush();
@@ -181,13 +183,13 @@ final class ShardFollowing {
         .followed()
         .ifPresent(
             followed ->
-                perform(partition, followed, followed.replica().onLogStartMoved(host.nowMs())));
+                perform(partition, followed, followed.replica().onLogStartMoved(loop.nowMs())));
     flush();
   }
 
   private void tick(ShardPartition partition, FollowedPartition followed) {
     if (isCurrent(partition, followed)) {
-      perform(partition, followed, followed.replica().onTick(host.nowMs()));
+      perform(partition, followed, followed.replica().onTick(loop.nowMs()));
       flush();
     }
   }
@@ -242,8 +244,8 @@ final class ShardFollowing {
     OptionalLong deadlineMs = followed.replica().deadlineMs();
     if (deadlineMs.isPresent() && followed.takeTimer(deadlineMs.getAsLong())) {
       long dueMs = deadlineMs.getAsLong();
-      host.after(
-          Math.max(1, dueMs - host.nowMs()),
+      loop.after(
+          Math.max(1, dueMs - loop.nowMs()),
           () -> {
             followed.timerFired(dueMs);
             tick(partition, followed);
@@ -301,8 +303,17 @@ final class ShardFollowing {
     } else if (!outgoing.isEmpty()) {
       Map<Integer, List<FollowerMessage>> due = new TreeMap<>(outgoing);
       outgoing.clear();
-      due.forEach(host::toLeader);
+      due.forEach(this::sendToLeader);
     }
+  }
+
+  /** Without a stream, the messages are dropped: the next stream begins new sessions. */
+  private void sendToLeader(int leaderId, List<FollowerMessage> messages) {
+    loop.ask(
+        ReplicaAddresses.REPLICA_TO_LEADER.at(leaderId % shard.shards()),
+        new ToLeader(leaderId, messages),
+        sent -> {},
+        gone -> LOG.debug("No stream to leader {}: {}", leaderId, gone.toString()));
   }
 
   // ---- steps on the log
@@ -451,7 +462,12 @@ final class ShardFollowing {
     boolean waits =
         isThrottled(partition)
             && ThrottledCopy.hold(
-                host, CopyThrottles.Side.FOLLOWING, bytes, () -> isThrottled(partition), ended);
+                loop,
+                shard.throttles(),
+                CopyThrottles.Side.FOLLOWING,
+                bytes,
+                () -> isThrottled(partition),
+                ended);
     if (!waits) {
       ended.run();
     }
@@ -488,7 +504,7 @@ final class ShardFollowing {
       return;
     }
     FollowerReplica replica = followed.replica();
-    long nowMs = host.nowMs();
+    long nowMs = loop.nowMs();
     switch (how) {
       case APPENDED -> perform(partition, followed, replica.onAppended(nowMs));
       case SYNCED -> perform(partition, followed, replica.onSynced(nowMs));

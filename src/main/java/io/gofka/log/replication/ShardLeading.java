@@ -9,10 +9,10 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderReplica;
 import io.gofka.log.replication.LedPartition.PendingDeletion;
 import io.gofka.log.shard.LogShard;
-import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.bus.Loop;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class ShardLeading {
   private static final int MAX_ISRS_LOGGED = 5;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final ShardPush push;
   private final int brokerId;
   private final long lagTimeMaxMs;
@@ -54,13 +54,13 @@ public final class ShardLeading {
   /**
    * @param lagTimeMaxMs replica.lag.time.max.ms
    */
-  ShardLeading(LogShard shard, ShardHost host, int brokerId, long lagTimeMaxMs) {
+  ShardLeading(LogShard shard, Loop loop, int brokerId, long lagTimeMaxMs) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.brokerId = brokerId;
     this.lagTimeMaxMs = lagTimeMaxMs;
-    this.push = new ShardPush(shard, host, this::onSessionLost);
-    this.isrRequests = new IsrRequests(host, this::onIsrAnswer, this::onIsrUnanswered);
+    this.push = new ShardPush(shard, loop, this::onSessionLost);
+    this.isrRequests = new IsrRequests(loop, this::onIsrAnswer, this::onIsrUnanswered);
   }
 
   ShardPush push() {
@@ -80,13 +80,13 @@ public final class ShardLeading {
     Optional<LedPartition> led = partition.led();
     if (led.isPresent() && led.get().leaderEpoch() == state.leaderEpoch()) {
       // While the partition had a single replica, appends were not reported.
-      perform(partition, led.get(), led.get().replica().onAppended(host.nowMs()));
+      perform(partition, led.get(), led.get().replica().onAppended(loop.nowMs()));
       perform(
           partition,
           led.get(),
           led.get()
               .replica()
-              .onImage(state, image, partition.config().minInsyncReplicas(), host.nowMs()));
+              .onImage(state, image, partition.config().minInsyncReplicas(), loop.nowMs()));
       return;
     }
     resign(partition);
@@ -102,13 +102,13 @@ public final class ShardLeading {
             partition.config().minInsyncReplicas(),
             lagTimeMaxMs,
             partition.replicaLog(),
-            host.nowMs());
+            loop.nowMs());
     LedPartition next = new LedPartition(replica);
     partition.lead(next);
     // Without other replicas there were no ISR proposals.
     boolean again = !partition.hasSingleReplica() && partition.hasLedIn(state.leaderEpoch());
     perform(
-        partition, next, again ? replica.beginAgain(host.nowMs()) : replica.begin(host.nowMs()));
+        partition, next, again ? replica.beginAgain(loop.nowMs()) : replica.begin(loop.nowMs()));
     shard.updateUploads(partition);
   }
 
@@ -158,7 +158,7 @@ public final class ShardLeading {
       return;
     }
     push.onAppended(partition, append);
-    perform(partition, led.get(), led.get().replica().onAppended(host.nowMs()));
+    perform(partition, led.get(), led.get().replica().onAppended(loop.nowMs()));
   }
 
   /** Followers get the new log start offset soon. */
@@ -180,7 +180,7 @@ public final class ShardLeading {
       shard.onReadable(partition, partition.log().logEndOffset(), 0);
     }
     LedPartition led = partition.led().get();
-    perform(partition, led, led.replica().onAppended(host.nowMs()));
+    perform(partition, led, led.replica().onAppended(loop.nowMs()));
   }
 
   /**
@@ -193,7 +193,7 @@ public final class ShardLeading {
       long brokerEpoch,
       FollowerMessage message) {
     perform(
-        partition, led, led.replica().onFollower(followerId, brokerEpoch, message, host.nowMs()));
+        partition, led, led.replica().onFollower(followerId, brokerEpoch, message, loop.nowMs()));
     if (message instanceof FollowerMessage.Acked acked) {
       push.onAcked(partition, followerId, acked.session(), acked.endOffset());
     }
@@ -230,20 +230,20 @@ public final class ShardLeading {
   }
 
   private void tick(ShardPartition partition, LedPartition led) {
-    perform(partition, led, led.replica().onTick(host.nowMs()));
+    perform(partition, led, led.replica().onTick(loop.nowMs()));
   }
 
   private void onIsrAnswer(IsrRequests.Asker asker, IsrChange change, ErrorCode error) {
     if (asker.isCurrent()) {
       LedPartition led = asker.led();
-      perform(asker.partition(), led, led.replica().onIsrAnswer(change, error, host.nowMs()));
+      perform(asker.partition(), led, led.replica().onIsrAnswer(change, error, loop.nowMs()));
       retryLater(asker.partition(), led);
     }
   }
 
   private void onIsrUnanswered(IsrRequests.Asker asker, IsrChange change) {
     if (asker.isCurrent()) {
-      asker.led().replica().onIsrUnanswered(change, host.nowMs());
+      asker.led().replica().onIsrUnanswered(change, loop.nowMs());
       retryLater(asker.partition(), asker.led());
     }
   }
@@ -251,8 +251,8 @@ public final class ShardLeading {
   private void retryLater(ShardPartition partition, LedPartition led) {
     OptionalLong retryAtMs = led.replica().retryAtMs();
     if (retryAtMs.isPresent() && led.takeRetryTimer()) {
-      host.after(
-          Math.max(1, retryAtMs.getAsLong() - host.nowMs()),
+      loop.after(
+          Math.max(1, retryAtMs.getAsLong() - loop.nowMs()),
           () -> {
             led.retryTimerFired();
             if (isCurrent(partition, led)) {
@@ -314,7 +314,7 @@ public final class ShardLeading {
     if (isrsChanged++ == 0) {
       // When a broker starts or stops, thousands of ISRs change in one turn: they are logged
       // together.
-      host.soon(this::logIsrChanges);
+      loop.soon(this::logIsrChanges);
     }
     if (led.replica().isUnderMinIsr()) {
       String why =
@@ -346,7 +346,7 @@ public final class ShardLeading {
           partition.id() + " has a new leader epoch since the records were written");
       return;
     }
-    led.get().parked().add(parked, host.nowMs() + parked.append().timeoutMs());
+    led.get().parked().add(parked, loop.nowMs() + parked.append().timeoutMs());
     watch(partition);
   }
 
@@ -361,7 +361,7 @@ public final class ShardLeading {
     PendingDeletion deletion =
         new PendingDeletion(
             offset,
-            host.nowMs() + timeoutMs,
+            loop.nowMs() + timeoutMs,
             (error, low) -> reply.accept(new Deleted(partition.id(), error, low)));
     led.get().deletions().add(deletion);
     push.onWatermark(partition);
@@ -375,13 +375,13 @@ public final class ShardLeading {
     waitedFor.add(partition);
     if (!deadlineDue) {
       deadlineDue = true;
-      host.after(DEADLINE_STEP_MS, this::onDeadlines);
+      loop.after(DEADLINE_STEP_MS, this::onDeadlines);
     }
   }
 
   private void onDeadlines() {
     deadlineDue = false;
-    long nowMs = host.nowMs();
+    long nowMs = loop.nowMs();
     for (ShardPartition partition : List.copyOf(waitedFor)) {
       partition.led().ifPresent(led -> giveUpOverdue(partition, led, nowMs));
       if (!partition.led().map(LedPartition::isWaitedFor).orElse(false)) {
@@ -390,7 +390,7 @@ public final class ShardLeading {
     }
     if (!waitedFor.isEmpty() && !deadlineDue) {
       deadlineDue = true;
-      host.after(DEADLINE_STEP_MS, this::onDeadlines);
+      loop.after(DEADLINE_STEP_MS, this::onDeadlines);
     }
   }
 

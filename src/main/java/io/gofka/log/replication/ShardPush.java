@@ -7,12 +7,14 @@ import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.LeaderMessage.Pushed;
 import io.gofka.log.replica.LeaderMessage.Refused;
 import io.gofka.log.replica.LeaderMessage.Watermark;
+import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.log.replica.ToFollower;
 import io.gofka.log.replication.PushedParts.Part;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.shard.LogShard;
 import io.gofka.log.shard.ReadPreparation;
-import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.platform.bus.Loop;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,15 +52,15 @@ public final class ShardPush {
   }
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final Lost lost;
   private final Map<Integer, PushChannel> channels = new HashMap<>();
   private final Map<ShardPartition, List<PushFeed>> feeds = new HashMap<>();
   private long pushedBytes;
 
-  ShardPush(LogShard shard, ShardHost host, Lost lost) {
+  ShardPush(LogShard shard, Loop loop, Lost lost) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.lost = lost;
   }
 
@@ -158,7 +160,7 @@ public final class ShardPush {
     for (PushFeed feed : feeds.getOrDefault(partition, List.of())) {
       PushChannel channel = channel(feed.followerId());
       if (channel.addWatermarkDue(feed)) {
-        host.after(WATERMARK_DELAY_MS, () -> sendWatermarks(channel));
+        loop.after(WATERMARK_DELAY_MS, () -> sendWatermarks(channel));
       }
     }
   }
@@ -232,7 +234,8 @@ public final class ShardPush {
   private void maybeHold(PushChannel channel, PushFeed feed, int bytes) {
     if (isThrottled(feed)
         && ThrottledCopy.hold(
-            host,
+            loop,
+            shard.throttles(),
             CopyThrottles.Side.LEADING,
             bytes,
             () -> isThrottled(feed),
@@ -255,20 +258,20 @@ public final class ShardPush {
 
   private void sendSoon(PushChannel channel) {
     if (channel.takeSendDue()) {
-      host.soon(() -> sendAll(channel));
+      loop.soon(() -> sendAll(channel));
     }
   }
 
   private void sendAll(PushChannel channel) {
     for (PushChannel.Batch batch : channel.takeOutgoing()) {
-      host.toFollower(
-          channel.followerId(),
-          batch.messages(),
-          () -> {
+      loop.ask(
+          ReplicaAddresses.REPLICA_TO_FOLLOWER,
+          new ToFollower(channel.followerId(), batch.messages()),
+          written -> {
             channel.gone(batch);
             feedLagging(channel);
           },
-          () -> onLost(channel, batch));
+          noStream -> onLost(channel, batch));
     }
   }
 
@@ -323,7 +326,7 @@ public final class ShardPush {
     }
     try {
       Optional<ReadPreparation> needed =
-          ReadPreparation.of(partition.id(), log, feed.nextOffset(), CHUNK_BYTES, host.nowMs());
+          ReadPreparation.of(partition.id(), log, feed.nextOffset(), CHUNK_BYTES, loop.nowMs());
       if (needed.isPresent()) {
         prepare(channel, feed, needed.get());
       } else {
@@ -337,7 +340,7 @@ public final class ShardPush {
 
   private void read(PushChannel channel, PushFeed feed, PartitionLog log) throws IOException {
     LogSlice slice =
-        log.reader().find(feed.nextOffset(), CHUNK_BYTES, true, log.logEndOffset(), host.nowMs());
+        log.reader().find(feed.nextOffset(), CHUNK_BYTES, true, log.logEndOffset(), loop.nowMs());
     if (slice.length() == 0 || !slice.isVerified()) {
       retryLater(channel, feed); // The data has left the page cache again since the check.
       return;
@@ -394,7 +397,7 @@ public final class ShardPush {
   }
 
   private void retryLater(PushChannel channel, PushFeed feed) {
-    host.after(RETRY_MS, () -> goOn(channel, feed));
+    loop.after(RETRY_MS, () -> goOn(channel, feed));
   }
 
   private void refuse(PushChannel channel, PushFeed feed, ErrorCode error, long logStartOffset) {

@@ -11,10 +11,10 @@ import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.LeadershipClaim;
 import io.gofka.log.replica.StreamChanged;
 import io.gofka.log.shard.LogShard;
-import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ import java.util.SortedSet;
  */
 public final class ShardReplication {
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final int brokerId;
   private final ReplicaSettings settings;
   private final ShardLeading leading;
@@ -42,14 +42,14 @@ public final class ShardReplication {
   private boolean begins;
   private boolean otherBrokers;
 
-  public ShardReplication(LogShard shard, ShardHost host, int brokerId, ReplicaSettings settings) {
+  public ShardReplication(LogShard shard, Loop loop, int brokerId, ReplicaSettings settings) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.brokerId = brokerId;
     this.settings = settings;
-    this.leading = new ShardLeading(shard, host, brokerId, settings.lagTimeMaxMs());
-    this.adoptions = new ShardAdoptions(shard, host, leading, this::update);
-    this.following = new ShardFollowing(shard, host, brokerId, adoptions);
+    this.leading = new ShardLeading(shard, loop, brokerId, settings.lagTimeMaxMs());
+    this.adoptions = new ShardAdoptions(shard, loop, leading, this::update);
+    this.following = new ShardFollowing(shard, loop, brokerId, adoptions);
   }
 
   public ShardLeading leading() {
@@ -67,7 +67,7 @@ public final class ShardReplication {
 
   /** Starts the regular checks. */
   public void start() {
-    host.after(settings.lagTimeMaxMs() / 2, this::tick);
+    loop.after(settings.lagTimeMaxMs() / 2, this::tick);
   }
 
   public ReplicaMeasures measure() {

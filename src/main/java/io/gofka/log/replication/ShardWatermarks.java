@@ -4,8 +4,8 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.shard.LogShard;
-import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class ShardWatermarks {
   private static final int STORES_BEFORE_REMOVAL = 12;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final long intervalMs;
   private final Map<String, SortedMap<TopicPartition, Long>> stored = new HashMap<>();
   private Map<TopicPartition, Long> found = new HashMap<>();
@@ -37,9 +37,9 @@ public final class ShardWatermarks {
   /**
    * @param intervalMs replica.high.watermark.checkpoint.interval.ms
    */
-  public ShardWatermarks(LogShard shard, ShardHost host, long intervalMs) {
+  public ShardWatermarks(LogShard shard, Loop loop, long intervalMs) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.intervalMs = intervalMs;
   }
 
@@ -69,7 +69,7 @@ public final class ShardWatermarks {
   }
 
   private void storeLater() {
-    host.after(
+    loop.after(
         intervalMs,
         () -> {
           if (!shard.isStopping()) {
@@ -118,7 +118,7 @@ public final class ShardWatermarks {
     if (isWritten && !storeDue) {
       // Once for all partitions created in this turn, because it stores those of the whole shard.
       storeDue = true;
-      host.soon(
+      loop.soon(
           () -> {
             storeDue = false;
             store();

@@ -1,6 +1,6 @@
 package io.gofka.log.replication;
 
-import io.gofka.log.shard.ShardHost;
+import io.gofka.platform.bus.Loop;
 import java.util.function.BooleanSupplier;
 
 /** Delays a copy until the broker's replication quota allows it. */
@@ -20,41 +20,45 @@ public final class ThrottledCopy {
    * @return whether the copy has to wait
    */
   public static boolean hold(
-      ShardHost host,
+      Loop loop,
+      CopyThrottles throttles,
       CopyThrottles.Side side,
       long bytes,
       BooleanSupplier throttled,
       Runnable released) {
-    long place = host.reserve(side, bytes);
-    long waitMs = host.waitMs(side, place);
+    long place = throttles.reserve(side, bytes, loop.nowMs());
+    long waitMs = throttles.waitMs(side, place, loop.nowMs());
     if (waitMs == 0) {
       return false;
     }
-    lookLater(host, side, place, waitMs, throttled, released);
+    lookLater(loop, throttles, side, place, waitMs, throttled, released);
     return true;
   }
 
   private static void lookLater(
-      ShardHost host,
+      Loop loop,
+      CopyThrottles throttles,
       CopyThrottles.Side side,
       long place,
       long waitMs,
       BooleanSupplier throttled,
       Runnable released) {
-    host.after(Math.min(waitMs, LOOK_MS), () -> waitOn(host, side, place, throttled, released));
+    loop.after(
+        Math.min(waitMs, LOOK_MS), () -> waitOn(loop, throttles, side, place, throttled, released));
   }
 
   private static void waitOn(
-      ShardHost host,
+      Loop loop,
+      CopyThrottles throttles,
       CopyThrottles.Side side,
       long place,
       BooleanSupplier throttled,
       Runnable released) {
-    long waitMs = host.waitMs(side, place);
+    long waitMs = throttles.waitMs(side, place, loop.nowMs());
     if (waitMs == 0 || !throttled.getAsBoolean()) {
       released.run();
     } else {
-      lookLater(host, side, place, waitMs, throttled, released);
+      lookLater(loop, throttles, side, place, waitMs, throttled, released);
     }
   }
 }

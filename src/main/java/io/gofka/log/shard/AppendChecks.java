@@ -10,6 +10,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.CopiedBatches;
 import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.BatchValidator;
 import io.gofka.protocol.record.CheckedRecords;
 import io.gofka.protocol.record.Recompressor;
@@ -58,17 +59,17 @@ public final class AppendChecks {
   static final int SMALL_BYTES = 4 * 1024;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private long turnBeganMs;
 
-  public AppendChecks(LogShard shard, ShardHost host) {
+  public AppendChecks(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   /** The first append of an event loop turn has arrived. */
   public void beginTurn() {
-    turnBeganMs = host.nowMs();
+    turnBeganMs = loop.nowMs();
   }
 
   /**
@@ -263,11 +264,11 @@ public final class AppendChecks {
     boolean small = !batch.isCompressed() && batch.sizeInBytes() <= SMALL_BYTES;
     if (BatchValidator.needsRecompression(batch, rules)
         || batch.sizeInBytes() > maxBytes
-        || (!small && host.nowMs() - turnBeganMs > MAX_TURN_MS)) {
+        || (!small && loop.nowMs() - turnBeganMs > MAX_TURN_MS)) {
       return Optional.empty();
     }
     return BatchValidator.checkRecords(
-            batch, rules, host.timestampMs(), MAX_INFLATED_BYTES, observer)
+            batch, rules, loop.timestampMs(), MAX_INFLATED_BYTES, observer)
         .filter(CheckedRecords::inOrder);
   }
 
@@ -289,7 +290,7 @@ public final class AppendChecks {
 
   private void checkOnWorker(
       QueuedAppend queued, RecordBatch batch, RecordRules rules, Runnable checked) {
-    long timestampMs = host.timestampMs();
+    long timestampMs = loop.timestampMs();
     Optional<RecordContent.Observer> observer = observer(queued);
     shard
         .work()
@@ -351,12 +352,15 @@ public final class AppendChecks {
     if (verdict.isDone()) {
       queued.onContentVerdict(verdict.join());
     } else {
-      host.whenDone(
-          verdict,
-          late -> {
-            queued.onContentVerdict(late);
-            checked.run();
-          });
+      // The verdict may come on any thread.
+      var unused =
+          verdict.thenAccept(
+              late ->
+                  loop.soon(
+                      () -> {
+                        queued.onContentVerdict(late);
+                        checked.run();
+                      }));
     }
   }
 }

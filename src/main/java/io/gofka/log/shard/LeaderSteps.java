@@ -7,6 +7,7 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendResult;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,7 +30,7 @@ final class LeaderSteps {
   }
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final TopicIdPartition id;
   private final int leaderEpoch;
   private final long deadlineMs;
@@ -40,16 +41,16 @@ final class LeaderSteps {
    */
   LeaderSteps(
       LogShard shard,
-      ShardHost host,
+      Loop loop,
       TopicIdPartition id,
       int leaderEpoch,
       int timeoutMs,
       Consumer<ErrorCode> failed) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.id = id;
     this.leaderEpoch = leaderEpoch;
-    this.deadlineMs = host.nowMs() + timeoutMs;
+    this.deadlineMs = loop.nowMs() + timeoutMs;
     this.failed = failed;
   }
 
@@ -102,10 +103,10 @@ final class LeaderSteps {
         partition -> {
           if (condition.test(partition)) {
             next.run(partition);
-          } else if (host.nowMs() >= deadlineMs) {
+          } else if (loop.nowMs() >= deadlineMs) {
             failed.accept(ErrorCode.REQUEST_TIMED_OUT);
           } else {
-            host.after(COMMIT_CHECK_MS, () -> once(condition, next));
+            loop.after(COMMIT_CHECK_MS, () -> once(condition, next));
           }
         });
   }
@@ -119,7 +120,7 @@ final class LeaderSteps {
   /** Runs the step when the appends are committed; {@code seen} gets their results in any case. */
   void afterAppends(
       List<PartitionAppend> appends, Origin origin, Consumer<List<AppendResult>> seen, Step next) {
-    int leftMs = (int) Math.max(0, deadlineMs - host.nowMs());
+    int leftMs = (int) Math.max(0, deadlineMs - loop.nowMs());
     shard
         .appends()
         .append(

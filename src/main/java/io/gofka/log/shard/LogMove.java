@@ -18,6 +18,7 @@ import io.gofka.log.replication.ThrottledCopy;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.LogCopy.Last;
 import io.gofka.log.shard.LogCopy.Part;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ final class LogMove {
   static final int MAX_ROUNDS = 20;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final ShardPartition partition;
   private final LogDirectory target;
   private final String folder;
@@ -81,13 +82,13 @@ final class LogMove {
   private boolean cancelled;
   private boolean interrupted;
 
-  LogMove(LogShard shard, ShardHost host, ShardPartition partition, LogDirectory target) {
+  LogMove(LogShard shard, Loop loop, ShardPartition partition, LogDirectory target) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.partition = partition;
     this.target = target;
     this.folder = LogDirectory.folderOf(partition.id());
-    this.future = LogDirectory.future(folder, host.unique());
+    this.future = LogDirectory.future(folder, shard.newUniqueId());
     lookAtOriginal();
   }
 
@@ -99,7 +100,7 @@ final class LogMove {
   }
 
   private void beginTurn() {
-    turn = new MoveTurn(log.sizeBytes(), host.nowMs());
+    turn = new MoveTurn(log.sizeBytes(), loop.nowMs());
   }
 
   ShardPartition partition() {
@@ -234,7 +235,7 @@ final class LogMove {
     }
     try {
       if (left > REST_BYTES && rounds < MAX_ROUNDS) {
-        if (!turn.isOver(host.nowMs()) || !letOthersGoFirst(left)) {
+        if (!turn.isOver(loop.nowMs()) || !letOthersGoFirst(left)) {
           copy(next.orElseThrow());
         }
       } else if (rounds < MAX_ROUNDS && syncMore()) {
@@ -256,7 +257,7 @@ final class LogMove {
         target.name(),
         leftBytes,
         turn.copiedBytes(),
-        turn.bytesPerSecond(host.nowMs()));
+        turn.bytesPerSecond(loop.nowMs()));
     beginTurn();
     return shard.moves().letOthersGoFirst(this);
   }
@@ -285,7 +286,7 @@ final class LogMove {
   private void copy(Segment segment) throws IOException {
     removeCopiesOfRemoved();
     int from = copiedOf(segment);
-    int chunkBytes = host.piece(CopyThrottles.Side.MOVING, CHUNK_BYTES);
+    int chunkBytes = shard.throttles().piece(CopyThrottles.Side.MOVING, CHUNK_BYTES);
     int to = Math.min(segment.sizeBytes(), from + chunkBytes);
     Part part = new Part(segment, segment.file().retain(), from, to);
     shard
@@ -305,7 +306,12 @@ final class LogMove {
               turn.onCopied(to - from);
               boolean waits =
                   ThrottledCopy.hold(
-                      host, CopyThrottles.Side.MOVING, to - from, () -> !isOver(), this::step);
+                      loop,
+                      shard.throttles(),
+                      CopyThrottles.Side.MOVING,
+                      to - from,
+                      () -> !isOver(),
+                      this::step);
               if (!waits) {
                 step();
               }
@@ -377,7 +383,7 @@ final class LogMove {
             this::finish,
             // In a later turn, when the partition refuses writes: then the move starts again.
             () ->
-                host.soon(
+                loop.soon(
                     () -> {
                       goOn();
                       giveUp(new IOException("the log could not be made durable"));
@@ -477,7 +483,7 @@ final class LogMove {
         folderOnTarget,
         id,
         partition.config(),
-        host.timestampMs(),
+        loop.timestampMs(),
         ShardOpening.jitter(id),
         shard.limits().producers().forWorker());
   }

@@ -4,13 +4,16 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ReplicasUnusable;
+import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.replication.ShardReplication;
 import io.gofka.log.replication.ShardWatermarks;
@@ -18,6 +21,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.ConfigResource;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +40,7 @@ import java.util.function.Consumer;
  * their regular maintenance. Requests are served by {@link ShardAppends}, {@link ShardReads} and
  * {@link ShardQueries}.
  *
- * <p>Confined to one thread; {@link ShardHost} provides threads, timers and messages. Disk failures
+ * <p>Confined to one thread; {@link Loop} provides threads, timers and messages. Disk failures
  * concern only the partition that they happened to; see {@link ShardFailures}.
  */
 public final class LogShard {
@@ -45,7 +49,9 @@ public final class LogShard {
   private final LogShards shards;
   private final ShardDirectories directories;
   private final BiFunction<ClusterImage, String, LogConfig> configs;
-  private final ShardHost host;
+  private final Loop loop;
+  private final ShardResources resources;
+  private final ShardPools pools;
   private final ShardFailures failures;
   private final ShardWork work;
   private final ShardWrites writes;
@@ -83,33 +89,36 @@ public final class LogShard {
       SortedMap<String, String> offline,
       BiFunction<ClusterImage, String, LogConfig> configs,
       ReplicaSettings replicas,
-      ShardHost host) {
+      Loop loop,
+      ShardResources resources) {
     this.brokerId = brokerId;
     this.shard = shard;
     this.shards = shards;
-    this.limits = ShardLimits.of(host, shards.count());
+    this.resources = resources;
+    this.pools = ShardPools.of(shard);
+    this.limits = ShardLimits.of(resources.heapBytes(), loop, shards.count());
     this.directories = new ShardDirectories(directories, offline, shard);
     this.configs = configs;
-    this.host = host;
-    this.failures = new ShardFailures(this, host);
-    this.work = new ShardWork(host, failures);
-    this.writes = new ShardWrites(this, host);
-    this.replication = new ShardReplication(this, host, brokerId, replicas);
-    this.watermarks = new ShardWatermarks(this, host, replicas.checkpointIntervalMs());
-    this.appends = new ShardAppends(this, host);
-    this.markers = new ShardMarkers(appends, host, limits.heapBytes());
-    this.mirrors = new ShardMirrors(this, host);
-    this.reads = new ShardReads(this, host);
-    this.queries = new ShardQueries(this, host);
-    this.cleanings = new ShardCleaning(this, host);
-    this.opening = new ShardOpening(this, host, this.directories);
-    this.moves = new ShardMoves(this, host, this.directories);
-    this.tidying = new ShardTidying(this, host);
-    this.memory = new ShardMemory(this, host);
-    var tier = host.uploads();
+    this.loop = loop;
+    this.failures = new ShardFailures(this, loop);
+    this.work = new ShardWork(loop, pools, failures);
+    this.writes = new ShardWrites(this, loop);
+    this.replication = new ShardReplication(this, loop, brokerId, replicas);
+    this.watermarks = new ShardWatermarks(this, loop, replicas.checkpointIntervalMs());
+    this.appends = new ShardAppends(this, loop);
+    this.markers = new ShardMarkers(appends, loop, limits.heapBytes());
+    this.mirrors = new ShardMirrors(this, loop);
+    this.reads = new ShardReads(this, loop);
+    this.queries = new ShardQueries(this, loop);
+    this.cleanings = new ShardCleaning(this, loop);
+    this.opening = new ShardOpening(this, loop, this.directories);
+    this.moves = new ShardMoves(this, loop, this.directories);
+    this.tidying = new ShardTidying(this, loop);
+    this.memory = new ShardMemory(this, loop);
+    var tier = resources.uploads();
     // Without lambdas, which would load these classes also on a broker without a bucket.
     this.uploads =
-        tier.isEmpty() ? Optional.empty() : Optional.of(new ShardUploads(this, host, tier.get()));
+        tier.isEmpty() ? Optional.empty() : Optional.of(new ShardUploads(this, loop, tier.get()));
   }
 
   public int number() {
@@ -119,6 +128,22 @@ public final class LogShard {
   /** The number of shards of this node. */
   public int shards() {
     return shards.count();
+  }
+
+  public ShardResources resources() {
+    return resources;
+  }
+
+  ShardPools pools() {
+    return pools;
+  }
+
+  public CopyThrottles throttles() {
+    return resources.throttles();
+  }
+
+  public UUID newUniqueId() {
+    return resources.uniqueIds().get();
   }
 
   ShardMemory memory() {
@@ -239,12 +264,14 @@ public final class LogShard {
   void announceDirectories() {
     if (!announcementDue) {
       announcementDue = true;
-      host.soon(
+      loop.soon(
           () -> {
             announcementDue = false;
-            host.onDirectories(
+            loop.announce(
+                LogAddresses.LOG_DIRECTORIES_CHANGED,
                 new LogDirState.Changed(shard, directories.states(partitions.values())));
-            host.onUnusable(new ReplicasUnusable(shard, unusable()));
+            loop.announce(
+                ReplicaAddresses.REPLICAS_UNUSABLE, new ReplicasUnusable(shard, unusable()));
           });
     }
   }

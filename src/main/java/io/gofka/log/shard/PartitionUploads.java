@@ -28,6 +28,7 @@ import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TiersImage;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
@@ -54,7 +55,7 @@ final class PartitionUploads {
   private record FailedRead(long offset, String sentence, long atMs) {}
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final UploadHost tier;
   private final ShardPartition partition;
   private final LedPartition role;
@@ -76,13 +77,13 @@ final class PartitionUploads {
 
   PartitionUploads(
       LogShard shard,
-      ShardHost host,
+      Loop loop,
       UploadHost tier,
       ShardPartition partition,
       String folder,
       RandomGenerator random) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.tier = tier;
     this.partition = partition;
     this.role = partition.led().orElseThrow();
@@ -118,8 +119,8 @@ final class PartitionUploads {
             log.lastStableOffset(),
             stable,
             all,
-            host.nowMs(),
-            host.timestampMs())
+            loop.nowMs(),
+            loop.timestampMs())
         .ifPresent(this::carryOut);
   }
 
@@ -146,7 +147,7 @@ final class PartitionUploads {
             tier.pieceBytes(),
             Manifest.MAX_PIECES),
         sharing(image.tiers()),
-        host.nowMs());
+        loop.nowMs());
   }
 
   private Sharing sharing(TiersImage tiers) {
@@ -189,7 +190,7 @@ final class PartitionUploads {
     } else if (step instanceof TierStep.Load load) {
       call(
           bucket -> TierObjects.manifest(bucket, load.key()),
-          manifest -> rules.onLoaded(manifest, host.nowMs()));
+          manifest -> rules.onLoaded(manifest, loop.nowMs()));
     } else if (step instanceof TierStep.Check check) {
       call(bucket -> ObjectCheck.compare(bucket, check), this::onChecked);
     } else if (step instanceof TierStep.FindPieces find) {
@@ -217,7 +218,7 @@ final class PartitionUploads {
   }
 
   private void onChecked(ObjectCheck.Findings findings) {
-    rules.onChecked(findings, host.nowMs());
+    rules.onChecked(findings, loop.nowMs());
     findings.losses().stream()
         .map(ObjectCheck.Loss::sentence)
         .findFirst()
@@ -239,7 +240,7 @@ final class PartitionUploads {
     tier.transfer(
         unlessCancelled(
             bucket -> new PieceChain(bucket, find.folder()).of(find.pointer(), tiers::isOwn)),
-        pieces -> answer(() -> rules.onPiecesFound(pieces, host.nowMs())),
+        pieces -> answer(() -> rules.onPiecesFound(pieces, loop.nowMs())),
         this::onFailure);
   }
 
@@ -259,7 +260,7 @@ final class PartitionUploads {
 
   private void onFailure(Throwable cause) {
     if (TierObjects.isLost(cause)) {
-      answer(() -> rules.onLost(cause.getMessage(), host.nowMs()));
+      answer(() -> rules.onLost(cause.getMessage(), loop.nowMs()));
     } else {
       fail(sentence(cause));
     }
@@ -271,13 +272,13 @@ final class PartitionUploads {
           change.accept(bucket);
           return true;
         },
-        done -> rules.onDone(host.nowMs()));
+        done -> rules.onDone(loop.nowMs()));
   }
 
   private void ask(TierUpdate update) {
     tier.update(
         update,
-        () -> answer(() -> rules.onDone(host.nowMs())),
+        () -> answer(() -> rules.onDone(loop.nowMs())),
         cause -> fail("The controllers have not accepted a change yet: " + cause.getMessage()));
   }
 
@@ -296,7 +297,7 @@ final class PartitionUploads {
   }
 
   private void fail(String problem) {
-    answer(() -> rules.onFailed(problem, host.nowMs()));
+    answer(() -> rules.onFailed(problem, loop.nowMs()));
   }
 
   private String sentence(Throwable cause) {
@@ -332,19 +333,19 @@ final class PartitionUploads {
   /** Waits for the broker's quota, before the upload, so that no worker or connection does. */
   private void pay(int bytes) {
     if (bytes > 0 && isStillDue()) {
-      int part = host.piece(Side.UPLOADING, bytes);
-      await(host.reserve(Side.UPLOADING, part), bytes - part);
+      int part = shard.throttles().piece(Side.UPLOADING, bytes);
+      await(shard.throttles().reserve(Side.UPLOADING, part, loop.nowMs()), bytes - part);
     } else if (isStillDue()) {
-      new ShardAborts(shard, host).load(partition, put.fromOffset(), this::transfer);
+      new ShardAborts(shard, loop).load(partition, put.fromOffset(), this::transfer);
     } else {
       endTurn(() -> fail(""));
     }
   }
 
   private void await(long place, int restBytes) {
-    long waitMs = host.waitMs(Side.UPLOADING, place);
+    long waitMs = shard.throttles().waitMs(Side.UPLOADING, place, loop.nowMs());
     if (waitMs > 0 && isStillDue()) {
-      host.after(Math.min(waitMs, ShardUploads.TICK_MS), () -> await(place, restBytes));
+      loop.after(Math.min(waitMs, ShardUploads.TICK_MS), () -> await(place, restBytes));
     } else {
       pay(restBytes);
     }
@@ -357,7 +358,7 @@ final class PartitionUploads {
     }
     Consumer<Throwable> failed = cause -> endTurn(() -> onFailure(cause));
     try {
-      upload = new PieceUpload(put, partition.log(), host.timestampMs());
+      upload = new PieceUpload(put, partition.log(), loop.timestampMs());
     } catch (IOException | ApiException cause) {
       failed.accept(cause);
       return;
@@ -367,10 +368,10 @@ final class PartitionUploads {
 
   private void onTransferred(Optional<Scanned> scanned) {
     if (scanned.isPresent()) {
-      answer(() -> rules.onPiecePut(scanned.get(), host.nowMs(), host.timestampMs()));
+      answer(() -> rules.onPiecePut(scanned.get(), loop.nowMs(), loop.timestampMs()));
     } else {
       gapEndOffset = Math.max(gapEndOffset, put.stableOffset());
-      answer(() -> rules.onGap(host.nowMs()));
+      answer(() -> rules.onGap(loop.nowMs()));
     }
   }
 
@@ -412,13 +413,13 @@ final class PartitionUploads {
   // ---- status
 
   void onReadFailed(long offset, String sentence) {
-    failedRead = new FailedRead(offset, sentence, host.nowMs());
+    failedRead = new FailedRead(offset, sentence, loop.nowMs());
     suspect(offset);
   }
 
   /** Has the manifest and the piece with this offset checked soon. */
   void suspect(long offset) {
-    rules.suspect(offset, host.nowMs());
+    rules.suspect(offset, loop.nowMs());
   }
 
   void onRead(long offset) {
@@ -431,18 +432,18 @@ final class PartitionUploads {
   private String readProblem() {
     return failedRead != null
             && failedRead.offset >= partition.visibleStartOffset()
-            && host.nowMs() - failedRead.atMs < FAILED_READ_SHOWN_MS
+            && loop.nowMs() - failedRead.atMs < FAILED_READ_SHOWN_MS
         ? "A recent read has failed. " + failedRead.sentence
         : "";
   }
 
   /** Failed reads don't count: {@link ShardRemoteReads} logs them. */
   boolean hasProblem() {
-    return isActive() && !rules.figures(host.nowMs()).problem().isEmpty();
+    return isActive() && !rules.figures(loop.nowMs()).problem().isEmpty();
   }
 
   MeasureTiers.Partition measure() {
-    Figures figures = rules.figures(host.nowMs());
+    Figures figures = rules.figures(loop.nowMs());
     return new MeasureTiers.Partition(
         partition.id(),
         partition.visibleStartOffset(),
@@ -452,7 +453,7 @@ final class PartitionUploads {
         partition.log().sizeBytes(),
         figures.waitingBytes(),
         figures.oldestWaitingMs(),
-        rules.overdueMs(host.nowMs()),
+        rules.overdueMs(loop.nowMs()),
         figures.problem().isEmpty() ? readProblem() : figures.problem(),
         rules.manifest().isPresent(),
         rules.borrowedFolders());

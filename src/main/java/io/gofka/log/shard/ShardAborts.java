@@ -8,6 +8,7 @@ import io.gofka.log.partition.AbortedTransactions;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +21,11 @@ import java.util.Optional;
  */
 final class ShardAborts {
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
 
-  ShardAborts(LogShard shard, ShardHost host) {
+  ShardAborts(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   /** What has to be loaded for one partition, up to the highest offset where the read can end. */
@@ -123,7 +124,7 @@ final class ShardAborts {
     Runnable next = then;
     for (Loaded each : loaded) {
       if (each.aborted().isPresent()) {
-        each.segment().installAborted(each.aborted().get(), host.nowMs());
+        each.segment().installAborted(each.aborted().get(), loop.nowMs());
       } else if (each.partition().isOpen()) {
         Runnable afterwards = next;
         next = () -> rebuild(each.partition(), each.segment(), afterwards);
@@ -134,15 +135,17 @@ final class ShardAborts {
 
   private void rebuild(ShardPartition partition, Segment segment, Runnable then) {
     AbortedRebuild rebuild = partition.log().reader().rebuildAborts(segment);
-    host.inOrder(
-        rebuild::run,
-        aborted -> {
-          segment.installAborted(aborted, host.nowMs());
-          then.run();
-        },
-        failure -> {
-          shard.failures().onReadFailure(partition, failure);
-          then.run();
-        });
+    shard
+        .work()
+        .inOrder(
+            rebuild::run,
+            aborted -> {
+              segment.installAborted(aborted, loop.nowMs());
+              then.run();
+            },
+            failure -> {
+              shard.failures().onReadFailure(partition, failure);
+              then.run();
+            });
   }
 }

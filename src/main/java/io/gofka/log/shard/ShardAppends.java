@@ -14,6 +14,7 @@ import io.gofka.log.partition.LogAppend;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState.Duplicate;
+import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.TimestampType;
 import java.io.IOException;
@@ -42,19 +43,19 @@ public final class ShardAppends {
   private static final Logger LOG = Loggers.of(ShardAppends.class);
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final AppendChecks checks;
   private final AppendWatch watch;
   private final ShardVerifications verifications;
   // Partitions with appends in this turn of the event loop.
   private final Set<ShardPartition> arrived = new LinkedHashSet<>();
 
-  ShardAppends(LogShard shard, ShardHost host) {
+  ShardAppends(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
-    this.checks = new AppendChecks(shard, host);
-    this.watch = new AppendWatch(host);
-    this.verifications = new ShardVerifications(host, this::appendVerified);
+    this.loop = loop;
+    this.checks = new AppendChecks(shard, loop);
+    this.watch = new AppendWatch(loop);
+    this.verifications = new ShardVerifications(loop, this::appendVerified);
   }
 
   AppendWatch watch() {
@@ -128,7 +129,7 @@ public final class ShardAppends {
     partition.appends().add(queued);
     checks.check(queued, () -> proceed(partition));
     if (arrived.isEmpty()) {
-      host.soon(this::proceedWithArrived);
+      loop.soon(this::proceedWithArrived);
     }
     arrived.add(partition);
   }
@@ -169,7 +170,7 @@ public final class ShardAppends {
           proceed(partition);
         };
     // After a failure in a later turn, when the partition refuses writes.
-    shard.work().runDiskTasks(partition, resume, () -> host.soon(resume));
+    shard.work().runDiskTasks(partition, resume, () -> loop.soon(resume));
   }
 
   private void refuse(QueuedAppend queued) {
@@ -190,7 +191,7 @@ public final class ShardAppends {
     boolean stamped = partition.config().rules().timestampType() == TimestampType.LOG_APPEND_TIME;
     AppendGroup group =
         new AppendGroup(
-            partition, shard.replication().leading(), watch, host.timestampMs(), stamped);
+            partition, shard.replication().leading(), watch, loop.timestampMs(), stamped);
     while (queue.hasNext() && place(queue.next(), group)) {
       queue.removeNext();
     }

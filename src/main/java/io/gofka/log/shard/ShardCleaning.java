@@ -14,6 +14,7 @@ import io.gofka.log.partition.LogCleaning.Cleaned;
 import io.gofka.log.partition.LogCompaction;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,13 +41,13 @@ public final class ShardCleaning {
   static final long RETRY_MS = 600_000;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final Map<TopicIdPartition, Run> runs = new HashMap<>();
   private boolean stopping;
 
-  ShardCleaning(LogShard shard, ShardHost host) {
+  ShardCleaning(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   /** A cleaning in progress. */
@@ -111,7 +112,7 @@ public final class ShardCleaning {
   private Optional<CleaningScope> due(ShardPartition partition, boolean onceDurable) {
     double minDirtyRatio = partition.log().config().cleaning().minDirtyRatio();
     LogCompaction compaction = partition.log().compaction();
-    long timestampMs = host.timestampMs();
+    long timestampMs = loop.timestampMs();
     return (onceDurable ? compaction.scopeOnceDurable(timestampMs) : compaction.scope(timestampMs))
         .filter(scope -> scope.isDue(minDirtyRatio));
   }
@@ -121,7 +122,7 @@ public final class ShardCleaning {
       return; // A worker may be writing to it now. The next check is early enough.
     }
     try {
-      partition.log().rollForCompaction(host.timestampMs());
+      partition.log().rollForCompaction(loop.timestampMs());
       shard.work().runDiskTasks(partition);
     } catch (IOException failure) {
       shard.failures().onFailure(partition, failure);
@@ -150,13 +151,13 @@ public final class ShardCleaning {
     boolean isMirrored = shard.image().mirrors().topic(partition.id().topicId()).isPresent();
     LogCleaning cleaning =
         new LogCleaning(
-            compaction.plan(scope.get(), expiry, isMirrored, host.timestampMs()),
+            compaction.plan(scope.get(), expiry, isMirrored, loop.timestampMs()),
             request.limits(),
-            host.unique(),
-            host,
-            host::pause);
+            shard.newUniqueId(),
+            loop,
+            shard.resources().pauseMs());
     compaction.begin(cleaning);
-    Run run = new Run(partition, cleaning, request.limits(), host.nowMs());
+    Run run = new Run(partition, cleaning, request.limits(), loop.nowMs());
     run.afterwards.add(() -> ended.accept(request.partition()));
     runs.put(partition.id(), run);
     onWorker(run, cleaning::readKeys, groups -> cleanNext(run, groups.iterator()));
@@ -235,7 +236,7 @@ public final class ShardCleaning {
         "{}: compacted up to offset {} in {} ms: {} of {} bytes are left",
         run.id(),
         run.cleaning.endOffset(),
-        host.nowMs() - run.beganMs,
+        loop.nowMs() - run.beganMs,
         run.log.sizeBytes(),
         run.bytesBefore);
     if (run.cleaning.unreadableBatches() > 0) {
@@ -249,7 +250,7 @@ public final class ShardCleaning {
   }
 
   private <T> void onWorker(Run run, Callable<T> work, Consumer<T> done) {
-    host.cleaning(run.limits.threads(), work, done, failure -> fail(run, failure));
+    loop.work(ShardPools.cleaner(run.limits.threads()), work, done, failure -> fail(run, failure));
   }
 
   private boolean mustEnd(Run run) {
@@ -264,7 +265,7 @@ public final class ShardCleaning {
       boolean mayPass =
           (failure instanceof IOException && !(failure instanceof LogCorruptException))
               || failure instanceof VirtualMachineError;
-      run.log.compaction().failedUntil(mayPass ? host.timestampMs() + RETRY_MS : Long.MAX_VALUE);
+      run.log.compaction().failedUntil(mayPass ? loop.timestampMs() + RETRY_MS : Long.MAX_VALUE);
       LOG.error(
           "{}: compaction has failed in {}, {}; everything else continues: {}",
           run.id(),
@@ -278,7 +279,7 @@ public final class ShardCleaning {
 
   /** A disk task has failed: the partition is about to refuse writes. */
   private void endLater(Run run) {
-    host.soon(() -> end(run));
+    loop.soon(() -> end(run));
   }
 
   private void end(Run run) {
@@ -294,7 +295,7 @@ public final class ShardCleaning {
       return;
     }
     try {
-      run.log.enforceRetention(host.timestampMs());
+      run.log.enforceRetention(loop.timestampMs());
       shard.work().runDiskTasks(run.partition);
     } catch (IOException failure) {
       shard.failures().onFailure(run.partition, failure);

@@ -9,6 +9,7 @@ import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.UploadHost;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
+import io.gofka.platform.bus.Loop;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class ShardConfirmations {
   private record Request(ShardPartition partition, Backoff backoff) {}
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final UploadHost tier;
   private final RandomGenerator random;
 
@@ -49,9 +50,9 @@ final class ShardConfirmations {
   private int calls;
   private long logFromMs = Long.MIN_VALUE;
 
-  ShardConfirmations(LogShard shard, ShardHost host, UploadHost tier, RandomGenerator random) {
+  ShardConfirmations(LogShard shard, Loop loop, UploadHost tier, RandomGenerator random) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.tier = tier;
     this.random = random;
   }
@@ -123,7 +124,7 @@ final class ShardConfirmations {
     log.tier().confirm(end);
     shard.tidying().tidy(partition);
     if (partition.appends().isWriting()) {
-      host.after(VALID_MS, () -> log.tier().withdraw(end));
+      loop.after(VALID_MS, () -> log.tier().withdraw(end));
     } else {
       log.tier().withdraw(end);
     }
@@ -142,8 +143,8 @@ final class ShardConfirmations {
   }
 
   private void warn(ShardPartition partition, long offset, String why) {
-    if (!shard.isStopping() && host.nowMs() >= logFromMs) {
-      logFromMs = host.nowMs() + LOG_INTERVAL_MS;
+    if (!shard.isStopping() && loop.nowMs() >= logFromMs) {
+      logFromMs = loop.nowMs() + LOG_INTERVAL_MS;
       LOG.warn(
           "{}: uploaded records from offset {} on stay on this disk. {}",
           partition.id(),
@@ -158,7 +159,7 @@ final class ShardConfirmations {
       request.backoff.reset();
       queue.add(request);
     } else {
-      host.after(request.backoff.nextMs(), () -> enqueue(request));
+      loop.after(request.backoff.nextMs(), () -> enqueue(request));
     }
     proceed();
   }

@@ -7,9 +7,12 @@ import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.SyncFailedException;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.LogDirState;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -45,16 +48,16 @@ public final class ShardFailures {
   private static final String PROBE_SUFFIX = LogFiles.SEGMENT;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final Set<ShardPartition> failed = new LinkedHashSet<>();
   private final Backoff backoff = Backoff.withoutJitter(FIRST_TRIAL_MS, MAX_TRIAL_MS);
   private long servedAgainAtMs;
   private boolean trialDue;
   private int outstanding;
 
-  ShardFailures(LogShard shard, ShardHost host) {
+  ShardFailures(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   /**
@@ -84,7 +87,7 @@ public final class ShardFailures {
     partition.become(LogState.WRITES_REFUSED);
     shard.replication().update(partition);
     shard.work().runDiskTasks(partition); // They stay in the queue until the log is repaired.
-    host.soon(() -> shard.appends().proceed(partition));
+    loop.soon(() -> shard.appends().proceed(partition));
     shard.announceDirectories();
     tryLater(partition);
   }
@@ -96,7 +99,7 @@ public final class ShardFailures {
   public void onReadFailure(ShardPartition partition, Throwable failure) {
     if (failure instanceof LogCorruptException) {
       takeOffline(partition, failure.getMessage(), Optional.empty());
-    } else if (partition.isOpen() && partition.mustLogReadFailure(host.nowMs())) {
+    } else if (partition.isOpen() && partition.mustLogReadFailure(loop.nowMs())) {
       LOG.error(
           "{}: a read in {} has failed: {}",
           partition.id(),
@@ -129,7 +132,7 @@ public final class ShardFailures {
         failure.toString());
     LOG.debug("{}: where the disk has failed", partition.id(), failure);
     partition.become(LogState.UNOPENED);
-    host.soon(() -> shard.appends().proceed(partition));
+    loop.soon(() -> shard.appends().proceed(partition));
     shard.announceDirectories();
     tryLater(partition);
   }
@@ -172,7 +175,7 @@ public final class ShardFailures {
     shard.replication().resign(partition);
     shard.work().abandon(partition);
     shard.announceDirectories();
-    host.soon(
+    loop.soon(
         () -> {
           shard.appends().proceed(partition);
           shard.reads().wake(partition);
@@ -182,7 +185,7 @@ public final class ShardFailures {
   // ---- retries
 
   private void tryLater(ShardPartition partition) {
-    if (failed.isEmpty() && host.nowMs() - servedAgainAtMs > MAX_TRIAL_MS) {
+    if (failed.isEmpty() && loop.nowMs() - servedAgainAtMs > MAX_TRIAL_MS) {
       backoff.reset(); // Not after a short recovery: then the interval keeps growing.
     }
     failed.add(partition);
@@ -193,7 +196,7 @@ public final class ShardFailures {
     failed.removeIf(each -> !isToBeTried(each));
     if (!trialDue && outstanding == 0 && !failed.isEmpty() && !shard.isStopping()) {
       trialDue = true;
-      host.after(backoff.nextMs(), this::tryDirectories);
+      loop.after(backoff.nextMs(), this::tryDirectories);
     }
   }
 
@@ -261,7 +264,7 @@ public final class ShardFailures {
   }
 
   private void onUnusable(LogDirectory directory, Throwable failure, boolean broken) {
-    long nowMs = host.nowMs();
+    long nowMs = loop.nowMs();
     if (shard.directories().becomeUnusable(directory, failure.toString(), broken, nowMs)) {
       LOG.error(
           "Log directory {} accepts no writes: {}. It is tested again at least every {} s",
@@ -274,13 +277,15 @@ public final class ShardFailures {
       shard.announceDirectories();
     }
     if (shard.directories().areAllBroken(STOP_AFTER_MS, nowMs)) {
-      host.onAllDirectoriesBroken(
-          "All log directories have been broken for "
-              + STOP_AFTER_MS / 1000
-              + " s, the last failure is in "
-              + directory.name()
-              + ": "
-              + failure);
+      loop.announce(
+          LogAddresses.LOG_DIRECTORIES_BROKEN,
+          new LogDirState.AllBroken(
+              "All log directories have been broken for "
+                  + STOP_AFTER_MS / 1000
+                  + " s, the last failure is in "
+                  + directory.name()
+                  + ": "
+                  + failure));
     }
   }
 
@@ -338,7 +343,7 @@ public final class ShardFailures {
     if (shard.directories().isUsable(partition.directory())) {
       failed.remove(partition);
       partition.become(LogState.SERVING);
-      servedAgainAtMs = host.nowMs();
+      servedAgainAtMs = loop.nowMs();
       LOG.warn(
           "{}: the log in {} is repaired, writes are accepted again",
           partition.id(),

@@ -3,6 +3,7 @@ package io.gofka.log.shard;
 import io.gofka.common.Loggers;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.shard.ShardDirectories.Place;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class ShardFolders {
   static final long RENAME_RETRY_MS = 5_000;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final Consumer<ShardPartition> onFree;
   private final Map<String, ShardPartition> waiting = new HashMap<>();
   private final Set<String> inUse = new HashSet<>();
@@ -46,9 +47,9 @@ final class ShardFolders {
   /**
    * @param onFree called for a partition that has waited for its folder's name
    */
-  ShardFolders(LogShard shard, ShardHost host, Consumer<ShardPartition> onFree) {
+  ShardFolders(LogShard shard, Loop loop, Consumer<ShardPartition> onFree) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.onFree = onFree;
   }
 
@@ -88,17 +89,17 @@ final class ShardFolders {
 
   /** Renames the folder at once and deletes it after a while. */
   void remove(LogDirectory directory, String folder, long delayMs) {
-    String deleted = LogDirectory.deleted(folder, host.unique());
+    String deleted = LogDirectory.deleted(folder, shard.newUniqueId());
     rename(
         directory,
         folder,
         deleted,
-        full -> host.after(full ? 1 : delayMs, () -> delete(directory, deleted)));
+        full -> loop.after(full ? 1 : delayMs, () -> delete(directory, deleted)));
   }
 
   /** Renames the folder of a removed replica, and never deletes it. */
   void keep(LogDirectory directory, String folder, String why) {
-    String stray = LogDirectory.stray(folder, host.unique());
+    String stray = LogDirectory.stray(folder, shard.newUniqueId());
     LOG.warn("{} may have the last copy of records, and is kept as {}. {}", folder, stray, why);
     rename(directory, folder, stray, full -> {});
   }
@@ -137,7 +138,7 @@ final class ShardFolders {
               stuck.put(folder, failure);
               Optional.ofNullable(waiting.get(folder))
                   .ifPresent(next -> shard.failures().onOpeningFailed(next, failure));
-              host.after(RENAME_RETRY_MS, () -> rename(directory, folder, renamed, done));
+              loop.after(RENAME_RETRY_MS, () -> rename(directory, folder, renamed, done));
             });
   }
 
@@ -148,7 +149,7 @@ final class ShardFolders {
    */
   void discard(LogDirectory directory, String folder) {
     oldCopies.add(new OldCopy(directory.name(), folder));
-    discard(directory, folder, LogDirectory.deleted(folder, host.unique()));
+    discard(directory, folder, LogDirectory.deleted(folder, shard.newUniqueId()));
   }
 
   private void discard(LogDirectory directory, String folder, String deleted) {
@@ -179,7 +180,7 @@ final class ShardFolders {
                   folder,
                   directory.name(),
                   failure);
-              host.after(REMOVAL_RETRY_MS, () -> discard(directory, folder, deleted));
+              loop.after(REMOVAL_RETRY_MS, () -> discard(directory, folder, deleted));
             });
   }
 
@@ -193,7 +194,8 @@ final class ShardFolders {
     if (shard.isStopping()) {
       return; // The next start deletes it.
     }
-    host.removing(
+    loop.work(
+        ShardPools.REMOVAL,
         () -> {
           directory.disk().delete(deleted);
           return true;
@@ -201,7 +203,7 @@ final class ShardFolders {
         done -> {},
         failure -> {
           LOG.warn("Failed to delete {} in {}", deleted, directory.name(), failure);
-          host.after(REMOVAL_RETRY_MS, () -> delete(directory, deleted));
+          loop.after(REMOVAL_RETRY_MS, () -> delete(directory, deleted));
         });
   }
 
@@ -226,7 +228,7 @@ final class ShardFolders {
     }
     for (Place place : superseded) {
       String folder = place.folder().name();
-      String deleted = LogDirectory.deleted(folder, host.unique());
+      String deleted = LogDirectory.deleted(folder, shard.newUniqueId());
       try {
         place.directory().disk().rename(folder, deleted);
         LOG.warn(
@@ -259,7 +261,7 @@ final class ShardFolders {
 
   /** On the worker thread. */
   void setAside(LogDirectory directory, String folder, Optional<UUID> owner) throws IOException {
-    String stray = LogDirectory.stray(folder, host.unique());
+    String stray = LogDirectory.stray(folder, shard.newUniqueId());
     LOG.warn(
         "{} in {} belongs to no partition of this broker (topic id {}) and is renamed to {}",
         folder,

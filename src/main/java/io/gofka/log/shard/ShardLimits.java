@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.OpenFiles;
@@ -18,12 +19,12 @@ record ShardLimits(
   /** The longest default of a producer's delivery timeout, which is librdkafka's. */
   static final long REFUSAL_KEPT_MS = 300_000;
 
-  static ShardLimits of(ShardHost host, int shards) {
-    long heapBytes = host.heapBytes() / shards;
+  static ShardLimits of(long nodeHeapBytes, Clock clock, int shards) {
+    long heapBytes = nodeHeapBytes / shards;
     return new ShardLimits(
         heapBytes,
         OpenFiles.ofShard(shards),
         ProducerMemory.ofHeap(heapBytes),
-        new RefusedSequences<>(heapBytes, REFUSAL_KEPT_MS, host::nowMs));
+        new RefusedSequences<>(heapBytes, REFUSAL_KEPT_MS, clock::nowMs));
   }
 }

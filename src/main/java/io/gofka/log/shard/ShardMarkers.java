@@ -11,6 +11,7 @@ import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
+import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -41,15 +42,15 @@ final class ShardMarkers {
 
   private final Map<Key, Attempt> latestAttempts = new LinkedHashMap<>(0, 0.75f, true);
   private final ShardAppends appends;
-  private final ShardHost host;
+  private final Loop loop;
   // Above this number, the producer with the oldest marker is forgotten.
   private final int maxRemembered;
 
-  ShardMarkers(ShardAppends appends, ShardHost host, long heapBytes) {
+  ShardMarkers(ShardAppends appends, Loop loop, long heapBytes) {
     this.maxRemembered =
         Math.min(MAX_REMEMBERED, HeapShare.MARKER_ATTEMPTS.count(heapBytes, ATTEMPT_BYTES));
     this.appends = appends;
-    this.host = host;
+    this.loop = loop;
   }
 
   void write(WriteTransactionMarkers request, Consumer<List<Written>> reply) {
@@ -72,7 +73,7 @@ final class ShardMarkers {
                 PooledByteBufAllocator.DEFAULT,
                 marker.producerId(),
                 marker.producerEpoch(),
-                host.timestampMs());
+                loop.timestampMs());
     Origin origin =
         marker.markerEpoch() == MarkerEpoch.NEXT ? Origin.MARKER_OF_NEXT_EPOCH : Origin.MARKER;
     try {

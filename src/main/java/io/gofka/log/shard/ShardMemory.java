@@ -6,6 +6,7 @@ import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.Segment;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -28,13 +29,13 @@ final class ShardMemory {
   private static final long WARNING_INTERVAL_MS = 600_000;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private long rolledEarly;
   private long nextWarningMs = Long.MIN_VALUE;
 
-  ShardMemory(LogShard shard, ShardHost host) {
+  ShardMemory(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   void check() {
@@ -48,10 +49,10 @@ final class ShardMemory {
       // Only when the disk tasks are done, each complete segment has its index in a file.
       serving.stream()
           .filter(partition -> !partition.diskTasks().isRunning())
-          .forEach(partition -> partition.log().releaseIndexes(host.nowMs() - CHECK_INTERVAL_MS));
+          .forEach(partition -> partition.log().releaseIndexes(loop.nowMs() - CHECK_INTERVAL_MS));
       rollLargest(serving, limitBytes - limitBytes / 4);
     }
-    if (host.nowMs() >= nextWarningMs) {
+    if (loop.nowMs() >= nextWarningMs) {
       warn();
     }
   }
@@ -100,7 +101,7 @@ final class ShardMemory {
     }
     PartitionLog log = partition.log();
     try {
-      if (log.rollEarly(host.timestampMs())) {
+      if (log.rollEarly(loop.timestampMs())) {
         rolledEarly++;
         shard.work().runDiskTasks(partition);
       }
@@ -122,7 +123,7 @@ final class ShardMemory {
           rolledEarly);
     }
     rolledEarly = 0;
-    nextWarningMs = host.nowMs() + WARNING_INTERVAL_MS;
+    nextWarningMs = loop.nowMs() + WARNING_INTERVAL_MS;
   }
 
   /** Any thread. */

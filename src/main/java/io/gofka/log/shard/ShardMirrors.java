@@ -20,6 +20,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.Segment;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.Filler;
@@ -48,11 +49,11 @@ final class ShardMirrors {
   private static final Aborted NO_TRANSACTION = new Aborted(Long.MAX_VALUE, (short) 0, -1);
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
 
-  ShardMirrors(LogShard shard, ShardHost host) {
+  ShardMirrors(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   private static <Q, R> void forEach(
@@ -67,7 +68,7 @@ final class ShardMirrors {
   // ---- batches
 
   void append(AppendMirrored request, Consumer<List<AppendResult>> reply) {
-    long deadlineMs = host.nowMs() + request.timeoutMs();
+    long deadlineMs = loop.nowMs() + request.timeoutMs();
     forEach(request.partitions(), reply, (each, answer) -> append(each, deadlineMs, answer));
   }
 
@@ -81,7 +82,7 @@ final class ShardMirrors {
             records,
             batches.leaderEpoch(),
             OptionalLong.of(batches.logEndOffset()));
-    int leftMs = (int) Math.max(0, deadlineMs - host.nowMs());
+    int leftMs = (int) Math.max(0, deadlineMs - loop.nowMs());
     Consumer<AppendResult> goOn =
         result -> {
           try {
@@ -127,7 +128,7 @@ final class ShardMirrors {
   private void findEnd(FindMirroredEnds.Query query, Consumer<End> reply) {
     Consumer<ErrorCode> failed =
         error -> reply.accept(new End(query.partition(), error, -1, -1, -1, -1, Optional.empty()));
-    var steps = new LeaderSteps(shard, host, query.partition(), query.leaderEpoch(), 0, failed);
+    var steps = new LeaderSteps(shard, loop, query.partition(), query.leaderEpoch(), 0, failed);
     steps.afterWrite(partition -> findEnd(steps, partition, reply));
   }
 
@@ -195,7 +196,7 @@ final class ShardMirrors {
   private void move(Start start, int timeoutMs, Consumer<Moved> reply) {
     Consumer<ErrorCode> answer = error -> reply.accept(new Moved(start.partition(), error));
     var steps =
-        new LeaderSteps(shard, host, start.partition(), start.leaderEpoch(), timeoutMs, answer);
+        new LeaderSteps(shard, loop, start.partition(), start.leaderEpoch(), timeoutMs, answer);
     LeaderSteps.Step done = partition -> answer.accept(ErrorCode.NONE);
     steps.afterWrite(
         partition -> {
@@ -263,7 +264,7 @@ final class ShardMirrors {
     Consumer<ErrorCode> failed =
         error -> reply.accept(new Ended(ending.partition(), error, -1, aborted));
     var steps =
-        new LeaderSteps(shard, host, ending.partition(), ending.leaderEpoch(), timeoutMs, failed);
+        new LeaderSteps(shard, loop, ending.partition(), ending.leaderEpoch(), timeoutMs, failed);
     LeaderSteps.Step report =
         partition ->
             reply.accept(
@@ -323,6 +324,6 @@ final class ShardMirrors {
             UnpooledByteBufAllocator.DEFAULT,
             open.producerId(),
             open.producerEpoch(),
-            host.timestampMs());
+            loop.timestampMs());
   }
 }

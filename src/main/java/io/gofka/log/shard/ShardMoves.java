@@ -10,6 +10,7 @@ import io.gofka.log.message.MoveLogs.Moved;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogState;
+import io.gofka.platform.bus.Loop;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,16 +32,16 @@ public final class ShardMoves {
   static final int MAX_PREFERENCES = 10_000;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final ShardDirectories directories;
   private final Map<TopicPartition, LogDirectory> preferences = new LinkedHashMap<>();
   private final Map<ShardPartition, LogMove> moves = new HashMap<>();
   private final ArrayDeque<LogMove> waiting = new ArrayDeque<>();
   private Optional<LogMove> underWay = Optional.empty();
 
-  ShardMoves(LogShard shard, ShardHost host, ShardDirectories directories) {
+  ShardMoves(LogShard shard, Loop loop, ShardDirectories directories) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.directories = directories;
   }
 
@@ -122,7 +123,7 @@ public final class ShardMoves {
   }
 
   private void add(ShardPartition partition, LogDirectory target) {
-    LogMove next = new LogMove(shard, host, partition, target);
+    LogMove next = new LogMove(shard, loop, partition, target);
     next.remember();
     moves.put(partition, next);
     waiting.add(next);

@@ -13,6 +13,7 @@ import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.replication.ShardWatermarks;
 import io.gofka.log.shard.ShardDirectories.Place;
 import io.gofka.log.tier.LastCopyCheck;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,15 +32,15 @@ final class ShardOpening {
   private static final Logger LOG = Loggers.of(ShardOpening.class);
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final ShardDirectories directories;
   private final ShardFolders folders;
 
-  ShardOpening(LogShard shard, ShardHost host, ShardDirectories directories) {
+  ShardOpening(LogShard shard, Loop loop, ShardDirectories directories) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.directories = directories;
-    this.folders = new ShardFolders(shard, host, this::create);
+    this.folders = new ShardFolders(shard, loop, this::create);
   }
 
   ShardFolders folders() {
@@ -105,8 +106,9 @@ final class ShardOpening {
           directories.offline(),
           missing.get(0).id());
     }
-    long beganMs = host.nowMs();
-    host.inOrder(
+    long beganMs = loop.nowMs();
+    loop.work(
+        shard.pools().ordered(),
         () -> {
           // Before anything else: a shard that has finished opening its logs overwrites its file.
           Map<TopicPartition, Long> watermarks = ShardWatermarks.read(directories.all());
@@ -122,7 +124,7 @@ final class ShardOpening {
               "Shard {} has opened the logs of {} partitions in {} ms",
               shard.number(),
               outcomes.stream().filter(each -> each.log().isPresent()).count(),
-              host.nowMs() - beganMs);
+              loop.nowMs() - beganMs);
           removeLeftovers();
           shard.moves().resume();
           started.run();
@@ -148,7 +150,7 @@ final class ShardOpening {
   private void leaveUnopened(ShardPartition partition) {
     folders.take(partition);
     partition.become(LogState.UNOPENED);
-    host.soon(() -> shard.appends().proceed(partition));
+    loop.soon(() -> shard.appends().proceed(partition));
   }
 
   private void place(ShardPartition partition, LogDirectory directory) {
@@ -184,7 +186,7 @@ final class ShardOpening {
       return newLog(partition);
     }
     return LogRecovery.open(
-        directory.disk(), folder, id, partition.config(), host.timestampMs(), jitter(id), memory);
+        directory.disk(), folder, id, partition.config(), loop.timestampMs(), jitter(id), memory);
   }
 
   private PartitionLog newLog(ShardPartition partition) {
@@ -193,7 +195,7 @@ final class ShardOpening {
         LogDirectory.folderOf(partition.id()),
         partition.id(),
         partition.config(),
-        host.timestampMs(),
+        loop.timestampMs(),
         jitter(partition.id()));
   }
 
@@ -301,11 +303,13 @@ final class ShardOpening {
             .tiers()
             .pointer(partition.id())
             .flatMap(pointer -> log.flatMap(removed -> LastCopyCheck.of(removed, pointer)));
-    if (check.isEmpty() || host.uploads().isEmpty()) {
+    if (check.isEmpty() || shard.resources().uploads().isEmpty()) {
       remove.run();
       return;
     }
-    host.uploads()
+    shard
+        .resources()
+        .uploads()
         .get()
         .call(
             check.get(),
@@ -320,7 +324,7 @@ final class ShardOpening {
                         folders.keep(directory, folder, failure.getMessage());
                       } else {
                         Runnable retry = () -> removeUnlessLastCopy(partition, directory, log);
-                        host.after(ShardFolders.RENAME_RETRY_MS, () -> unlessStopping(retry));
+                        loop.after(ShardFolders.RENAME_RETRY_MS, () -> unlessStopping(retry));
                       }
                     }));
   }

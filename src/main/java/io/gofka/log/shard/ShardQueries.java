@@ -35,6 +35,7 @@ import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.TimestampSearch;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
@@ -57,11 +58,11 @@ final class ShardQueries {
       Set.of(TopicImage.CONSUMER_OFFSETS, TopicImage.TRANSACTION_STATE);
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
 
-  ShardQueries(LogShard shard, ShardHost host) {
+  ShardQueries(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   private ShardPartition readable(TopicIdPartition id) {
@@ -566,13 +567,13 @@ final class ShardQueries {
       return;
     }
     // The commit deletes the records. The disks have to follow: disabling forgets the pointer.
-    long deadlineMs = host.nowMs() + timeoutMs;
+    long deadlineMs = loop.nowMs() + timeoutMs;
     Consumer<ErrorCode> failed =
         error -> {
           boolean isFenced = error == ErrorCode.FENCED_LEADER_EPOCH; // The request names no epoch.
           reply.accept(new Deleted(id, isFenced ? ErrorCode.NOT_LEADER_OR_FOLLOWER : error, -1));
         };
-    new LeaderSteps(shard, host, id, partition.leaderEpoch(), timeoutMs, failed)
+    new LeaderSteps(shard, loop, id, partition.leaderEpoch(), timeoutMs, failed)
         .afterStartRaised(
             partition,
             offset,
@@ -581,7 +582,7 @@ final class ShardQueries {
               deleteLocally(
                   deletable(id),
                   offset,
-                  (int) Math.max(0, deadlineMs - host.nowMs()),
+                  (int) Math.max(0, deadlineMs - loop.nowMs()),
                   it ->
                       reply.accept(
                           new Deleted(id, it.error(), Math.min(start, it.lowWatermark()))));

@@ -16,6 +16,7 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.shard.ShardAborts.Missing;
+import io.gofka.platform.bus.Loop;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class ShardReads {
   private static final Payload EMPTY = Payload.of(Unpooled.EMPTY_BUFFER);
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final ShardAborts aborts;
   private final ShardRemoteReads remote;
   private final Map<Long, ActiveRead> active = new HashMap<>();
@@ -66,11 +67,11 @@ public final class ShardReads {
   private int parked;
   private boolean wakeUpDue;
 
-  ShardReads(LogShard shard, ShardHost host) {
+  ShardReads(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
-    this.aborts = new ShardAborts(shard, host);
-    this.remote = new ShardRemoteReads(shard, host);
+    this.loop = loop;
+    this.aborts = new ShardAborts(shard, loop);
+    this.remote = new ShardRemoteReads(shard, loop);
   }
 
   ShardRemoteReads remote() {
@@ -127,7 +128,7 @@ public final class ShardReads {
       // In a later turn: the producer is answered first, and further appends of this turn are
       // included.
       wakeUpDue = true;
-      host.soon(this::wakeUp);
+      loop.soon(this::wakeUp);
     }
   }
 
@@ -311,7 +312,7 @@ public final class ShardReads {
 
   private void awaitBucket(ActiveRead read, List<ReadRemote.Part> parts) {
     parts.removeIf(part -> read.remote(part).failure().isPresent());
-    host.awaitRemote(
+    remote.await(
         new ReadRemote(parts, read.request().maxBytes()),
         arrived -> {
           if (arrived || read.request().form() == Form.BUFFER) {
@@ -374,7 +375,7 @@ public final class ShardReads {
                     Math.min(read.maxBytes(), budget),
                     atLeastOneBatch,
                     endOffset,
-                    host.nowMs());
+                    loop.nowMs());
       }
       if (!slice.isVerified()) {
         // The bytes could not be verified this time; the client will read again.
@@ -551,10 +552,10 @@ public final class ShardReads {
 
   private void park(ActiveRead read, long available) {
     int maxWaitMs = Math.min(read.request().maxWaitMs(), MAX_WAIT_MS);
-    long nowMs = host.nowMs();
+    long nowMs = loop.nowMs();
     long leftMs = Math.max(0, read.waitUntilMs(nowMs + maxWaitMs) - nowMs);
     active.put(read.request().readId(), read);
-    read.park(available, host.after(leftMs, () -> answerNow(read)));
+    read.park(available, loop.after(leftMs, () -> answerNow(read)));
     parked++;
     for (PartitionRead partition : read.request().partitions()) {
       shard.partition(partition.partition()).ifPresent(found -> found.park(read));
@@ -562,7 +563,7 @@ public final class ShardReads {
   }
 
   private void unpark(ActiveRead read) {
-    host.cancel(read.timer());
+    loop.cancel(read.timer());
     read.unpark();
     parked--;
     for (PartitionRead partition : read.request().partitions()) {
@@ -631,7 +632,7 @@ public final class ShardReads {
                 partition.get().log(),
                 read.fetchOffset(),
                 read.maxBytes(),
-                host.nowMs());
+                loop.nowMs());
         if (preparation.isPresent()) {
           needed = needed.isEmpty() ? new ArrayList<>() : needed;
           needed.add(new Preparation(partition.get(), preparation.get()));

@@ -4,10 +4,12 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.FindOffsets.Found;
 import io.gofka.log.message.FindRemote;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Part;
 import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bus.Loop;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -30,13 +32,13 @@ final class ShardRemoteReads {
   private static final int MAX_LOGGED = 1_000;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final Set<String> logged = new HashSet<>();
   private long loggedSinceMs;
 
-  ShardRemoteReads(LogShard shard, ShardHost host) {
+  ShardRemoteReads(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   /** Gives the read what is in the cache. */
@@ -57,7 +59,8 @@ final class ShardRemoteReads {
           }
           then.run();
         };
-    host.readRemote(
+    loop.ask(
+        LogAddresses.LOG_READ_REMOTE,
         request,
         received,
         failure ->
@@ -70,7 +73,8 @@ final class ShardRemoteReads {
       found.accept(Optional.empty());
       return;
     }
-    host.findRemote(
+    loop.ask(
+        LogAddresses.LOG_FIND_REMOTE,
         asked,
         result -> {
           uploads(asked.partition()).ifPresent(it -> it.onRead(asked.fromOffset()));
@@ -108,13 +112,18 @@ final class ShardRemoteReads {
       return false;
     }
     uploads(id).ifPresent(it -> it.onReadFailed(offset, sentence));
-    if (logged.isEmpty() || host.nowMs() - loggedSinceMs >= LOG_INTERVAL_MS) {
+    if (logged.isEmpty() || loop.nowMs() - loggedSinceMs >= LOG_INTERVAL_MS) {
       logged.clear();
-      loggedSinceMs = host.nowMs();
+      loggedSinceMs = loop.nowMs();
     }
     if (logged.size() < MAX_LOGGED && logged.add(sentence)) {
       LOG.error("Records of {} can't be read from the bucket. {}", id, sentence);
     }
     return true;
+  }
+
+  /** Always calls {@code ended}: with true when a part has records or a failure. */
+  void await(ReadRemote asked, Consumer<Boolean> ended) {
+    loop.ask(LogAddresses.LOG_AWAIT_REMOTE, asked, ended, failure -> ended.accept(false));
   }
 }

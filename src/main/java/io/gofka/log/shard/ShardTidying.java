@@ -5,6 +5,7 @@ import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -17,11 +18,11 @@ final class ShardTidying {
   static final long IDLE_FILE_MS = 300_000;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
 
-  ShardTidying(LogShard shard, ShardHost host) {
+  ShardTidying(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
   }
 
   /** Applies retention, removes expired producers, closes idle files. */
@@ -41,8 +42,8 @@ final class ShardTidying {
   }
 
   void tidy(ShardPartition partition) {
-    long timestampMs = host.timestampMs();
-    long idleSinceMs = host.nowMs() - IDLE_FILE_MS;
+    long timestampMs = loop.timestampMs();
+    long idleSinceMs = loop.nowMs() - IDLE_FILE_MS;
     // A write in progress has its position at the end of the active segment, which must not be
     // rolled meanwhile.
     partition.appends().whenNotWriting(() -> tidy(partition, timestampMs, idleSinceMs));

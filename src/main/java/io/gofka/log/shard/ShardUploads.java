@@ -4,6 +4,7 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.tier.UploadHost;
+import io.gofka.platform.bus.Loop;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +31,7 @@ final class ShardUploads {
   private static final long PROBLEM_LOG_INTERVAL_MS = 60_000;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final UploadHost tier;
   private final RandomGenerator random;
   private final Map<ShardPartition, PartitionUploads> led = new LinkedHashMap<>();
@@ -41,12 +42,12 @@ final class ShardUploads {
   private boolean isTickDue;
   private long logProblemsFromMs = Long.MIN_VALUE;
 
-  ShardUploads(LogShard shard, ShardHost host, UploadHost tier) {
+  ShardUploads(LogShard shard, Loop loop, UploadHost tier) {
     this.shard = shard;
-    this.host = host;
+    this.loop = loop;
     this.tier = tier;
-    this.random = new SplittableRandom(host.unique().getLeastSignificantBits());
-    this.confirmations = new ShardConfirmations(shard, host, tier, random);
+    this.random = new SplittableRandom(shard.newUniqueId().getLeastSignificantBits());
+    this.confirmations = new ShardConfirmations(shard, loop, tier, random);
   }
 
   ShardConfirmations confirmations() {
@@ -54,8 +55,8 @@ final class ShardUploads {
   }
 
   void logLoss(TopicIdPartition id, String sentence) {
-    if (host.nowMs() >= logLossesFromMs) {
-      logLossesFromMs = host.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+    if (loop.nowMs() >= logLossesFromMs) {
+      logLossesFromMs = loop.nowMs() + PROBLEM_LOG_INTERVAL_MS;
       LOG.warn("{}: {} The leader uploads again what it still has.", id, sentence);
     }
   }
@@ -72,14 +73,14 @@ final class ShardUploads {
           .image()
           .tiers()
           .topic(partition.id().topicId())
-          .map(it -> new PartitionUploads(shard, host, tier, partition, it.folder(), random))
+          .map(it -> new PartitionUploads(shard, loop, tier, partition, it.folder(), random))
           .ifPresent(begun -> led.put(partition, begun));
     }
     if (led.containsKey(partition)) {
       led.get(partition).proceed();
       if (!isTickDue) {
         isTickDue = true;
-        host.after(TICK_MS, this::tick);
+        loop.after(TICK_MS, this::tick);
       }
     }
   }
@@ -87,10 +88,10 @@ final class ShardUploads {
   private void tick() {
     isTickDue = false;
     List.copyOf(led.keySet()).forEach(this::update);
-    if (host.nowMs() >= logProblemsFromMs) {
+    if (loop.nowMs() >= logProblemsFromMs) {
       var failing = led.values().stream().filter(PartitionUploads::hasProblem).toList();
       if (!failing.isEmpty()) {
-        logProblemsFromMs = host.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+        logProblemsFromMs = loop.nowMs() + PROBLEM_LOG_INTERVAL_MS;
         MeasureTiers.Partition first = failing.get(0).measure();
         LOG.warn(
             "Tiered storage fails for {} partition(s), such as {}: {}",
@@ -125,7 +126,7 @@ final class ShardUploads {
       PartitionUploads first = queue.iterator().next();
       queue.remove(first);
       inTurn.add(first);
-      host.soon(first::onTurn);
+      loop.soon(first::onTurn);
     }
   }
 

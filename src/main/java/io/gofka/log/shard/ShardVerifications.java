@@ -3,9 +3,11 @@ package io.gofka.log.shard;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
+import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,7 +71,7 @@ final class ShardVerifications {
    */
   private record Question(ProducerIdAndEpoch producer, boolean inherited) {}
 
-  private final ShardHost host;
+  private final Loop loop;
   private final Consumer<QueuedAppend> enqueue;
   private final Map<Key, List<Verification>> verifications = new LinkedHashMap<>();
 
@@ -79,8 +81,8 @@ final class ShardVerifications {
   /**
    * @param enqueue puts an append into the queue of its partition
    */
-  ShardVerifications(ShardHost host, Consumer<QueuedAppend> enqueue) {
-    this.host = host;
+  ShardVerifications(Loop loop, Consumer<QueuedAppend> enqueue) {
+    this.loop = loop;
     this.enqueue = enqueue;
   }
 
@@ -141,17 +143,23 @@ final class ShardVerifications {
     unasked.forEach(
         (question, asked) -> {
           List<TopicIdPartition> partitions = asked.stream().map(one -> one.key.partition).toList();
-          host.askTransactionCoordinator(
+          var request =
               new PartitionsInTransaction(
                   transactionalId,
                   question.producer,
                   partitions,
-                  question.inherited ? Mode.VERIFY : mode),
+                  question.inherited ? Mode.VERIFY : mode);
+          Consumer<List<ErrorCode>> answered =
               errors -> {
                 for (int i = 0; i < asked.size(); i++) {
                   onAnswer(asked.get(i), errors.get(i));
                 }
-              });
+              };
+          loop.ask(
+              LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE,
+              request,
+              answered,
+              failure -> answered.accept(request.forAll(ErrorCode.COORDINATOR_NOT_AVAILABLE)));
         });
     unasked.clear();
   }

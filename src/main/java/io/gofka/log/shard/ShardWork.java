@@ -3,6 +3,7 @@ package io.gofka.log.shard;
 import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +22,16 @@ public final class ShardWork {
   /** Minimum time before deleting files is tried again. */
   static final long RETRY_MS = 60_000;
 
-  private final ShardHost host;
+  private final Loop loop;
+  private final ShardPools pools;
   private final ShardFailures failures;
   private int underWay;
   private boolean inParallel;
   private Runnable whenIdle = () -> {};
 
-  ShardWork(ShardHost host, ShardFailures failures) {
-    this.host = host;
+  ShardWork(Loop loop, ShardPools pools, ShardFailures failures) {
+    this.loop = loop;
+    this.pools = pools;
     this.failures = failures;
   }
 
@@ -63,7 +66,7 @@ public final class ShardWork {
     PartitionLog log = partition.log();
     for (DiskTask task : log.takeDiskTasks()) {
       if (task.delayMs() > 0) {
-        host.after(task.delayMs(), () -> doDelayed(partition, log, task));
+        loop.after(task.delayMs(), () -> doDelayed(partition, log, task));
       } else {
         due.add(task);
       }
@@ -122,11 +125,7 @@ public final class ShardWork {
     underWay++;
     Consumer<RunResult> ended = result -> ended(partition, result, run);
     Consumer<Throwable> bug = failure -> ended.accept(new RunResult(0, Optional.of(failure)));
-    if (inParallel) {
-      host.write(() -> run(tasks), ended, bug);
-    } else {
-      host.inOrder(() -> run(tasks), ended, bug);
-    }
+    loop.work(inParallel ? pools.writes() : pools.ordered(), () -> run(tasks), ended, bug);
   }
 
   /** On the worker thread. */
@@ -196,7 +195,8 @@ public final class ShardWork {
       task.discard();
       return;
     }
-    host.removing(
+    loop.work(
+        ShardPools.REMOVAL,
         () -> {
           task.run();
           return true;
@@ -211,7 +211,7 @@ public final class ShardWork {
           LOG.warn(
               "{}: failed to delete old files, will retry: {}", partition.id(), failure.toString());
           if (partition.isOpen()) {
-            host.after(Math.max(task.delayMs(), RETRY_MS), () -> doDelayed(partition, log, task));
+            loop.after(Math.max(task.delayMs(), RETRY_MS), () -> doDelayed(partition, log, task));
           } else {
             task.discard();
           }
@@ -232,7 +232,11 @@ public final class ShardWork {
   public <T> void inflate(
       ShardPartition partition, Callable<T> work, Consumer<T> done, Runnable otherwise) {
     underWay++;
-    host.inflate(work, counted(done), counted(failure -> failed(partition, failure, otherwise)));
+    loop.work(
+        ShardPools.INFLATING,
+        work,
+        counted(done),
+        counted(failure -> failed(partition, failure, otherwise)));
   }
 
   private void failed(ShardPartition partition, Throwable failure, Runnable otherwise) {
@@ -247,19 +251,19 @@ public final class ShardWork {
   /** Runs work in order; the caller handles its failure. */
   public <T> void inOrder(Callable<T> work, Consumer<T> done, Consumer<Throwable> otherwise) {
     underWay++;
-    host.inOrder(work, counted(done), counted(otherwise));
+    loop.work(pools.ordered(), work, counted(done), counted(otherwise));
   }
 
   /** Runs work in parallel with the ordered work; the caller handles its failure. */
   <T> void unordered(Callable<T> work, Consumer<T> done, Consumer<Throwable> otherwise) {
     underWay++;
-    host.unordered(work, counted(done), counted(otherwise));
+    loop.work(pools.reads(), work, counted(done), counted(otherwise));
   }
 
   /** The same for writes, which don't wait for each other. */
   <T> void write(Callable<T> work, Consumer<T> done, Consumer<Throwable> otherwise) {
     underWay++;
-    host.write(work, counted(done), counted(otherwise));
+    loop.work(pools.writes(), work, counted(done), counted(otherwise));
   }
 
   /**
@@ -267,7 +271,7 @@ public final class ShardWork {
    */
   void soon(Runnable action) {
     underWay++;
-    host.soon(
+    loop.soon(
         () -> {
           underWay--;
           action.run();
@@ -324,7 +328,7 @@ public final class ShardWork {
   /** Syncs after {@code flush.ms}. */
   void flushLater(ShardPartition partition) {
     if (partition.takeFlushTimer()) {
-      host.after(
+      loop.after(
           partition.config().flushMs(),
           () -> {
             partition.flushTimerFired();

@@ -6,6 +6,7 @@ import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogAppend;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.LogWrite;
+import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class ShardWrites {
   private static final int OPENED_AT_ONCE = 64;
 
   private final LogShard shard;
-  private final ShardHost host;
+  private final Loop loop;
   private final DiskPace pace;
   private boolean lookDue;
   private int opened;
@@ -39,15 +40,15 @@ public final class ShardWrites {
   /** A write whose file has to be opened first. */
   private record Opening(ShardPartition partition, LogWrite write) {}
 
-  ShardWrites(LogShard shard, ShardHost host) {
+  ShardWrites(LogShard shard, Loop loop) {
     this.shard = shard;
-    this.host = host;
-    this.pace = new DiskPace(host.hasDisk());
+    this.loop = loop;
+    this.pace = new DiskPace(shard.resources().hasDisk());
   }
 
   /** Whether the disk is so slow that worker threads write. */
   boolean isDiskSlow() {
-    return pace.isSlow(host.nowMs());
+    return pace.isSlow(loop.nowMs());
   }
 
   /**
@@ -73,7 +74,7 @@ public final class ShardWrites {
             },
             // In a later turn, when the partition refuses writes.
             () ->
-                host.soon(
+                loop.soon(
                     () -> {
                       refuse(partition, write);
                       shard.appends().proceed(partition);
@@ -99,15 +100,15 @@ public final class ShardWrites {
       openLater(partition, write);
       return;
     }
-    if (write.mustSync() || pace.avoidsLoop(host.nowMs()) || write.log().isDiskSyncing()) {
+    if (write.mustSync() || pace.avoidsLoop(loop.nowMs()) || write.log().isDiskSyncing()) {
       writeOnWorker(partition, write);
       return;
     }
     LogAppend append = write.append().orElseThrow();
     try {
-      long fromMs = host.nowMs();
+      long fromMs = loop.nowMs();
       append.write();
-      long nowMs = host.nowMs();
+      long nowMs = loop.nowMs();
       pace.onLoopWrite(partition.id(), append.sizeBytes(), fromMs, nowMs);
       write.log().commit(append, write.timestampMs(), nowMs);
     } catch (IOException failure) {
@@ -146,7 +147,7 @@ public final class ShardWrites {
       return false;
     }
     if (opened == 0) {
-      host.soon(() -> opened = 0);
+      loop.soon(() -> opened = 0);
     }
     opened++;
     return opened > MAX_OPENED_ON_LOOP;
@@ -170,19 +171,19 @@ public final class ShardWrites {
   }
 
   private void open(List<Opening> some) {
-    DiskPace.Write underWay = pace.begin(host.nowMs(), true);
+    DiskPace.Write underWay = pace.begin(loop.nowMs(), true);
     shard
         .work()
         .write(
             () -> some.stream().map(each -> write(each.write())).toList(),
             failures -> {
-              pace.end(underWay, host.nowMs());
+              pace.end(underWay, loop.nowMs());
               for (int i = 0; i < some.size(); i++) {
                 opened(some.get(i), failures.get(i));
               }
             },
             bug -> {
-              pace.end(underWay, host.nowMs());
+              pace.end(underWay, loop.nowMs());
               some.forEach(each -> opened(each, Optional.of(bug)));
             });
   }
@@ -212,14 +213,15 @@ public final class ShardWrites {
   private void lookLater() {
     if (!lookDue) {
       lookDue = true;
-      host.after(
+      loop.after(
           DiskPace.LOOK_EVERY_MS,
           () ->
-              host.write(
-                  host::writeBack,
+              loop.work(
+                  shard.pools().writes(),
+                  shard.resources().writeBack()::get,
                   seen -> {
                     lookDue = false;
-                    pace.onWriteBack(seen, host.nowMs());
+                    pace.onWriteBack(seen, loop.nowMs());
                   },
                   failure -> lookDue = false));
     }
@@ -236,7 +238,7 @@ public final class ShardWrites {
       write.onFailed();
       return;
     }
-    DiskPace.Write underWay = pace.begin(host.nowMs(), write.mustSync());
+    DiskPace.Write underWay = pace.begin(loop.nowMs(), write.mustSync());
     shard
         .work()
         .write(
@@ -245,12 +247,12 @@ public final class ShardWrites {
               return true;
             },
             done -> {
-              pace.end(underWay, host.nowMs());
+              pace.end(underWay, loop.nowMs());
               onWritten(partition, write, work);
               shard.appends().proceed(partition);
             },
             failure -> {
-              pace.end(underWay, host.nowMs());
+              pace.end(underWay, loop.nowMs());
               shard.failures().onFailure(partition, failure);
               undo(partition, write);
             });
@@ -274,7 +276,7 @@ public final class ShardWrites {
     if (counts) {
       try {
         if (write.append().isPresent()) {
-          write.log().commit(write.append().get(), write.timestampMs(), host.nowMs());
+          write.log().commit(write.append().get(), write.timestampMs(), loop.nowMs());
         }
         work.done();
       } catch (RuntimeException | Error bug) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What a shard needs to upload. As with its other host, callbacks run on the shard's thread, never
- * within the call. The workers are none of those that wait for disks.
+ * What a shard needs to upload. Callbacks run on the shard's thread, never within the call. The
+ * workers are none of those that wait for disks.
  */
 public interface UploadHost {
   interface Work<T> {

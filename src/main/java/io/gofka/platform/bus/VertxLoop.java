@@ -5,6 +5,7 @@ import io.gofka.common.ClockMoves;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.internal.ContextInternal;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ public final class VertxLoop implements Loop {
   private static final long MAX_WORK_MINUTES = 60;
 
   private final ContextInternal context;
+  private final Vertx vertx;
   private final Bus bus;
   private final Clock clock;
   private final Map<String, Workers> pools = new LinkedHashMap<>();
@@ -29,6 +31,7 @@ public final class VertxLoop implements Loop {
 
   public VertxLoop(Context context, Bus bus, Clock clock) {
     this.context = (ContextInternal) context;
+    this.vertx = context.owner();
     this.bus = bus;
     this.clock = clock;
   }
@@ -61,7 +64,7 @@ public final class VertxLoop implements Loop {
 
   @Override
   public void cancel(long timer) {
-    context.owner().cancelTimer(timer);
+    vertx.cancelTimer(timer);
   }
 
   @Override
@@ -147,10 +150,8 @@ public final class VertxLoop implements Loop {
     Workers(Pool pool) {
       this.pool = pool;
       this.executor =
-          context
-              .owner()
-              .createSharedWorkerExecutor(
-                  pool.threadName(), pool.threads(), MAX_WORK_MINUTES, TimeUnit.MINUTES);
+          vertx.createSharedWorkerExecutor(
+              pool.threadName(), pool.threads(), MAX_WORK_MINUTES, TimeUnit.MINUTES);
     }
 
     <T> Future<T> run(Callable<T> work) {

@@ -55,7 +55,12 @@ public interface Disks {
   /** Whether two directories share their free space. */
   boolean areOnOneDisk(String one, String other);
 
-  /** Whether there is no disk that somebody could have to wait for. */
+  /** Whether a write may have to wait. */
+  default boolean mayBeSlow() {
+    return !areInMemory();
+  }
+
+  /** Whether the files are kept without a file system. */
   default boolean areInMemory() {
     return false;
   }

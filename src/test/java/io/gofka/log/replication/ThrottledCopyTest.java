@@ -20,7 +20,8 @@ class ThrottledCopyTest {
   private final AtomicInteger released = new AtomicInteger();
 
   private boolean copy(int bytes) {
-    return ThrottledCopy.hold(host, Side.LEADING, bytes, throttled::get, released::incrementAndGet);
+    return ThrottledCopy.hold(
+        host, host.throttles(), Side.LEADING, bytes, throttled::get, released::incrementAndGet);
   }
 
   private void rate(int bytesPerSecond) {
@@ -74,17 +75,27 @@ class ThrottledCopyTest {
   void copyThatHasToWaitIsReleasedOnlyLaterThoughTheClockGoesOn() {
     ManualShardHost ticking =
         new ManualShardHost() {
+          private int reads;
+
+          /** The first read reserves the bytes, and the second computes the wait. */
           @Override
-          public long waitMs(Side side, long place) {
-            long waitMs = super.waitMs(side, place);
-            elapse(1);
-            return waitMs;
+          public long nowMs() {
+            long nowMs = super.nowMs();
+            if (++reads > 1) {
+              elapse(1);
+            }
+            return nowMs;
           }
         };
     ticking.throttle(BrokerConfig.of(Map.of("leader.replication.throttled.rate", "" + MEBI)));
     assertTrue(
         ThrottledCopy.hold(
-            ticking, Side.LEADING, MEBI / 1024, throttled::get, released::incrementAndGet));
+            ticking,
+            ticking.throttles(),
+            Side.LEADING,
+            MEBI / 1024,
+            throttled::get,
+            released::incrementAndGet));
     assertEquals(0, released.get());
     ticking.advance(1);
     assertEquals(1, released.get());

@@ -1,27 +1,26 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HeapShare;
 import io.gofka.common.ManualClock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.WriteBack;
-import io.gofka.log.message.FindOffsets;
-import io.gofka.log.message.FindRemote;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.PartitionsInTransaction;
-import io.gofka.log.message.ReadRemote;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
+import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ReplicasUnusable;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.tier.UploadHost;
-import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.log.tier.read.RemoteReads;
-import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.bus.Pool;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
@@ -39,8 +38,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /** A shard's world in one thread: work is done when the test says so, and time is the test's. */
-public class ManualShardHost implements ShardHost {
+public class ManualShardHost implements Loop {
   public static final long NOW = 1_700_000_000_000L;
+
+  private static final ShardPools POOLS = ShardPools.of(0);
 
   private record Timer(long id, long dueMs, Runnable action) {}
 
@@ -63,6 +64,50 @@ public class ManualShardHost implements ShardHost {
   private final Map<Address<?, ?>, Handler<?, ?>> handlers = new HashMap<>();
   private long nextId;
 
+  /** Serves the requests of shard 0 of {@code shards}, and returns its resources. */
+  ShardResources connect(int shards) {
+    for (int i = 0; i < shards; i++) {
+      serveAtOnce(
+          ReplicaAddresses.REPLICA_TO_LEADER.at(i),
+          (sent, done, failed) -> toLeader(sent.leaderId(), sent.messages()));
+    }
+    serveAtOnce(
+        ReplicaAddresses.REPLICA_TO_FOLLOWER,
+        (sent, done, failed) ->
+            toFollower(
+                sent.followerId(),
+                sent.messages(),
+                () -> done.accept(null),
+                () ->
+                    failed.accept(new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "no stream"))));
+    serveAtOnce(
+        ReplicaAddresses.REPLICA_CHANGE_ISRS,
+        (asked, answered, failed) -> changeIsrs(asked.changes(), answered, failed));
+    serveAtOnce(
+        LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE,
+        (asked, answered, failed) ->
+            transactionQuestions.add(new TransactionQuestion(asked, answered)));
+    serveAtOnce(
+        LogAddresses.LOG_READ_LAST_META,
+        (asked, found, failed) -> beside.add(() -> remote.lastMeta(asked, found, failed)));
+    serve(LogAddresses.LOG_READ_REMOTE, (asked, read, failed) -> read.accept(remote.read(asked)));
+    serve(LogAddresses.LOG_AWAIT_REMOTE, (asked, ended, failed) -> remote.await(asked, ended));
+    serve(
+        LogAddresses.LOG_FIND_REMOTE, (asked, found, failed) -> remote.find(asked, found, failed));
+    return new ShardResources(
+        heapBytes,
+        true,
+        () -> writeBack,
+        this::pause,
+        () -> new UUID(0, nextId++),
+        throttles,
+        uploads);
+  }
+
+  public CopyThrottles throttles() {
+    return throttles;
+  }
+
   @Override
   public long timestampMs() {
     return clock.timestampMs();
@@ -78,55 +123,13 @@ public class ManualShardHost implements ShardHost {
     throttles.use(config, clock.nowMs());
   }
 
-  @Override
-  public int piece(CopyThrottles.Side side, int bytes) {
-    return throttles.piece(side, bytes);
-  }
-
-  @Override
-  public long reserve(CopyThrottles.Side side, long bytes) {
-    return throttles.reserve(side, bytes, clock.nowMs());
-  }
-
-  @Override
-  public long waitMs(CopyThrottles.Side side, long place) {
-    return throttles.waitMs(side, place, clock.nowMs());
-  }
-
   /** From now on so much time passes before each look at the clock, as when the disk is slow. */
   public void pauseBeforeEachLook(long durationMs) {
     clock.advanceWithEachRead(durationMs);
   }
 
-  @Override
-  public <T> void inOrder(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    ordered.add(() -> run(work, done, failed));
-  }
-
-  @Override
-  public <T> void unordered(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    beside.add(() -> run(work, done, failed));
-  }
-
-  @Override
-  public <T> void cleaning(
-      int threads, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    cleaning.add(() -> run(work, done, failed));
-  }
-
-  @Override
-  public <T> void removing(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    beside.add(() -> run(work, done, failed));
-  }
-
-  @Override
   public void pause(long durationMs) {
     clock.advance(durationMs);
-  }
-
-  @Override
-  public <T> void write(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    writes.add(() -> run(work, done, failed));
   }
 
   @Override
@@ -139,12 +142,18 @@ public class ManualShardHost implements ShardHost {
       Address<Q, R> address, Q message, Consumer<R> answered, Consumer<Throwable> failed) {
     @SuppressWarnings("unchecked") // An address is served with its own types.
     var handler = (Handler<Q, R>) handlers.get(address);
-    soon.add(() -> handler.handle(message, answered, failed));
+    handler.handle(message, answered, failed);
   }
 
   @Override
   public <T> void announce(Announcement<T> announcement, T event) {
-    throw new UnsupportedOperationException("no listener");
+    if (event instanceof LogDirState.Changed changed) {
+      directories = changed.directories();
+    } else if (event instanceof ReplicasUnusable replicas) {
+      unusable = replicas.partitions();
+    } else {
+      brokenDirectories = Optional.of(((LogDirState.AllBroken) event).why());
+    }
   }
 
   /** Answers the requests to an address. */
@@ -153,13 +162,25 @@ public class ManualShardHost implements ShardHost {
   }
 
   /** The handler is called at the end of the turn. */
-  public <Q, R> void serve(Address<Q, R> address, Handler<Q, R> handler) {
+  public final <Q, R> void serve(Address<Q, R> address, Handler<Q, R> handler) {
+    serveAtOnce(
+        address, (asked, answered, failed) -> soon(() -> handler.handle(asked, answered, failed)));
+  }
+
+  /** The handler must answer later. */
+  private <Q, R> void serveAtOnce(Address<Q, R> address, Handler<Q, R> handler) {
     handlers.put(address, handler);
   }
 
   /** Where the work of a pool waits for the test. */
   protected Deque<Runnable> queue(Pool pool) {
-    return beside;
+    if (pool.equals(POOLS.ordered())) {
+      return ordered;
+    }
+    if (pool.equals(POOLS.writes())) {
+      return writes;
+    }
+    return pool.equals(ShardPools.cleaner(pool.threads())) ? cleaning : beside;
   }
 
   private static <T> void run(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
@@ -171,11 +192,6 @@ public class ManualShardHost implements ShardHost {
       return;
     }
     done.accept(result);
-  }
-
-  @Override
-  public List<WriteBack> writeBack() {
-    return writeBack;
   }
 
   /** How far behind the kernel is from now on. */
@@ -199,24 +215,9 @@ public class ManualShardHost implements ShardHost {
     soon.add(action);
   }
 
-  @Override
-  public void onDirectories(LogDirState.Changed states) {
-    directories = states.directories();
-  }
-
-  @Override
-  public void onUnusable(ReplicasUnusable replicas) {
-    unusable = replicas.partitions();
-  }
-
   /** The replicas that were told last to be unusable. */
   List<TopicIdPartition> unusable() {
     return unusable;
-  }
-
-  @Override
-  public void onAllDirectoriesBroken(String why) {
-    brokenDirectories = Optional.of(why);
   }
 
   /** What was told when no directory could be expected to come back. */
@@ -229,51 +230,19 @@ public class ManualShardHost implements ShardHost {
     return directories;
   }
 
-  @Override
   public void toLeader(int leaderId, List<FollowerMessage> messages) {
     messages.forEach(each -> toLeaders.add(new Sent<>(leaderId, each)));
   }
 
-  @Override
   public void toFollower(
       int followerId, List<LeaderMessage> messages, Runnable written, Runnable lost) {
     messages.forEach(each -> toFollowers.add(new Sent<>(followerId, each)));
     soon.add(written);
   }
 
-  @Override
   public void changeIsrs(
       List<IsrChange> changes, Consumer<List<ErrorCode>> answered, Consumer<Throwable> failed) {
     isrChanges.add(new IsrRequest(changes, answered, failed));
-  }
-
-  @Override
-  public void askTransactionCoordinator(
-      PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {
-    transactionQuestions.add(new TransactionQuestion(asked, answered));
-  }
-
-  @Override
-  public void readLastMeta(
-      TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
-    beside.add(() -> remote.lastMeta(asked, found, failed));
-  }
-
-  @Override
-  public void readRemote(
-      ReadRemote asked, Consumer<List<ReadRemote.Result>> read, Consumer<Throwable> failed) {
-    soon.add(() -> read.accept(remote.read(asked)));
-  }
-
-  @Override
-  public void awaitRemote(ReadRemote asked, Consumer<Boolean> ended) {
-    soon.add(() -> remote.await(asked, ended));
-  }
-
-  @Override
-  public void findRemote(
-      FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed) {
-    soon.add(() -> remote.find(asked, found, failed));
   }
 
   private RemoteReads remote;
@@ -332,11 +301,6 @@ public class ManualShardHost implements ShardHost {
   /** For shards that are started from now on. */
   Optional<UploadHost> uploads = Optional.empty();
 
-  @Override
-  public Optional<UploadHost> uploads() {
-    return uploads;
-  }
-
   /** A question for the coordinator of a transaction. */
   record TransactionQuestion(PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {}
 
@@ -361,11 +325,6 @@ public class ManualShardHost implements ShardHost {
 
   Deque<IsrRequest> isrChanges() {
     return isrChanges;
-  }
-
-  @Override
-  public UUID unique() {
-    return new UUID(0, nextId++);
   }
 
   /** One piece of the work that goes in order. */
@@ -465,9 +424,4 @@ public class ManualShardHost implements ShardHost {
 
   /** For shards that are started from now on. */
   public long heapBytes = HeapShare.HEAP_BYTES;
-
-  @Override
-  public long heapBytes() {
-    return heapBytes;
-  }
 }

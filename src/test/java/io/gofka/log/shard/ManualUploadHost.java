@@ -28,7 +28,7 @@ final class ManualUploadHost implements UploadHost {
 
   @Override
   public <T> void call(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    host.unordered(() -> work.run(bucket), done, failed);
+    host.work(ShardPools.of(0).reads(), () -> work.run(bucket), done, failed);
   }
 
   @Override

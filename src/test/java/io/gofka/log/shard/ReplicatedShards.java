@@ -98,7 +98,8 @@ public final class ReplicatedShards {
               new TreeMap<>(),
               ReplicatedShards::configOf,
               new ReplicaSettings(0, 30_000, 5_000),
-              host);
+              host,
+              host.connect(1));
       shard.start(
           image,
           () -> {},

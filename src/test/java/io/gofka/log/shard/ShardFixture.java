@@ -112,7 +112,8 @@ public final class ShardFixture {
             offline,
             ShardFixture::configOf,
             ReplicaSettings.ALONE,
-            host);
+            host,
+            host.connect(shards));
     boolean[] started = new boolean[1];
     shard.start(
         image,

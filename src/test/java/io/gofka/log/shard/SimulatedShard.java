@@ -1,134 +1,65 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.Clock;
-import io.gofka.common.ErrorCode;
-import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.log.disk.DiskPace;
-import io.gofka.log.disk.WriteBack;
-import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.DeleteRecordsBefore;
-import io.gofka.log.message.EndMirroring;
-import io.gofka.log.message.FindDoubtfulTransactions;
-import io.gofka.log.message.FindEpochEnds;
-import io.gofka.log.message.FindMirroredEnds;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.FindOpenTransactions.Open;
-import io.gofka.log.message.FindRemote;
-import io.gofka.log.message.ListLeaderEpochs;
-import io.gofka.log.message.LogDirState;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasureTiers;
-import io.gofka.log.message.MoveMirroredStarts;
-import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.ReadRecords;
-import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.partition.Cleanings;
-import io.gofka.log.partition.InternalDurability;
-import io.gofka.log.partition.LogConfig;
-import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.FollowerMessage;
-import io.gofka.log.replica.IsrChange;
+import io.gofka.log.replica.FromFollower;
+import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.LeaderMessage;
-import io.gofka.log.replica.LeadershipClaim;
-import io.gofka.log.replica.ReplicasUnusable;
+import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.StreamChanged;
+import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.LedPartition;
-import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.segment.Segment;
-import io.gofka.log.tier.UploadHost;
-import io.gofka.log.tier.format.PieceMeta;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageChange;
+import io.gofka.log.tier.LazyBucket;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Address;
-import io.gofka.platform.bus.Announcement;
-import io.gofka.platform.bus.Loop;
-import io.gofka.platform.bus.Pool;
+import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.FileReserve;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.platform.disk.ReserveUse;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * A {@link LogShard} as it is, for a simulated broker in another package: in one life of its
- * process, on a disk that outlives it, with everything around it in virtual time.
+ * Creates the {@link LogShardVerticle} of a simulated broker, and lets the simulation look into its
+ * logs.
  */
 public final class SimulatedShard {
-  /** A clock that only slow disks push on may be ahead of others by so much. */
-  private static final long MAX_AHEAD_MS = 2_000;
-
-  /** Interval of the regular maintenance. */
-  private static final long TIDY_INTERVAL_MS = 2_000;
-
-  /** The broker's process and what it is connected to. */
-  public interface Surroundings extends Clock {
-    boolean isDiskSlow();
-
-    Loop loop();
-
-    /** In a later turn of this life, after so much time on its clock. */
-    void after(long delayMs, Runnable action);
-
-    /** In a later turn of this life, after as much time as a disk or a worker takes for it. */
-    void afterWork(boolean onDisk, Runnable action);
-
-    void toLeader(int leaderId, List<FollowerMessage> messages);
-
-    void toFollower(int followerId, List<LeaderMessage> messages, Runnable written, Runnable lost);
-
-    void changeIsrs(
-        List<IsrChange> changes, Consumer<List<ErrorCode>> answered, Consumer<Throwable> failed);
-
-    void askTransactionCoordinator(
-        PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered);
-
-    /** Empty without a bucket. */
-    Optional<Tier> startTier();
-
-    UUID unique();
-
-    /** The shard has done something. */
-    void touched();
-
-    /** It has found out that something is wrong which can't be. */
-    void failed(Throwable bug);
-  }
-
-  /** The broker's uploads to its bucket, and its reads from it: see {@link ShardHost}. */
-  public interface Tier extends UploadHost {
-    void readLastMeta(TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed);
-
-    void read(ReadRemote asked, Consumer<List<ReadRemote.Result>> read);
-
-    void await(ReadRemote asked, Consumer<Boolean> ended);
-
-    void find(
-        FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed);
-  }
+  /** A broker's bucket, and the size of the pieces that it uploads. */
+  public record Tier(LazyBucket bucket, int pieceBytes) {}
 
   /**
    * A batch in a log.
@@ -155,164 +86,106 @@ public final class SimulatedShard {
     }
   }
 
-  private final Surroundings around;
-  private final LogShard shard;
-  private final Set<Long> timers = new HashSet<>();
-  private long nextTimer;
-  private boolean inOrderBusy;
-  private final List<Runnable> inOrder = new ArrayList<>();
+  private final Bus bus;
+  private final LogShardVerticle verticle;
   private final Map<Segment, Places> places = new HashMap<>();
-  private boolean dead;
-  private long aheadMs;
 
   public SimulatedShard(
+      Bus bus,
       int brokerId,
       long brokerEpoch,
-      long lagTimeMaxMs,
-      long checkpointIntervalMs,
+      BrokerConfig config,
       MemoryDisk disk,
-      Surroundings around)
-      throws IOException {
-    this.around = around;
-    this.shard =
-        new LogShard(
-            brokerId,
+      Optional<Tier> tier,
+      Clock clock,
+      Supplier<UUID> uniqueIds) {
+    this.bus = bus;
+    LogDirs directories =
+        new LogDirs(new OneDisk(disk), List.of("data"), new TreeMap<>(), Map.of());
+    this.verticle =
+        new LogShardVerticle(
+            bus,
             0,
             new LogShards(1),
-            List.of(LogDirectory.open(disk, (topic, partition) -> true)),
-            new TreeMap<>(),
-            SimulatedShard::configOf,
-            new ReplicaSettings(brokerEpoch, lagTimeMaxMs, checkpointIntervalMs),
-            new Host());
+            brokerId,
+            brokerEpoch,
+            directories,
+            config,
+            new CopyThrottles(config, clock.nowMs()),
+            tier.map(Tier::bucket),
+            clock,
+            uniqueIds,
+            tier.map(Tier::pieceBytes).orElse(0));
   }
 
-  private static LogConfig configOf(ClusterImage image, String topic) {
-    Map<String, String> settings = new HashMap<>(image.overrides(ConfigResource.ALL_BROKERS));
-    settings.keySet().retainAll(Set.of("min.insync.replicas", "gofka.durability"));
-    settings.putAll(InternalDurability.overrides(image, topic));
-    return LogConfig.of(TopicConfig.of(BrokerConfig.DEFAULTS, settings), Long.MAX_VALUE);
-  }
-
-  public void start(ClusterImage image, Runnable started) {
-    shard.start(
-        image,
-        () -> {
-          started.run();
-          tidyLater();
-        },
-        around::failed);
-  }
-
-  private void tidyLater() {
-    around.after(
-        TIDY_INTERVAL_MS,
-        () -> {
-          shard.tidy();
-          around.touched();
-          tidyLater();
-        });
-  }
-
-  public void onChange(ImageChange change) {
-    shard.onChange(change);
-    around.touched();
-  }
-
-  /** The process has died: nothing that it has begun comes to an end. */
-  public void die() {
-    dead = true;
+  public LogShardVerticle verticle() {
+    return verticle;
   }
 
   // ---- requests
 
+  private <Q, R> void ask(Address<Q, R> address, Q request, Consumer<R> reply) {
+    bus.request(address.at(0), request)
+        .onComplete(
+            reply::accept,
+            refused -> {
+              throw new IllegalStateException(address.name() + " has failed", refused);
+            });
+  }
+
   public void append(AppendRecords request, Consumer<List<AppendResult>> reply) {
-    shard.appends().append(request, reply);
-    around.touched();
+    ask(LogAddresses.LOG_APPEND, request, reply);
   }
 
   public void writeMarkers(
       WriteTransactionMarkers request, Consumer<List<WriteTransactionMarkers.Written>> reply) {
-    shard.markers().write(request, reply);
-    around.touched();
+    ask(LogAddresses.LOG_WRITE_MARKERS, request, reply);
   }
 
   public void read(ReadRecords request, Consumer<List<ReadResult>> reply) {
-    shard.reads().read(request, reply);
-    around.touched();
+    ask(LogAddresses.LOG_READ, request, reply);
   }
 
   public void findOffsets(FindOffsets request, Consumer<List<FindOffsets.Found>> reply) {
-    shard.queries().findOffsets(request, reply);
+    ask(LogAddresses.LOG_FIND_OFFSETS, request, reply);
   }
 
   public void deleteRecords(
       DeleteRecordsBefore request, Consumer<List<DeleteRecordsBefore.Deleted>> reply) {
-    shard.queries().deleteRecords(request, reply);
-    around.touched();
-  }
-
-  public void appendMirrored(AppendMirrored request, Consumer<List<AppendResult>> reply) {
-    shard.mirrors().append(request, reply);
-    around.touched();
-  }
-
-  public void findMirroredEnds(
-      FindMirroredEnds request, Consumer<List<FindMirroredEnds.End>> reply) {
-    shard.mirrors().findEnds(request, reply);
-  }
-
-  public void moveMirroredStarts(
-      MoveMirroredStarts request, Consumer<List<MoveMirroredStarts.Moved>> reply) {
-    shard.mirrors().moveStarts(request, reply);
-    around.touched();
-  }
-
-  public void endMirroring(EndMirroring request, Consumer<List<EndMirroring.Ended>> reply) {
-    shard.mirrors().end(request, reply);
-    around.touched();
+    ask(LogAddresses.LOG_DELETE_RECORDS, request, reply);
   }
 
   /** Begins a round of compaction, if the partition is due for one. */
   public void clean(TopicIdPartition partition) {
-    shard.cleanings().clean(new CleanLog(partition, Cleanings.UNLIMITED), ended -> {});
-  }
-
-  public List<FindEpochEnds.EpochEnd> findEpochEnds(FindEpochEnds request) {
-    return shard.queries().findEpochEnds(request);
-  }
-
-  /** See {@link io.gofka.log.message.LogAddresses#LOG_FIND_SUCCESSORS}. */
-  public FindDoubtfulTransactions.Found doubtfulTransactions() {
-    return shard.doubts().find();
-  }
-
-  public List<OffsetAndEpoch> listEpochs(ListLeaderEpochs query) {
-    return shard.queries().listEpochs(query);
-  }
-
-  public SortedSet<Integer> successors(LeadershipClaim claim) {
-    return shard.replication().successors(claim);
+    ask(LogAddresses.LOG_CLEAN, new CleanLog(partition, Cleanings.UNLIMITED), begun -> {});
   }
 
   public void onFollowerMessages(int followerId, long brokerEpoch, List<FollowerMessage> messages) {
-    shard.replication().onFollowerMessages(followerId, brokerEpoch, messages);
-    around.touched();
+    ask(
+        ReplicaAddresses.REPLICA_FROM_FOLLOWER,
+        new FromFollower(followerId, brokerEpoch, messages),
+        done -> {});
   }
 
   public void onLeaderMessages(int leaderId, List<LeaderMessage> messages, Runnable takenIn) {
-    shard.replication().onLeaderMessages(leaderId, messages, takenIn);
-    around.touched();
+    ask(
+        ReplicaAddresses.REPLICA_FROM_LEADER,
+        new FromLeader(leaderId, messages),
+        done -> takenIn.run());
   }
 
   public void onStream(StreamChanged change) {
-    shard.replication().onStream(change);
-    around.touched();
+    ask(ReplicaAddresses.REPLICA_STREAM, change, done -> {});
   }
 
   // ---- what is in it
 
+  private Optional<ShardPartition> partition(TopicIdPartition partition) {
+    return verticle.core().flatMap(core -> core.partition(partition));
+  }
+
   private Optional<PartitionLog> log(TopicIdPartition partition) {
-    return shard.partition(partition).flatMap(ShardPartition::openLog);
+    return partition(partition).flatMap(ShardPartition::openLog);
   }
 
   /**
@@ -325,7 +198,7 @@ public final class SimulatedShard {
 
   /** Nothing when it hasn't the partition's log open. */
   public Optional<Standing> standing(TopicIdPartition partition) {
-    ShardPartition here = shard.partition(partition).orElse(null);
+    ShardPartition here = partition(partition).orElse(null);
     PartitionLog log = here == null ? null : here.openLog().orElse(null);
     if (log == null) {
       return Optional.empty();
@@ -346,7 +219,7 @@ public final class SimulatedShard {
 
   /** Of the tiered partitions that it leads. */
   public List<MeasureTiers.Partition> measureTiers() {
-    return shard.uploads().orElseThrow().measure();
+    return verticle.core().flatMap(LogShard::uploads).orElseThrow().measure();
   }
 
   public List<Open> openTransactions(TopicIdPartition partition) {
@@ -378,8 +251,7 @@ public final class SimulatedShard {
 
   /** The epoch in which it takes itself for the leader, -1 when it doesn't. */
   public int leadsInEpoch(TopicIdPartition partition) {
-    return shard
-        .partition(partition)
+    return partition(partition)
         .flatMap(ShardPartition::led)
         .map(LedPartition::leaderEpoch)
         .orElse(-1);
@@ -431,209 +303,45 @@ public final class SimulatedShard {
     }
   }
 
-  /** Its world. Work on workers is done as a whole, some time later. */
-  private final class Host implements ShardHost {
-    private final Optional<Tier> tier = around.startTier();
-
+  /** The only log directory, which outlives the broker's process. */
+  private record OneDisk(MemoryDisk content) implements Disks {
     @Override
-    public Optional<UploadHost> uploads() {
-      return tier.map(UploadHost.class::cast);
+    public Disk disk(
+        String directory,
+        String description,
+        FileReserve reserve,
+        Function<String, ReserveUse> reserveUse) {
+      return content;
     }
 
     @Override
-    public void readLastMeta(
-        TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
-      tier.orElseThrow().readLastMeta(asked, found, failed);
+    public Closeable lock(String directory) {
+      return () -> {};
     }
 
     @Override
-    public void readRemote(
-        ReadRemote asked, Consumer<List<ReadRemote.Result>> read, Consumer<Throwable> failed) {
-      tier.orElseThrow().read(asked, read);
+    public FileReserve reserve(String directory) {
+      return FileReserve.none();
     }
 
     @Override
-    public void awaitRemote(ReadRemote asked, Consumer<Boolean> ended) {
-      tier.orElseThrow().await(asked, ended);
+    public boolean areOnOneDisk(String one, String other) {
+      return true;
     }
 
     @Override
-    public void findRemote(
-        FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed) {
-      tier.orElseThrow().find(asked, found, failed);
+    public boolean areInMemory() {
+      return true;
     }
 
     @Override
-    public long timestampMs() {
-      return around.timestampMs();
-    }
-
-    /** Time passes between two looks while the disk is slow: then workers write. */
-    @Override
-    public long nowMs() {
-      if (around.isDiskSlow() && aheadMs < MAX_AHEAD_MS) {
-        aheadMs += DiskPace.SLOW_WRITE_MS + 1;
-      }
-      return around.nowMs() + aheadMs;
+    public boolean mayBeSlow() {
+      return true;
     }
 
     @Override
-    public <T> void inOrder(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      inOrder.add(() -> run(work, done, failed));
-      if (!inOrderBusy) {
-        inOrderBusy = true;
-        around.afterWork(true, this::nextInOrder);
-      }
-    }
-
-    private void nextInOrder() {
-      inOrder.remove(0).run();
-      inOrderBusy = !inOrder.isEmpty();
-      if (inOrderBusy) {
-        around.afterWork(true, this::nextInOrder);
-      }
-    }
-
-    @Override
-    public <T> void unordered(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      around.afterWork(false, () -> run(work, done, failed));
-    }
-
-    @Override
-    public <T> void write(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      around.afterWork(true, () -> run(work, done, failed));
-    }
-
-    @Override
-    public <T> void cleaning(
-        int threads, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      around.afterWork(true, () -> run(work, done, failed));
-    }
-
-    @Override
-    public <T> void removing(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      around.afterWork(true, () -> run(work, done, failed));
-    }
-
-    private <T> void run(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      T result;
-      try {
-        result = work.call();
-      } catch (Throwable failure) {
-        failed.accept(failure);
-        around.touched();
-        return;
-      }
-      done.accept(result);
-      around.touched();
-    }
-
-    @Override
-    public <T> void work(
-        Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      around.loop().work(pool, work, done.andThen(any -> around.touched()), failed);
-    }
-
-    @Override
-    public <Q, R> void ask(
-        Address<Q, R> address, Q message, Consumer<R> answered, Consumer<Throwable> failed) {
-      around.loop().ask(address, message, answered.andThen(any -> around.touched()), failed);
-    }
-
-    @Override
-    public <T> void announce(Announcement<T> announcement, T event) {
-      around.loop().announce(announcement, event);
-    }
-
-    @Override
-    public List<WriteBack> writeBack() {
-      return List.of();
-    }
-
-    @Override
-    public void pause(long durationMs) {}
-
-    @Override
-    public long after(long delayMs, Runnable action) {
-      long id = nextTimer++;
-      timers.add(id);
-      around.after(
-          delayMs,
-          () -> {
-            if (timers.remove(id)) {
-              action.run();
-              around.touched();
-            }
-          });
-      return id;
-    }
-
-    @Override
-    public void cancel(long timer) {
-      timers.remove(timer);
-    }
-
-    @Override
-    public void soon(Runnable action) {
-      around.after(
-          0,
-          () -> {
-            action.run();
-            around.touched();
-          });
-    }
-
-    @Override
-    public void onDirectories(LogDirState.Changed states) {
-      for (LogDirState state : states.directories()) {
-        if (state.failure().isPresent()) {
-          around.failed(new IllegalStateException("a directory is offline: " + state));
-        }
-      }
-    }
-
-    @Override
-    public void onUnusable(ReplicasUnusable replicas) {} // The disks don't fail.
-
-    @Override
-    public void onAllDirectoriesBroken(String why) {
-      around.failed(new IllegalStateException(why));
-    }
-
-    @Override
-    public void toLeader(int leaderId, List<FollowerMessage> messages) {
-      if (!dead) {
-        around.toLeader(leaderId, messages);
-      }
-    }
-
-    @Override
-    public void toFollower(
-        int followerId, List<LeaderMessage> messages, Runnable written, Runnable lost) {
-      if (!dead) {
-        around.toFollower(followerId, messages, written, lost);
-      }
-    }
-
-    @Override
-    public void changeIsrs(
-        List<IsrChange> changes, Consumer<List<ErrorCode>> answered, Consumer<Throwable> failed) {
-      if (!dead) {
-        around.changeIsrs(changes, answered, failed);
-      }
-    }
-
-    @Override
-    public void askTransactionCoordinator(
-        PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {
-      if (!dead) {
-        around.askTransactionCoordinator(asked, answered);
-      }
-    }
-
-    @Override
-    public UUID unique() {
-      return around.unique();
+    public Space space(String directory) {
+      return new Space(Long.MAX_VALUE, Long.MAX_VALUE);
     }
   }
 }

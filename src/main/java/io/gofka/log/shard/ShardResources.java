@@ -1,0 +1,29 @@
+package io.gofka.log.shard;
+
+import io.gofka.log.disk.WriteBack;
+import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.tier.UploadHost;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * What a {@link LogShard} gets from its node, besides its loop and its log directories.
+ *
+ * @param heapBytes the maximum size of the node's heap
+ * @param hasDisk whether writes may have to wait for a disk; false if all files are in memory
+ * @param writeBack what the kernel has yet to write, for each log directory; only for workers
+ * @param pauseMs blocks the calling thread; only for workers
+ * @param throttles shared by all shards
+ * @param uploads empty on a broker without a bucket
+ */
+public record ShardResources(
+    long heapBytes,
+    boolean hasDisk,
+    Supplier<List<WriteBack>> writeBack,
+    LongConsumer pauseMs,
+    Supplier<UUID> uniqueIds,
+    CopyThrottles throttles,
+    Optional<UploadHost> uploads) {}

@@ -29,7 +29,8 @@ final class MetadataHistory {
   /** The setting into which a client writes the number of its command: so it is found again. */
   static final String MARK = "retention.ms";
 
-  static final String CLUSTER_MARK = "log.retention.ms";
+  /** The same for all brokers. No simulated verticle reads this setting. */
+  static final String CLUSTER_MARK = "log.cleaner.backoff.ms";
 
   /**
    * A topic as it was from an entry on.

@@ -1,44 +1,51 @@
 package io.gofka.simulation;
 
 import io.gofka.common.Clock;
-import io.gofka.log.message.FindOffsets.Found;
-import io.gofka.log.message.FindRemote;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
-import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.TierVerticle;
-import io.gofka.log.tier.format.PieceMeta;
-import io.gofka.log.tier.read.RemoteReads;
+import io.gofka.log.tier.read.RemoteReadsVerticle;
 import io.gofka.metadata.image.DeleteDelay;
-import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Address;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.config.RemoteRequests;
 import io.gofka.simulation.TierWorkload.Situation;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * What a simulated broker has for its bucket in one life: a real {@link TierVerticle}, and real
- * {@link RemoteReads} with a small cache.
+ * What a simulated broker has for its bucket in one life: a real {@link TierVerticle}, and a real
+ * {@link RemoteReadsVerticle} with a small cache.
  */
-final class SimulatedTier implements RemoteReads.Host {
+final class SimulatedTier {
   /** Of the verticle's clock, so that a deleted folder is forgotten after five minutes. */
   private static final int CLOCK_SPEED = 12;
 
   /** Half a minute of the simulation. */
   static final DeleteDelay DELETE_DELAY = new DeleteDelay(CLOCK_SPEED * 30_000);
+
+  private static final BrokerConfig SETTINGS =
+      BrokerConfig.of(
+          Map.of(
+              "remote.log.storage.system.enable",
+              "true",
+              "gofka.remote.bucket",
+              "simulated",
+              "remote.log.reader.threads",
+              "3"));
 
   private final TierWorkload workload;
   private final SimulatedBroker broker;
@@ -46,7 +53,7 @@ final class SimulatedTier implements RemoteReads.Host {
   private final int life;
   private final LazyBucket lazy;
   private final long cacheBytes;
-  private final RemoteReads reads;
+  private final RemoteReadsVerticle reads;
   private final List<ByteBuf> served = new ArrayList<>();
   private int downloads;
 
@@ -69,7 +76,9 @@ final class SimulatedTier implements RemoteReads.Host {
             1,
             3,
             500);
-    this.reads = new RemoteReads(bucket, () -> config, this);
+    this.reads =
+        new RemoteReadsVerticle(
+            broker.services().bus(), workload.idOf(broker), SETTINGS, config, bucket, broker);
     Clock fast =
         new Clock() {
           @Override
@@ -96,26 +105,10 @@ final class SimulatedTier implements RemoteReads.Host {
                 lazy,
                 fast,
                 broker.world().random().split()));
-    serve(
-        LogAddresses.LOG_READ_LAST_META,
-        (asked, reply) -> readLastMeta(asked, reply::complete, reply::fail));
-    serve(LogAddresses.LOG_READ_REMOTE, (asked, reply) -> read(asked, reply::complete));
-    serve(LogAddresses.LOG_AWAIT_REMOTE, (asked, reply) -> await(asked, reply::complete));
-    serve(
-        LogAddresses.LOG_FIND_REMOTE, (asked, reply) -> find(asked, reply::complete, reply::fail));
-  }
-
-  private <Q, R> void serve(Address<Q, R> address, BiConsumer<Q, Promise<R>> handler) {
-    broker
-        .services()
-        .bus()
-        .serve(
-            address,
-            asked -> {
-              Promise<R> reply = Promise.promise();
-              handler.accept(asked, reply);
-              return reply.future();
-            });
+    SimulatedLoop readers = new SimulatedLoop(broker, 0);
+    readers.runPoolsBy((pool, work) -> download(work));
+    readers.start(reads);
+    services.bus().observe(this::onRequest);
   }
 
   /** In a later turn of this life. */
@@ -143,62 +136,36 @@ final class SimulatedTier implements RemoteReads.Host {
 
   // ---- reads
 
-  private void readLastMeta(
-      TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
-    Consumer<PieceMeta> adopt =
-        meta -> {
-          broker.trace("has the last meta of %s", asked);
-          workload.maybeStrikeWithin(broker, Situation.FAULT_DURING_AN_ADOPTION, 0.3);
-          found.accept(meta);
-        };
-    reads.lastMeta(asked, later(0, adopt), later(0, failed));
+  private void onRequest(Address<?, ?> address, Object asked, Future<?> answer) {
+    if (address.equals(LogAddresses.LOG_READ_LAST_META)) {
+      answer.onSuccess(
+          meta -> {
+            broker.trace("has the last meta of %s", asked);
+            workload.maybeStrikeWithin(broker, Situation.FAULT_DURING_AN_ADOPTION, 0.3);
+          });
+    } else if (address.equals(LogAddresses.LOG_READ_REMOTE)) {
+      served.removeIf(bytes -> bytes.refCnt() == 0);
+      ((List<?>) answer.result())
+          .stream()
+              .map(result -> ((Result) result).records())
+              .filter(ByteBuf::isReadable)
+              .forEach(served::add);
+      checkCache();
+    }
   }
 
-  private void read(ReadRemote asked, Consumer<List<Result>> read) {
-    List<Result> results = reads.read(asked);
-    served.removeIf(bytes -> bytes.refCnt() == 0);
-    results.stream().map(Result::records).filter(ByteBuf::isReadable).forEach(served::add);
-    checkCache();
-    later(0, read).accept(results);
-  }
-
-  private void await(ReadRemote asked, Consumer<Boolean> ended) {
-    reads.await(asked, later(0, ended));
-  }
-
-  private void find(FindRemote asked, Consumer<Optional<Found>> found, Consumer<Throwable> failed) {
-    reads.find(asked, later(0, found), later(0, failed));
-  }
-
-  @Override
-  public long nowMs() {
-    return broker.nowMs();
-  }
-
-  @Override
-  public <T> void work(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+  private Future<Object> download(Callable<Object> work) {
+    Promise<Object> done = Promise.promise();
     downloads++;
     bucket
         .work(broker, work)
         .onComplete(
             ended -> {
               downloads--;
-              try {
-                if (ended.succeeded()) {
-                  done.accept(ended.result());
-                } else {
-                  failed.accept(ended.cause());
-                }
-              } catch (RuntimeException bug) {
-                throw new Violation("reads don't throw", broker.name() + ": " + bug, bug);
-              }
+              done.handle(ended);
               checkCache();
             });
-  }
-
-  @Override
-  public void after(long delayMs, Runnable action) {
-    broker.afterMs(delayMs, action);
+    return done.future();
   }
 
   /** One manifest or meta may exceed its part of the cache; a manifest's size is guessed first. */
@@ -214,7 +181,7 @@ final class SimulatedTier implements RemoteReads.Host {
 
   /** Frees the memory of a process that has ended; returns how many answers still held some. */
   int close() {
-    reads.close();
+    reads.stop();
     int held = 0;
     for (ByteBuf bytes : served) {
       if (bytes.refCnt() > 0) {

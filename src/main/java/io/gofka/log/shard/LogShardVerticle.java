@@ -25,7 +25,7 @@ import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TieredPartition;
-import io.gofka.log.tier.UploadHost;
+import io.gofka.log.tier.Uploader;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
@@ -33,12 +33,10 @@ import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
-import io.gofka.platform.bus.Pool;
 import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FileBreakableDisk;
-import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -65,11 +63,6 @@ import org.slf4j.Logger;
  */
 public final class LogShardVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(LogShardVerticle.class);
-
-  /** For short calls of the bucket; shared by all shards of the node. */
-  private static final Pool BUCKET_CALLS = Pool.parallel("tier-calls", 8);
-
-  private static final Pool UPLOADS = Pool.parallel("tier-uploads", 4);
 
   private final Bus bus;
   private final BusHandlers handlers;
@@ -440,38 +433,15 @@ public final class LogShardVerticle extends VerticleBase {
         durationMs -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(durationMs)),
         uniqueIds,
         throttles,
-        bucket.isEmpty() ? Optional.empty() : Optional.of(new Uploads()));
+        bucket.isEmpty() ? Optional.empty() : Optional.of(uploader(bucket.get())));
   }
 
-  private final class Uploads implements UploadHost {
-    @Override
-    public <T> void call(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      loop.work(BUCKET_CALLS, () -> work.run(bucket.orElseThrow()), done, failed);
-    }
-
-    @Override
-    public <T> void transfer(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      loop.work(UPLOADS, () -> work.run(bucket.orElseThrow()), done, failed);
-    }
-
-    @Override
-    public void update(TierUpdate update, Runnable accepted, Consumer<Throwable> failed) {
-      loop.ask(LogAddresses.TIER_UPDATE, update, done -> accepted.run(), failed);
-    }
-
-    @Override
-    public Optional<String> whyUploadsWait() {
-      return bucket.orElseThrow().whyUploadsWait();
-    }
-
-    @Override
-    public long retentionCheckMs() {
-      return config.get(LOG_RETENTION_CHECK_INTERVAL_MS);
-    }
-
-    @Override
-    public int pieceBytes() {
-      return pieceBytes;
-    }
+  private Uploader uploader(LazyBucket target) {
+    return new Uploader(
+        loop,
+        target,
+        target::whyUploadsWait,
+        config.get(LOG_RETENTION_CHECK_INTERVAL_MS),
+        () -> pieceBytes);
   }
 }

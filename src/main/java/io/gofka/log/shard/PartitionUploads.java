@@ -20,7 +20,7 @@ import io.gofka.log.tier.TieredPartition.Figures;
 import io.gofka.log.tier.TieredPartition.Rules;
 import io.gofka.log.tier.TieredPartition.Sharing;
 import io.gofka.log.tier.TieredPartition.Waiting;
-import io.gofka.log.tier.UploadHost;
+import io.gofka.log.tier.Uploader;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.image.ClusterImage;
@@ -56,7 +56,7 @@ final class PartitionUploads {
 
   private final LogShard shard;
   private final Loop loop;
-  private final UploadHost tier;
+  private final Uploader tier;
   private final ShardPartition partition;
   private final LedPartition role;
   private final String folder;
@@ -78,7 +78,7 @@ final class PartitionUploads {
   PartitionUploads(
       LogShard shard,
       Loop loop,
-      UploadHost tier,
+      Uploader tier,
       ShardPartition partition,
       String folder,
       RandomGenerator random) {
@@ -144,7 +144,7 @@ final class PartitionUploads {
             tier.retentionCheckMs(),
             config.uploadMs(),
             config.copyDisabled(),
-            tier.pieceBytes(),
+            tier.pieceBytes().getAsInt(),
             Manifest.MAX_PIECES),
         sharing(image.tiers()),
         loop.nowMs());
@@ -156,7 +156,7 @@ final class PartitionUploads {
     return new Sharing(
         tiers.ownership().lastMark(),
         tiers.ownership().hasConflict(),
-        tier.whyUploadsWait(),
+        tier.whyUploadsWait().get(),
         history.borrowedFolders());
   }
 
@@ -244,12 +244,12 @@ final class PartitionUploads {
         this::onFailure);
   }
 
-  private <T> void call(UploadHost.Work<T> work, Consumer<T> event) {
+  private <T> void call(Uploader.Work<T> work, Consumer<T> event) {
     tier.call(unlessCancelled(work), result -> answer(() -> event.accept(result)), this::onFailure);
   }
 
   /** While the bucket hangs, calls wait long for a worker. */
-  private <T> UploadHost.Work<T> unlessCancelled(UploadHost.Work<T> work) {
+  private <T> Uploader.Work<T> unlessCancelled(Uploader.Work<T> work) {
     return bucket -> {
       if (isCancelled) {
         throw new IOException("the call is cancelled");

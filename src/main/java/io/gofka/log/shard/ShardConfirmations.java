@@ -6,7 +6,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.tier.ObjectCheck;
 import io.gofka.log.tier.ObjectCheck.Confirmation;
 import io.gofka.log.tier.TierObjects;
-import io.gofka.log.tier.UploadHost;
+import io.gofka.log.tier.Uploader;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.platform.bus.Loop;
@@ -40,7 +40,7 @@ final class ShardConfirmations {
 
   private final LogShard shard;
   private final Loop loop;
-  private final UploadHost tier;
+  private final Uploader tier;
   private final RandomGenerator random;
 
   /** Queued, being asked for, or pausing. */
@@ -50,7 +50,7 @@ final class ShardConfirmations {
   private int calls;
   private long logFromMs = Long.MIN_VALUE;
 
-  ShardConfirmations(LogShard shard, Loop loop, UploadHost tier, RandomGenerator random) {
+  ShardConfirmations(LogShard shard, Loop loop, Uploader tier, RandomGenerator random) {
     this.shard = shard;
     this.loop = loop;
     this.tier = tier;

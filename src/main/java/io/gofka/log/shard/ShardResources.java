@@ -2,7 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.log.disk.WriteBack;
 import io.gofka.log.replication.CopyThrottles;
-import io.gofka.log.tier.UploadHost;
+import io.gofka.log.tier.Uploader;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,4 +26,4 @@ public record ShardResources(
     LongConsumer pauseMs,
     Supplier<UUID> uniqueIds,
     CopyThrottles throttles,
-    Optional<UploadHost> uploads) {}
+    Optional<Uploader> uploads) {}

@@ -3,7 +3,7 @@ package io.gofka.log.shard;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.MeasureTiers;
-import io.gofka.log.tier.UploadHost;
+import io.gofka.log.tier.Uploader;
 import io.gofka.platform.bus.Loop;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,7 +32,7 @@ final class ShardUploads {
 
   private final LogShard shard;
   private final Loop loop;
-  private final UploadHost tier;
+  private final Uploader tier;
   private final RandomGenerator random;
   private final Map<ShardPartition, PartitionUploads> led = new LinkedHashMap<>();
   private final Set<PartitionUploads> queue = new LinkedHashSet<>();
@@ -42,7 +42,7 @@ final class ShardUploads {
   private boolean isTickDue;
   private long logProblemsFromMs = Long.MIN_VALUE;
 
-  ShardUploads(LogShard shard, Loop loop, UploadHost tier) {
+  ShardUploads(LogShard shard, Loop loop, Uploader tier) {
     this.shard = shard;
     this.loop = loop;
     this.tier = tier;

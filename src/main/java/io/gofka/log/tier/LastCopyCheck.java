@@ -12,7 +12,7 @@ import java.util.Optional;
  * is a sentence that names a lost object: the log may then be the last copy.
  */
 public record LastCopyCheck(TierPointer pointer, long fromOffset, long toOffset)
-    implements UploadHost.Work<Optional<String>> {
+    implements Uploader.Work<Optional<String>> {
   /** Empty if the log has no uploaded records. */
   public static Optional<LastCopyCheck> of(PartitionLog log, TierPointer pointer) {
     long from = Math.max(log.logStartOffset(), pointer.startOffset());

@@ -14,7 +14,7 @@ import java.util.Optional;
  * manifest again, and a leader with an empty log needs this meta before it serves.
  */
 public record LastMetaSearch(TiersImage tiers, TopicIdPartition id)
-    implements UploadHost.Work<LastMetaSearch.Result> {
+    implements Uploader.Work<LastMetaSearch.Result> {
   public record Result(boolean isManifestLost, Optional<PieceMeta> meta) {}
 
   @Override

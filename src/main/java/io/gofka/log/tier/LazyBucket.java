@@ -63,7 +63,7 @@ public final class LazyBucket implements Bucket {
     failedCalls.incrementAndGet();
   }
 
-  /** See {@link UploadHost#whyUploadsWait}. */
+  /** See {@link Uploader#whyUploadsWait}. */
   public Optional<String> whyUploadsWait() {
     return whyUploadsWait;
   }

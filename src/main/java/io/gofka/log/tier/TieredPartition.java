@@ -73,7 +73,7 @@ public final class TieredPartition {
    * How the cluster shares the bucket with its copies and with other topics.
    *
    * @param mark the cluster's latest; empty while a node may run release 0.2.0
-   * @param whyUploadsWait see {@link UploadHost#whyUploadsWait}
+   * @param whyUploadsWait see {@link Uploader#whyUploadsWait}
    * @param borrowedFolders of this partition, as the controllers know them
    */
   public record Sharing(

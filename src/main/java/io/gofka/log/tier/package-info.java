@@ -7,7 +7,7 @@
  * {@link PieceChain} the pieces of a lost manifest. {@link PieceScan} reads a piece before its
  * upload.
  *
- * <p>Shards carry out the steps through an {@link UploadHost}, a piece as a {@link PieceUpload}.
+ * <p>Shards carry out the steps through an {@link Uploader}, a piece as a {@link PieceUpload}.
  * {@link TierVerticle} has the broker's {@link LazyBucket}, sends the commits, and runs the marks
  * and deletions.
  *

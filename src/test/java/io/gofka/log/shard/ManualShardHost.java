@@ -15,7 +15,7 @@ import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ReplicasUnusable;
 import io.gofka.log.replication.CopyThrottles;
-import io.gofka.log.tier.UploadHost;
+import io.gofka.log.tier.Uploader;
 import io.gofka.log.tier.read.RemoteReads;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bus.Address;
@@ -134,7 +134,12 @@ public class ManualShardHost implements Loop {
 
   @Override
   public <T> void work(Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    queue(pool).add(() -> run(work, done, failed));
+    Runnable begin = () -> queue(pool).add(() -> run(work, done, failed));
+    if (pool.equals(Uploader.TRANSFERS)) {
+      transfers.add(begin);
+    } else {
+      begin.run();
+    }
   }
 
   @Override
@@ -162,18 +167,21 @@ public class ManualShardHost implements Loop {
   }
 
   /** The handler is called at the end of the turn. */
-  public final <Q, R> void serve(Address<Q, R> address, Handler<Q, R> handler) {
+  private <Q, R> void serve(Address<Q, R> address, Handler<Q, R> handler) {
     serveAtOnce(
         address, (asked, answered, failed) -> soon(() -> handler.handle(asked, answered, failed)));
   }
 
   /** The handler must answer later. */
-  private <Q, R> void serveAtOnce(Address<Q, R> address, Handler<Q, R> handler) {
+  <Q, R> void serveAtOnce(Address<Q, R> address, Handler<Q, R> handler) {
     handlers.put(address, handler);
   }
 
   /** Where the work of a pool waits for the test. */
-  protected Deque<Runnable> queue(Pool pool) {
+  private Deque<Runnable> queue(Pool pool) {
+    if (downloadsHang && pool.name().equals("remote-reads")) {
+      return downloads;
+    }
     if (pool.equals(POOLS.ordered())) {
       return ordered;
     }
@@ -245,6 +253,9 @@ public class ManualShardHost implements Loop {
     isrChanges.add(new IsrRequest(changes, answered, failed));
   }
 
+  /** Uploads of pieces, which reach a worker only when the test runs them. */
+  final Deque<Runnable> transfers = new ArrayDeque<>();
+
   private RemoteReads remote;
 
   /** Work for the bucket that was begun while it hung. */
@@ -267,24 +278,7 @@ public class ManualShardHost implements Loop {
             1,
             10,
             500);
-    var host =
-        new RemoteReads.Host() {
-          @Override
-          public long nowMs() {
-            return clock.nowMs();
-          }
-
-          @Override
-          public <T> void work(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-            (downloadsHang ? downloads : beside).add(() -> run(work, done, failed));
-          }
-
-          @Override
-          public void after(long delayMs, Runnable action) {
-            ManualShardHost.this.after(delayMs, action);
-          }
-        };
-    remote = new RemoteReads(bucket, () -> config, host);
+    remote = new RemoteReads(bucket, () -> config, this);
   }
 
   /** Frees the cache, if there is one. */
@@ -299,7 +293,7 @@ public class ManualShardHost implements Loop {
   }
 
   /** For shards that are started from now on. */
-  Optional<UploadHost> uploads = Optional.empty();
+  Optional<Uploader> uploads = Optional.empty();
 
   /** A question for the coordinator of a transaction. */
   record TransactionQuestion(PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {}
@@ -330,6 +324,10 @@ public class ManualShardHost implements Loop {
   /** One piece of the work that goes in order. */
   void runOrdered() {
     ordered.remove().run();
+  }
+
+  public int timers() {
+    return timers.size();
   }
 
   int orderedWork() {

@@ -56,11 +56,11 @@ abstract class UploadingShards {
           return super.get(key, position, target);
         }
       };
-  final List<ManualUploadHost> hosts = new ArrayList<>();
+  final List<ManualUploads> hosts = new ArrayList<>();
   boolean isBucketDown;
   boolean areReadsDown;
   ReplicatedShards cluster;
-  ManualUploadHost first;
+  ManualUploads first;
   TopicIdPartition id;
 
   @BeforeEach
@@ -68,8 +68,8 @@ abstract class UploadingShards {
     cluster = new ReplicatedShards(2);
     for (int broker : List.of(1, 2)) {
       ManualShardHost host = cluster.broker(broker).host();
-      hosts.add(new ManualUploadHost(host, bucket, this::decide));
-      host.uploads = Optional.of(hosts.get(broker - 1));
+      hosts.add(new ManualUploads(host, bucket, this::decide));
+
       host.readFrom(bucket, 1 << 20);
     }
     first = hosts.get(0);
@@ -129,7 +129,7 @@ abstract class UploadingShards {
   }
 
   void commit() {
-    for (ManualUploadHost host : hosts) {
+    for (ManualUploads host : hosts) {
       while (!host.updates.isEmpty()) {
         host.updates.remove().run();
         cluster.settle();
@@ -138,7 +138,7 @@ abstract class UploadingShards {
   }
 
   void transfer() {
-    for (ManualUploadHost host : hosts) {
+    for (ManualUploads host : hosts) {
       while (!host.transfers.isEmpty()) {
         host.transfers.remove().run();
         cluster.settle();

@@ -178,8 +178,8 @@ public final class OwnerShell {
   }
 
   /**
-   * See {@link io.gofka.log.tier.UploadHost#whyUploadsWait}. During an upgrade, there are no marks
-   * to wait for.
+   * See {@link io.gofka.log.tier.Uploader#whyUploadsWait}. During an upgrade, there are no marks to
+   * wait for.
    */
   public Optional<String> whyUploadsWait() {
     boolean mayUpload =

@@ -21,6 +21,8 @@ import io.gofka.log.tier.read.Download.Pieces;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import io.gofka.platform.config.RemoteConfig;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -42,16 +44,6 @@ import java.util.function.Supplier;
  * keep a new leader from its meta.
  */
 public final class RemoteReads {
-  /** Its environment. Callbacks run on the owner's thread, never within the call. */
-  public interface Host {
-    long nowMs();
-
-    /** Runs work on one of {@link RemoteConfig#readerThreads} workers. */
-    <T> void work(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed);
-
-    void after(long delayMs, Runnable action);
-  }
-
   /** For a search or a last meta; below the clients' default timeout. */
   static final long MAX_WAIT_MS = 20_000;
 
@@ -69,7 +61,7 @@ public final class RemoteReads {
 
   private final Bucket bucket;
   private final Supplier<RemoteConfig> config;
-  private final Host host;
+  private final Loop loop;
   private final ChunkCache indexes;
   private final ChunkCache chunks;
   private int running;
@@ -79,10 +71,10 @@ public final class RemoteReads {
   /**
    * @param config the current one
    */
-  public RemoteReads(Bucket bucket, Supplier<RemoteConfig> config, Host host) {
+  public RemoteReads(Bucket bucket, Supplier<RemoteConfig> config, Loop loop) {
     this.bucket = bucket;
     this.config = config;
-    this.host = host;
+    this.loop = loop;
     long cacheBytes = config.get().cacheBytes();
     this.indexes = new ChunkCache(cacheBytes / 8);
     this.chunks = new ChunkCache(cacheBytes - indexes.maxBytes());
@@ -112,7 +104,7 @@ public final class RemoteReads {
       Result result = Result.NOT_YET;
       try {
         Entry entry = locate(part);
-        entry.wantUntil(host.nowMs() + WANTED_MS);
+        entry.wantUntil(loop.nowMs() + WANTED_MS);
         if (loaded(entry).isPresent() && heldBytes < chunks.maxBytes() / 4) {
           boolean copies = heldByOthers + heldBytes >= chunks.maxBytes() / 2;
           int most = Math.min(request.maxBytes(), copies ? MAX_COPIED_BYTES : Integer.MAX_VALUE);
@@ -180,7 +172,7 @@ public final class RemoteReads {
   /** The entry with the part's offset, or the manifest or meta that must be loaded before it. */
   Entry locate(Part part) {
     String source = source(part.partition(), part.pointer());
-    Optional<Entry> known = chunks.find(source, part.offset(), host.nowMs());
+    Optional<Entry> known = chunks.find(source, part.offset(), loop.nowMs());
     if (known.isPresent()) {
       return known.get();
     }
@@ -190,7 +182,7 @@ public final class RemoteReads {
 
   /** The entry of the meta with this offset, or the manifest that must be loaded before it. */
   Entry meta(String source, TierPointer pointer, long offset) {
-    Optional<Entry> known = indexes.find(source, offset, host.nowMs());
+    Optional<Entry> known = indexes.find(source, offset, loop.nowMs());
     if (known.isPresent()) {
       return known.get();
     }
@@ -207,7 +199,7 @@ public final class RemoteReads {
   Entry manifest(TierPointer pointer) {
     String key = pointer.manifest();
     return indexes
-        .find(key, 0, host.nowMs())
+        .find(key, 0, loop.nowMs())
         .orElseGet(
             () ->
                 indexes.add(
@@ -223,7 +215,7 @@ public final class RemoteReads {
     int length = all.get(first).sizeBytes();
     while (end < Math.min(all.size(), first + maxCount)
         && length + all.get(end).sizeBytes() <= chunks.maxBytes() / 8
-        && chunks.find(metaEntry.source, meta.baseOffset(end), host.nowMs()).isEmpty()) {
+        && chunks.find(metaEntry.source, meta.baseOffset(end), loop.nowMs()).isEmpty()) {
       length += all.get(end++).sizeBytes();
     }
     List<Chunk> some = List.copyOf(all.subList(first, end));
@@ -275,19 +267,19 @@ public final class RemoteReads {
     }
     // Share groups wait for records with a read of one byte, and then read them again.
     if (result.records().readableBytes() < rest.readableBytes() || part.maxBytes() <= 1) {
-      chunks.onServedInPart(entry, host.nowMs());
+      chunks.onServedInPart(entry, loop.nowMs());
     } else {
       chunks.onServed(entry);
     }
     if (entry.isAhead()
-        || chunks.find(entry.source, entry.baseOffset - 1, host.nowMs()).isPresent()) {
+        || chunks.find(entry.source, entry.baseOffset - 1, loop.nowMs()).isPresent()) {
       readAhead(entry, part.pointer());
     }
     return result;
   }
 
   private void readAhead(Entry served, TierPointer pointer) {
-    long nowMs = host.nowMs();
+    long nowMs = loop.nowMs();
     long offset = served.endOffset;
     for (int i = 0; i < GETS_AHEAD && offset < pointer.endOffset() && isIdle(); i++) {
       Optional<Entry> next = chunks.find(served.source, offset, nowMs);
@@ -323,7 +315,7 @@ public final class RemoteReads {
   private void beginDownloads() {
     for (ChunkCache cache : List.of(indexes, chunks)) {
       while (hasWorker()) {
-        Optional<Entry> next = cache.next(host.nowMs());
+        Optional<Entry> next = cache.next(loop.nowMs());
         if (next.isEmpty()) {
           break;
         }
@@ -332,7 +324,7 @@ public final class RemoteReads {
     }
     if (hasWorker() && !isIdle() && !willLookForSpace) {
       willLookForSpace = true;
-      host.after(
+      loop.after(
           LOOK_FOR_SPACE_MS,
           () -> {
             willLookForSpace = false;
@@ -341,21 +333,26 @@ public final class RemoteReads {
     }
   }
 
+  private Pool readers() {
+    return Pool.resizable("remote-reads", config.get().readerThreads());
+  }
+
   private void download(ChunkCache cache, Entry entry) {
     running++;
-    host.work(
+    loop.work(
+        readers(),
         () -> entry.get.apply(bucket),
         loaded -> {
-          cache.onLoaded(entry, loaded, host.nowMs());
+          cache.onLoaded(entry, loaded, loop.nowMs());
           onEnded(entry);
         },
         failure -> {
-          cache.onFailed(entry, sentence(failure), host.nowMs());
+          cache.onFailed(entry, sentence(failure), loop.nowMs());
           if (cache == chunks) {
             // The piece may have been uploaded again, under a key that the cached meta doesn't
             // have.
             indexes
-                .find(entry.source, entry.endOffset - 1, host.nowMs())
+                .find(entry.source, entry.endOffset - 1, loop.nowMs())
                 .filter(meta -> meta.loaded().isPresent())
                 .ifPresent(indexes::forget);
           }
@@ -396,17 +393,19 @@ public final class RemoteReads {
   final class Wait {
     private final long deadlineMs;
     private final Consumer<Throwable> failed;
+    private final long timer;
     private boolean ended;
 
     private Wait(long durationMs, Consumer<Throwable> failed, Runnable late) {
-      this.deadlineMs = host.nowMs() + durationMs;
+      this.deadlineMs = loop.nowMs() + durationMs;
       this.failed = failed;
-      host.after(durationMs, () -> end(late));
+      this.timer = loop.after(durationMs, () -> end(late));
     }
 
     void end(Runnable answer) {
       if (!ended) {
         ended = true;
+        loop.cancel(timer);
         answer.run();
       }
     }
@@ -428,7 +427,8 @@ public final class RemoteReads {
     }
 
     <T> void work(Callable<T> work, Consumer<T> done) {
-      host.work(
+      loop.work(
+          readers(),
           work,
           result -> {
             done.accept(result);

@@ -9,50 +9,59 @@ import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.WorkerExecutor;
-import io.vertx.core.internal.ContextInternal;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * Runs a broker's {@link RemoteReads}, with workers of its own: a bucket that hangs must not delay
  * the disks.
  */
 public final class RemoteReadsVerticle extends VerticleBase {
-  /** Above the bucket's deadlines, so that Vert.x doesn't warn. */
-  private static final long MAX_WORK_MINUTES = 60;
-
   private final Bus bus;
   private final BusHandlers handlers;
   private final EffectiveConfigs effective;
   private final Clock clock;
-  private final RemoteReads reads;
+  private final Bucket bucket;
   private RemoteConfig config;
-  private WorkerExecutor workers;
+  private VertxLoop loop;
+  private RemoteReads reads;
 
   /**
    * @param configured with a bucket, before any dynamic settings
    */
   public RemoteReadsVerticle(
       Bus bus, int brokerId, BrokerConfig configured, Bucket bucket, Clock clock) {
+    this(bus, brokerId, configured, RemoteConfig.of(configured).orElseThrow(), bucket, clock);
+  }
+
+  /**
+   * @param initial decides the size of the cache, which simulations make smaller than the setting
+   *     allows
+   */
+  public RemoteReadsVerticle(
+      Bus bus,
+      int brokerId,
+      BrokerConfig configured,
+      RemoteConfig initial,
+      Bucket bucket,
+      Clock clock) {
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
     this.effective = new EffectiveConfigs(configured, brokerId);
     this.clock = clock;
-    this.config = RemoteConfig.of(configured).orElseThrow();
-    this.reads = new RemoteReads(bucket, () -> config, new Host());
+    this.config = initial;
+    this.bucket = bucket;
   }
 
   @Override
   public Future<?> start() {
-    workers = openWorkers();
+    loop = new VertxLoop(context, bus, clock);
+    reads = new RemoteReads(bucket, () -> config, loop);
     return Future.all(
         bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
             .compose(
@@ -71,60 +80,25 @@ public final class RemoteReadsVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     reads.close();
-    return handlers.withdraw().eventually(() -> workers.close());
+    return handlers.withdraw().eventually(() -> loop.close());
   }
 
   private void onImage(ClusterImage image) {
     config = RemoteConfig.of(effective.broker(image)).orElseThrow();
-    // Running downloads keep the pool that they have begun in.
-    WorkerExecutor before = workers;
-    workers = openWorkers();
-    before.close();
   }
 
-  /** A pool exists while somebody has it open. */
-  private WorkerExecutor openWorkers() {
-    int threads = config.readerThreads();
-    return vertx.createSharedWorkerExecutor(
-        "remote-reads-" + threads, threads, MAX_WORK_MINUTES, TimeUnit.MINUTES);
+  /** The memory that the cache uses now. */
+  public long usedBytes() {
+    return reads.usedBytes();
   }
 
-  /** A shard on this loop calls directly, but timers and workers must belong to this context. */
   private <Q, R> Future<Void> serve(Address<Q, R> address, BiConsumer<Q, Promise<R>> handler) {
     return handlers.serve(
         address,
         asked -> {
           Promise<R> reply = Promise.promise();
-          ContextInternal own = (ContextInternal) context;
-          ContextInternal before = own.beginDispatch();
-          try {
-            handler.accept(asked, reply);
-          } finally {
-            own.endDispatch(before);
-          }
+          handler.accept(asked, reply);
           return reply.future();
         });
-  }
-
-  private final class Host implements RemoteReads.Host {
-    @Override
-    public long nowMs() {
-      return clock.nowMs();
-    }
-
-    @Override
-    public <T> void work(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-      WorkerExecutor pool = openWorkers();
-      pool.executeBlocking(work, false)
-          .andThen(ended -> pool.close())
-          .onComplete(
-              result -> context.runOnContext(v -> done.accept(result)),
-              failure -> context.runOnContext(v -> failed.accept(failure)));
-    }
-
-    @Override
-    public void after(long delayMs, Runnable action) {
-      vertx.setTimer(delayMs, id -> action.run());
-    }
   }
 }

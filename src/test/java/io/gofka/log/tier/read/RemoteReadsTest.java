@@ -400,4 +400,13 @@ class RemoteReadsTest {
     pass(RemoteReads.MAX_WAIT_MS);
     assertTrue(failures.get(0).getMessage().contains(pointer.manifest()));
   }
+
+  @Test
+  void answeredWaitLeavesNoTimer() throws IOException {
+    use(8 * MIB, MIB);
+    upload(1, 100);
+
+    assertEquals(List.of(0L), offsets(fetch(0, 0)));
+    assertEquals(0, host.timers());
+  }
 }

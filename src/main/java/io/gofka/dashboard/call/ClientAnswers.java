@@ -1,10 +1,8 @@
 package io.gofka.dashboard.call;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.GofkaException;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
-import java.util.Locale;
 import java.util.function.Function;
 
 /** Asks the cluster through the caller's client, and says failures as a page shows them. */
@@ -22,29 +20,6 @@ public final class ClientAnswers {
     return client
         .apply(caller)
         .compose(gofka -> Gofka.toFuture(question.apply(gofka)))
-        .recover(cause -> Future.failedFuture(refusal(undone, cause)));
-  }
-
-  /** Bugs stay as they are, so that they are logged. */
-  public static Throwable refusal(String undone, Throwable cause) {
-    if (cause instanceof GofkaException.Unavailable late && late.outcomeUnknown()) {
-      return new Refused(
-          "Nobody knows whether this was done. " + sentence(cause) + " Look before you repeat it.");
-    }
-    if (cause instanceof GofkaException
-        && Failures.refusal(cause, undone).kind() == Refused.Kind.FORBIDDEN) {
-      return new Refused(Refused.Kind.FORBIDDEN, undone + " " + sentence(cause));
-    }
-    return cause instanceof GofkaException
-            || cause instanceof io.gofka.common.ApiException
-            || cause instanceof IllegalArgumentException
-        ? new Refused(undone + " " + sentence(cause))
-        : cause;
-  }
-
-  private static String sentence(Throwable cause) {
-    String text = String.valueOf(cause.getMessage()).trim();
-    String begun = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-    return begun.endsWith(".") ? begun : begun + ".";
+        .recover(cause -> Future.failedFuture(Failures.explained(undone, cause)));
   }
 }

@@ -1,10 +1,14 @@
 package io.gofka.dashboard.call;
 
+import static io.gofka.client.connection.Failures.toUser;
+
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.ClientException;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.schema.RegistryException;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 
 /** What users are told when something fails. */
@@ -15,6 +19,7 @@ public final class Failures {
   public static boolean isBug(Throwable cause) {
     return !(cause instanceof Refused
         || cause instanceof ApiException
+        || cause instanceof ClientException
         || cause instanceof GofkaException
         || cause instanceof RegistryException
         || isWrongArgument(cause));
@@ -39,19 +44,58 @@ public final class Failures {
           Refused.Kind.BUG,
           what + " because of a bug in Gofka. The log of the node has the details.");
     }
+    if (cause instanceof ClientException) {
+      return refusal(toUser(cause), what);
+    }
     String message = String.valueOf(cause.getMessage());
     if (cause instanceof RegistryException ofRegistry) {
       return new Refused(kind(ofRegistry), message);
     }
     Optional<ErrorCode> code = code(cause);
-    if (cause instanceof GofkaException.Unavailable unavailable && unavailable.outcomeUnknown()) {
-      return refused(Refused.Kind.NO_ANSWER, code, message);
+    if (cause instanceof GofkaException.Unavailable unavailable) {
+      return refused(
+          unavailable.outcomeUnknown() ? Refused.Kind.NO_ANSWER : Refused.Kind.UNAVAILABLE,
+          code,
+          message);
     }
     return refused(
         code.map(Failures::kind)
             .orElse(isWrongArgument(cause) ? Refused.Kind.BAD_REQUEST : Refused.Kind.CONFLICT),
         code,
         message);
+  }
+
+  /**
+   * The {@link #refusal} for a failure of the client, with its consequence before the reason. Bugs
+   * stay as they are, so that they are logged.
+   *
+   * @param undone a sentence about what did not happen
+   */
+  public static Throwable explained(String undone, Throwable cause) {
+    if (cause instanceof Refused || cause instanceof RegistryException) {
+      return cause;
+    }
+    if (cause instanceof IllegalArgumentException) {
+      return Refused.badRequest(undone + " " + sentence(cause));
+    }
+    if (isBug(cause)) {
+      return cause;
+    }
+    Refused refused = refusal(toUser(cause), undone);
+    return new Refused(
+        refused.kind(),
+        refused.code(),
+        refused.kind() == Refused.Kind.NO_ANSWER
+            ? "Nobody knows whether this was done. "
+                + sentence(cause)
+                + " Look before you repeat it."
+            : undone + " " + sentence(cause));
+  }
+
+  private static String sentence(Throwable cause) {
+    String text = String.valueOf(cause.getMessage()).trim();
+    String begun = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    return begun.endsWith(".") ? begun : begun + ".";
   }
 
   private static Refused refused(Refused.Kind kind, Optional<ErrorCode> code, String message) {

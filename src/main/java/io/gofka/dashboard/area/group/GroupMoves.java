@@ -13,7 +13,7 @@ import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
-import io.gofka.dashboard.call.ClientAnswers;
+import io.gofka.dashboard.call.Failures;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
@@ -218,7 +218,7 @@ final class GroupMoves {
     return positions(wanted)
         .compose(positions -> plans(wanted.caller(), group, steps(wanted, undone, positions)))
         .compose(plans -> show(largestFirst(PlannedReset.partitionsOf(plans)), known))
-        .recover(cause -> Future.failedFuture(ClientAnswers.refusal(undone, cause)));
+        .recover(cause -> Future.failedFuture(Failures.explained(undone, cause)));
   }
 
   static List<PartitionReset> largestFirst(List<PartitionReset> moves) {
@@ -325,7 +325,7 @@ final class GroupMoves {
                   .recover(cause -> Future.failedFuture(partly(done.size(), plans.size(), cause)));
             })
         .map(done -> new JsonObject().put("group", group))
-        .recover(cause -> Future.failedFuture(ClientAnswers.refusal(undone, cause)));
+        .recover(cause -> Future.failedFuture(Failures.explained(undone, cause)));
   }
 
   private static Throwable partly(int done, int all, Throwable cause) {

@@ -6,7 +6,7 @@ import io.gofka.common.Clock;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.gofka.dashboard.call.Arguments;
-import io.gofka.dashboard.call.ClientAnswers;
+import io.gofka.dashboard.call.Failures;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.Query;
@@ -103,8 +103,7 @@ final class ResultSteps {
         .map(paid -> answer.put("read", text(step.read)).put("rest", text(step.rest)))
         .map(told -> TopicSchemas.withTrouble(told, selection.decoder()))
         .recover(
-            cause ->
-                Future.failedFuture(ClientAnswers.refusal("The records can't be read.", cause)));
+            cause -> Future.failedFuture(Failures.explained("The records can't be read.", cause)));
   }
 
   private static Future<List<Window>> firstRanges(

@@ -10,7 +10,6 @@ import io.gofka.client.balance.Cancellation;
 import io.gofka.client.balance.Proposal;
 import io.gofka.client.balance.Survey;
 import io.gofka.client.connection.ClientSecurity;
-import io.gofka.client.connection.Failures;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
@@ -19,6 +18,7 @@ import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.ClientAnswers;
+import io.gofka.dashboard.call.Failures;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
@@ -121,10 +121,7 @@ public final class MoveArea implements Area {
   }
 
   private <T> Future<T> ask(Caller caller, String undone, Function<ClientAdmin, Uni<T>> question) {
-    return client.ask(
-        caller,
-        undone,
-        gofka -> question.apply(ClientAdmin.of(gofka)).onFailure().transform(Failures::toUser));
+    return client.ask(caller, undone, gofka -> question.apply(ClientAdmin.of(gofka)));
   }
 
   private Future<JsonObject> plan(Arguments asked) {
@@ -132,7 +129,7 @@ public final class MoveArea implements Area {
     String undone = "There is no plan.";
     return ask(asked.caller(), undone, admin -> Survey.of(admin, request.goal()))
         .compose(survey -> context.vertx().executeBlocking(() -> request.goal().propose(survey)))
-        .recover(cause -> Future.failedFuture(ClientAnswers.refusal(undone, cause)))
+        .recover(cause -> Future.failedFuture(Failures.explained(undone, cause)))
         .map(proposal -> remember(request, proposal));
   }
 

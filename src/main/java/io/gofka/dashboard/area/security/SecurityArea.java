@@ -4,7 +4,6 @@ import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
 import io.gofka.client.admin.Acl;
 import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.connection.Failures;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.dashboard.Area;
@@ -134,10 +133,7 @@ public final class SecurityArea implements Area {
   private Future<JsonObject> change(
       Arguments asked, String undone, Function<ClientAdmin, Uni<Void>> command) {
     return client
-        .ask(
-            asked.caller(),
-            undone,
-            gofka -> command.apply(ClientAdmin.of(gofka)).onFailure().transform(Failures::toUser))
+        .ask(asked.caller(), undone, gofka -> command.apply(ClientAdmin.of(gofka)))
         .map(done -> new JsonObject());
   }
 

@@ -3,12 +3,12 @@ package io.gofka.cli.topic;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.SettingText;
-import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.NewTopic;
-import io.gofka.client.Setting;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.value.TopicToCreate;
 import io.gofka.common.ErrorCode;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -29,7 +29,6 @@ import picocli.CommandLine.Spec;
     optionListHeading = "%nOptions:%n",
     footer = {"", "Example:", "  gofka topics create orders -p 6 -r 3 --config retention.ms=30d"})
 final class CreateTopic implements Callable<Integer> {
-  private static final String DEFAULT_PARTITIONS = "num.partitions";
 
   @Mixin private ClientConnection connection;
   @Spec private CommandSpec spec;
@@ -64,41 +63,47 @@ final class CreateTopic implements Callable<Integer> {
   public Integer call() {
     return connection.use(
         kafka -> {
-          Optional<TopicDescription> existing = TopicLookup.findIfExists(connection, kafka, name);
-          if (existing.isPresent() && !ifNotExists) {
-            throw new GofkaException.Refused(
-                "There is a topic '%s' already, with %s"
-                    .formatted(name, Counts.of(existing.get().partitions().size(), "partition")),
-                ErrorCode.TOPIC_ALREADY_EXISTS.toString());
-          }
-          if (existing.isEmpty()) {
-            connection.await(kafka.admin().ensureTopic(topic(kafka)));
-          }
-          print(existing.isEmpty(), connection.await(kafka.admin().topic(name)));
+          create(kafka);
           return 0;
         });
   }
 
-  private NewTopic topic(Gofka kafka) {
-    NewTopic topic = NewTopic.of(name, partitions == null ? defaultPartitions(kafka) : partitions);
+  private void create(Gofka kafka) {
+    Optional<TopicDescription> existing;
+    try {
+      existing = TopicLookup.findIfExists(connection, kafka, name);
+    } catch (GofkaException.AccessDenied denied) {
+      if (!denied.code().equals(Optional.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED.toString()))) {
+        throw denied;
+      }
+      // The permission Create doesn't include Describe.
+      boolean created = connection.await(ClientAdmin.of(kafka).createTopic(topic()));
+      report(created, created ? Optional.ofNullable(partitions) : Optional.empty());
+      return;
+    }
+    if (existing.isEmpty()) {
+      connection.await(kafka.admin().ensureTopic(topic()));
+    }
+    TopicDescription topic = existing.orElseGet(() -> connection.await(kafka.admin().topic(name)));
+    report(existing.isEmpty(), Optional.of(topic.partitions().size()));
+  }
+
+  private NewTopic topic() {
+    NewTopic topic =
+        partitions == null ? TopicToCreate.withDefaults(name) : NewTopic.of(name, partitions);
     for (var setting : SettingText.parseAll(settings, connection::mistake).entrySet()) {
       topic = topic.setting(setting.getKey(), setting.getValue());
     }
     return replicas == null ? topic : topic.replicas(replicas);
   }
 
-  private int defaultPartitions(Gofka kafka) {
-    int broker = connection.await(kafka.admin().brokers()).get(0).id();
-    return connection
-        .await(kafka.admin().settings(ConfigResource.broker(broker)))
-        .getOrDefault(DEFAULT_PARTITIONS, new Setting(Optional.empty(), Setting.Source.DEFAULT, ""))
-        .value()
-        .map(Integer::parseInt)
-        .orElse(1);
-  }
-
-  private void print(boolean created, TopicDescription topic) {
-    int number = topic.partitions().size();
+  private void report(boolean created, Optional<Integer> partitionCount) {
+    String size = partitionCount.map(count -> ", with " + Counts.of(count, "partition")).orElse("");
+    if (!created && !ifNotExists) {
+      throw new GofkaException.Refused(
+          "There is a topic '%s' already%s".formatted(name, size),
+          ErrorCode.TOPIC_ALREADY_EXISTS.toString());
+    }
     spec.commandLine()
         .getOut()
         .println(
@@ -106,12 +111,9 @@ final class CreateTopic implements Callable<Integer> {
                 ? new JsonObject()
                     .put("topic", name)
                     .put("created", created)
-                    .put("partitions", number)
+                    .put("partitions", partitionCount.orElse(null))
                     .encodePrettily()
-                : "Topic '%s' %s, with %s."
-                    .formatted(
-                        name,
-                        created ? "is created" : "exists already",
-                        Counts.of(number, "partition")));
+                : "Topic '%s' %s%s."
+                    .formatted(name, created ? "is created" : "exists already", size));
   }
 }

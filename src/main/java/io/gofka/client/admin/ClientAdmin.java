@@ -196,6 +196,14 @@ public final class ClientAdmin implements Admin {
     return loop.uni(() -> creation.ensure(wanted));
   }
 
+  /**
+   * Needs no Describe on the topic, and doesn't wait for leaders. Returns false if the topic exists
+   * already.
+   */
+  public Uni<Boolean> createTopic(NewTopic topic) {
+    return loop.uni(() -> creation.create(TopicToCreate.of(topic)));
+  }
+
   @Override
   public Uni<Void> ensurePartitions(String topic, int partitions) {
     return loop.uni(() -> creation.ensurePartitions(topic, partitions));

@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -33,7 +34,7 @@ final class TopicCreation {
   private static final Logger LOG = Loggers.of(TopicCreation.class);
 
   /** Since this version, brokers know what their default is. */
-  private static final int WITH_DEFAULT_REPLICAS = 4;
+  private static final int WITH_DEFAULTS = 4;
 
   private static final short DEFAULT = -1;
 
@@ -61,26 +62,34 @@ final class TopicCreation {
             layout ->
                 layout.isPresent()
                     ? Future.succeededFuture(true)
-                    : create(wanted).map(created -> !created))
+                    : create(wanted, THERE_NOW).map(created -> !created))
         .compose(
             wasThere -> new TopicAgreement(calls).onUse(wanted.name(), 1).map(usable -> wasThere))
         .compose(wasThere -> wasThere ? logDifferences(wanted) : Future.succeededFuture());
   }
 
-  /** Whether it is certain that the topic is new. */
-  private Future<Boolean> create(TopicToCreate wanted) {
-    short replicas = (short) wanted.replicas().orElse(DEFAULT);
-    return create(wanted, replicas)
+  /** Creates a topic without describing it. Returns false if the topic exists already. */
+  Future<Boolean> create(TopicToCreate wanted) {
+    return create(wanted, Set.of(ErrorCode.TOPIC_ALREADY_EXISTS));
+  }
+
+  /** Returns true for a new topic, and false after a tolerated error. */
+  private Future<Boolean> create(TopicToCreate wanted, Set<ErrorCode> tolerated) {
+    return send(wanted, tolerated)
         .recover(
             cause ->
                 cause instanceof ClientException failure
                         && failure.kind() == Kind.UNSUPPORTED
-                        && replicas == DEFAULT
-                    ? defaultReplicas().compose(known -> create(wanted, known))
+                        && needsDefaults(wanted)
+                    ? withBrokerDefaults(wanted).compose(complete -> send(complete, tolerated))
                     : Future.failedFuture(cause));
   }
 
-  private Future<Boolean> create(TopicToCreate wanted, short replicas) {
+  private static boolean needsDefaults(TopicToCreate wanted) {
+    return wanted.partitions().isEmpty() || wanted.replicas().isEmpty();
+  }
+
+  private Future<Boolean> send(TopicToCreate wanted, Set<ErrorCode> tolerated) {
     return calls.repeat(
         ApiKey.CREATE_TOPICS,
         () ->
@@ -89,13 +98,13 @@ final class TopicCreation {
                 .askController(
                     new Call<>(
                         ApiKey.CREATE_TOPICS,
-                        version -> request(wanted, replicas, version),
+                        version -> request(wanted, version),
                         CreateTopicsResponse.class,
                         calls.timeoutMs()))
                 .map(
                     response -> {
                       var answer = AdminCalls.single(response.topics());
-                      if (THERE_NOW.contains(ErrorCode.of(answer.errorCode()))) {
+                      if (tolerated.contains(ErrorCode.of(answer.errorCode()))) {
                         return false;
                       }
                       AdminCalls.check(
@@ -106,15 +115,16 @@ final class TopicCreation {
                     }));
   }
 
-  private CreateTopicsRequest request(TopicToCreate wanted, short replicas, int version) {
-    if (replicas == DEFAULT && version < WITH_DEFAULT_REPLICAS) {
-      throw new ClientException(Kind.UNSUPPORTED, "the number of replicas must be given");
+  private CreateTopicsRequest request(TopicToCreate wanted, int version) {
+    if (needsDefaults(wanted) && version < WITH_DEFAULTS) {
+      throw new ClientException(
+          Kind.UNSUPPORTED, "the numbers of partitions and replicas must be given");
     }
     CreatableTopic topic =
         new CreatableTopic()
             .name(wanted.name())
-            .numPartitions(wanted.partitions())
-            .replicationFactor(replicas);
+            .numPartitions(wanted.partitions().orElse(DEFAULT))
+            .replicationFactor((short) wanted.replicas().orElse(DEFAULT));
     wanted
         .settings()
         .forEach(
@@ -123,8 +133,8 @@ final class TopicCreation {
     return new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(calls.timeoutMs());
   }
 
-  /** Several are asked, because one may have just gone. */
-  private Future<Short> defaultReplicas() {
+  /** Asks several brokers, because a broker may just have stopped. */
+  private Future<TopicToCreate> withBrokerDefaults(TopicToCreate wanted) {
     return calls
         .brokers()
         .compose(
@@ -134,18 +144,25 @@ final class TopicCreation {
                         .limit(MAX_ASKED)
                         .map(broker -> settings.describe(ConfigResource.broker(broker.nodeId())))
                         .toList()))
-        .map(TopicCreation::defaultReplicas);
+        .map(
+            answers ->
+                new TopicToCreate(
+                    wanted.name(),
+                    wanted.partitions().orElse(number(answers, "num.partitions")),
+                    OptionalInt.of(
+                        wanted.replicas().orElse(number(answers, "default.replication.factor"))),
+                    wanted.settings()));
   }
 
-  private static short defaultReplicas(CompositeFuture answers) {
+  private static int number(CompositeFuture answers, String setting) {
     return IntStream.range(0, answers.size())
         .filter(answers::succeeded)
         .mapToObj(answers::<Map<String, Setting>>resultAt)
         .findFirst()
-        .flatMap(all -> Optional.ofNullable(all.get("default.replication.factor")))
+        .flatMap(all -> Optional.ofNullable(all.get(setting)))
         .flatMap(Setting::value)
-        .map(Short::valueOf)
-        .orElse((short) 1);
+        .map(Integer::valueOf)
+        .orElse(1);
   }
 
   private Future<Void> logDifferences(TopicToCreate wanted) {

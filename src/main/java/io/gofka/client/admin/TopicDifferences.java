@@ -20,8 +20,8 @@ final class TopicDifferences {
       TopicToCreate wanted, TopicLayout actual, Map<String, Setting> settings) {
     List<String> differences = new ArrayList<>();
     int partitions = actual.partitions().size();
-    if (partitions != wanted.partitions()) {
-      differences.add(partitions + " partitions, not " + wanted.partitions());
+    if (partitions != wanted.partitions().orElse(partitions)) {
+      differences.add(partitions + " partitions, not " + wanted.partitions().getAsInt());
     }
     int replicas = actual.partitions().get(0).replicas().size();
     wanted.replicas().stream()

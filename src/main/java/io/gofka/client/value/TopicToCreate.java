@@ -10,21 +10,33 @@ import java.util.TreeMap;
 /**
  * A {@link NewTopic}.
  *
+ * @param partitions empty for the broker's default
  * @param replicas empty for the broker's default
  * @param settings by their Kafka names
  */
 public record TopicToCreate(
-    String name, int partitions, OptionalInt replicas, Map<String, String> settings)
+    String name, OptionalInt partitions, OptionalInt replicas, Map<String, String> settings)
     implements NewTopic {
   private static final Duration LONGEST_RETENTION = Duration.ofMillis(Long.MAX_VALUE);
   private static final long FOREVER_MS = -1;
 
   public TopicToCreate {
     TopicNames.check(name);
-    if (partitions < 1) {
-      throw new IllegalArgumentException(name + " needs a partition at least, not " + partitions);
+    if (partitions.orElse(1) < 1) {
+      throw new IllegalArgumentException(
+          name + " needs a partition at least, not " + partitions.getAsInt());
     }
     settings = Map.copyOf(settings);
+  }
+
+  public TopicToCreate(
+      String name, int partitions, OptionalInt replicas, Map<String, String> settings) {
+    this(name, OptionalInt.of(partitions), replicas, settings);
+  }
+
+  /** A topic with the broker's default number of partitions. */
+  public static TopicToCreate withDefaults(String name) {
+    return new TopicToCreate(name, OptionalInt.empty(), OptionalInt.empty(), Map.of());
   }
 
   /** What the rest of the client needs to know of a topic that it is given. */

@@ -1,7 +1,6 @@
 package io.gofka.client.admin;
 
 import io.gofka.client.GofkaException;
-import io.gofka.client.connection.Attempts;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
@@ -10,8 +9,6 @@ import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.Remedy;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ApiException;
-import io.gofka.common.Backoff;
-import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
@@ -22,7 +19,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -34,8 +30,8 @@ final class AdminCalls {
   /** Time for all attempts, in time-outs of one request: one node that hangs may cost the first. */
   private static final int MAX_TIMEOUTS = 2;
 
-  private static final long RETRY_MS = 20;
-  private static final long MAX_RETRY_MS = 1_000;
+  private static final int RETRY_MS = 20;
+  private static final int MAX_RETRY_MS = 1_000;
 
   /** How long the other brokers may take once one has answered. */
   private static final long MAX_STRAGGLE_MS = 3_000;
@@ -102,28 +98,11 @@ final class AdminCalls {
    * another attempt wouldn't cure.
    */
   <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt) {
-    return repeat(
-        api,
+    return cluster.repeat(
         attempt,
-        Clock.SYSTEM.nowMs() + (long) MAX_TIMEOUTS * timeoutMs(),
-        new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current()),
-        new Attempts());
-  }
-
-  private <R> Future<R> repeat(
-      ApiKey api, Supplier<Future<R>> attempt, long deadlineMs, Backoff pauses, Attempts attempts) {
-    return attempt
-        .get()
-        .recover(
-            cause -> {
-              Throwable last = attempts.onFailure(cause);
-              long pauseMs = pauses.nextMs();
-              return isTemporary(api, cause) && Clock.SYSTEM.nowMs() + pauseMs < deadlineMs
-                  ? cluster
-                      .pause(pauseMs)
-                      .compose(over -> repeat(api, attempt, deadlineMs, pauses, attempts))
-                  : Future.failedFuture(last);
-            });
+        cause -> isTemporary(api, cause),
+        (long) MAX_TIMEOUTS * timeoutMs(),
+        cluster.retryPauses(RETRY_MS, MAX_RETRY_MS));
   }
 
   private static boolean isTemporary(ApiKey api, Throwable cause) {

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * @param maxWaiting maximum number of requests of one connection that wait to be sent
  * @param maxResponseBytes maximum size of a response
  * @param reconnects {@code reconnect.backoff.ms} and {@code reconnect.backoff.max.ms}
- * @param retries {@code retry.backoff.ms} and {@code retry.backoff.max.ms}
+ * @param backoff {@code retry.backoff.ms} and {@code retry.backoff.max.ms}
  * @param metadataMaxAgeMs {@code metadata.max.age.ms}: the leaders of partitions are asked for
  *     again after this time, even if nothing has failed
  * @param rebootstrapMs {@code metadata.recovery.rebootstrap.trigger.ms}: after this time without an
@@ -30,7 +30,7 @@ public record ClientSettings(
     int maxWaiting,
     int maxResponseBytes,
     Pauses reconnects,
-    Pauses retries,
+    RetryBackoff backoff,
     int metadataMaxAgeMs,
     int rebootstrapMs,
     int maxIdleMs,
@@ -84,11 +84,17 @@ public record ClientSettings(
         maxWaiting,
         maxResponseBytes,
         new Pauses(50, 1_000),
-        new Pauses(100, 1_000),
+        RetryBackoff.UNSET,
         300_000,
         300_000,
         540_000,
         ClientSecurity.NONE);
+  }
+
+  /** The pauses between the attempts of a lookup, such as a request for metadata. */
+  public Pauses retries() {
+    Pauses defaults = RetryBackoff.KAFKA_DEFAULTS;
+    return backoff.or(defaults.shortestMs(), defaults.longestMs());
   }
 
   public static ClientSettings defaults() {

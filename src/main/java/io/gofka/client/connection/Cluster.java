@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -170,13 +171,29 @@ public final class Cluster {
   public <R> Future<R> repeat(Supplier<Future<R>> attempt) {
     return repeat(
         attempt,
-        Clock.SYSTEM.nowMs() + settings.requestTimeoutMs(),
-        settings.retries().begin(random),
-        new Attempts());
+        cause -> cause instanceof ClientException failure && failure.kind().isTemporary(),
+        settings.requestTimeoutMs(),
+        settings.retries().begin(random));
   }
 
-  private <R> Future<R> repeat(
-      Supplier<Future<R>> attempt, long deadlineMs, Backoff pauses, Attempts attempts) {
+  /**
+   * Repeats an attempt after each temporary failure, until the time is up or the client is closed.
+   */
+  public <R> Future<R> repeat(
+      Supplier<Future<R>> attempt,
+      Predicate<Throwable> isTemporary,
+      long timeoutMs,
+      Backoff pauses) {
+    return repeatUntil(
+        attempt, isTemporary, Clock.SYSTEM.nowMs() + timeoutMs, pauses, new Attempts());
+  }
+
+  private <R> Future<R> repeatUntil(
+      Supplier<Future<R>> attempt,
+      Predicate<Throwable> isTemporary,
+      long deadlineMs,
+      Backoff pauses,
+      Attempts attempts) {
     return attempt
         .get()
         .recover(
@@ -184,12 +201,20 @@ public final class Cluster {
               Throwable last = attempts.onFailure(cause);
               long pauseMs = pauses.nextMs();
               return !isClosed
-                      && cause instanceof ClientException failure
-                      && failure.kind().isTemporary()
+                      && isTemporary.test(cause)
                       && Clock.SYSTEM.nowMs() + pauseMs < deadlineMs
-                  ? pause(pauseMs).compose(over -> repeat(attempt, deadlineMs, pauses, attempts))
+                  ? pause(pauseMs)
+                      .compose(
+                          over -> repeatUntil(attempt, isTemporary, deadlineMs, pauses, attempts))
                   : Future.failedFuture(last);
             });
+  }
+
+  /**
+   * The pauses for the attempts of one request: as the user has set them, or else these defaults.
+   */
+  public Backoff retryPauses(int defaultFirstMs, int defaultMaxMs) {
+    return settings.backoff().or(defaultFirstMs, defaultMaxMs).begin(random);
   }
 
   /** Completes after a time. */

@@ -3,6 +3,7 @@ package io.gofka.client.consume;
 import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.consume.order.RecordSource;
 import io.gofka.client.fetch.FetchListener;
 import io.gofka.client.fetch.FetchedLog;
@@ -27,6 +28,8 @@ interface ClusterAccess {
 
   /** Fails when there is no such topic. */
   Future<?> topic(String name);
+
+  RetryBackoff backoff();
 
   /** From any thread. */
   boolean isReached();

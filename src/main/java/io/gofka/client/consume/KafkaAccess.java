@@ -4,6 +4,7 @@ import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.fetch.FetchListener;
 import io.gofka.client.fetch.FetchedLog;
 import io.gofka.client.fetch.Fetcher;
@@ -52,6 +53,11 @@ final class KafkaAccess implements ClusterAccess {
                                 + name
                                 + " for dead letters; create it before the consumer starts")
                         : cause));
+  }
+
+  @Override
+  public RetryBackoff backoff() {
+    return cluster.settings().backoff();
   }
 
   @Override

@@ -86,7 +86,7 @@ final class QueueShell implements Shell, QueueClient.Listener {
     this.cluster = cluster;
     this.events = events;
     this.handlersMs = handlersMs;
-    this.core = new QueueCore(rules, plan.policy(), new Random());
+    this.core = new QueueCore(rules, plan.policy(), cluster.backoff(), new Random());
     this.client = cluster.queue(this);
     this.waits = new Waits(loop);
     this.reports = new Relay<>(loop.own(), all -> then(() -> all.forEach(Runnable::run)));

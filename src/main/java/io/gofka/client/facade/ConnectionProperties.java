@@ -6,7 +6,9 @@ import static io.gofka.client.facade.Property.text;
 
 import io.gofka.client.connection.ClientSettings;
 import io.gofka.client.connection.ClientSettings.Pauses;
+import io.gofka.client.connection.RetryBackoff;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** The properties behind {@link ClientSettings}. */
 final class ConnectionProperties {
@@ -47,14 +49,14 @@ final class ConnectionProperties {
           "retry.backoff.ms",
           0,
           DEFAULTS.retries().shortestMs(),
-          "Pause before a failed lookup, such as a request for metadata, is repeated; twice as long each"
-              + " time. It doesn't apply to sends, fetches, commits, transactions and most admin calls.");
+          "Pause before a failed request is repeated; for most requests, twice as long each time."
+              + " Unless it is set, fetches, groups, transactions and admin calls begin with 10 to 50 ms.");
   private static final Property<Integer> LONGEST_RETRY_PAUSE =
       duration(
           "retry.backoff.max.ms",
           0,
           DEFAULTS.retries().longestMs(),
-          "The longest pause between the attempts of such a lookup.");
+          "The longest pause between the attempts of a request.");
   private static final Property<Integer> RECONNECT_PAUSE =
       duration(
           "reconnect.backoff.ms",
@@ -113,11 +115,17 @@ final class ConnectionProperties {
         (int)
             Math.max(DEFAULTS.maxResponseBytes(), Math.min(2L * fetchMaxBytes, Integer.MAX_VALUE)),
         pauses(given.read(RECONNECT_PAUSE), given.read(LONGEST_RECONNECT_PAUSE)),
-        pauses(given.read(RETRY_PAUSE), given.read(LONGEST_RETRY_PAUSE)),
+        new RetryBackoff(ifSet(given, RETRY_PAUSE), ifSet(given, LONGEST_RETRY_PAUSE)),
         given.read(METADATA_MAX_AGE),
         given.read(REBOOTSTRAP),
         given.read(MAX_IDLE),
         SecurityProperties.read(given));
+  }
+
+  private static OptionalInt ifSet(GivenProperties given, Property<Integer> property) {
+    return given.values().containsKey(property.name())
+        ? OptionalInt.of(given.read(property))
+        : OptionalInt.empty();
   }
 
   /** As in Kafka, the longest pause wins when the first one is longer. */

@@ -1,6 +1,7 @@
 package io.gofka.client.fetch;
 
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.fetch.FetchSession.Wanted;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.ErrorCode;
@@ -78,6 +79,7 @@ final class FetchPlan {
   record Outcome(PartitionFetch fetch, FetchEvent event) {}
 
   private final FetchSettings settings;
+  private final RetryBackoff backoff;
   private final Map<TopicPartition, PartitionFetch> partitions = new HashMap<>();
   private final Set<PartitionFetch> wanted = new LinkedHashSet<>();
   private final Set<PartitionFetch> awaited = new HashSet<>();
@@ -88,8 +90,9 @@ final class FetchPlan {
   private long bufferedBytes;
   private long lastTurn;
 
-  FetchPlan(FetchSettings settings) {
+  FetchPlan(FetchSettings settings, RetryBackoff backoff) {
     this.settings = settings;
+    this.backoff = backoff;
     this.answerBytes = new AnswerBytes(settings.maxBytes());
   }
 
@@ -104,7 +107,7 @@ final class FetchPlan {
   void seek(TopicPartition partition, long offset, FetchedLog log) {
     remove(partition);
     // A new object: an answer to what was asked before belongs to the old one.
-    PartitionFetch fetch = new PartitionFetch(partition, offset, log, settings);
+    PartitionFetch fetch = new PartitionFetch(partition, offset, log, settings, backoff);
     partitions.put(partition, fetch);
     wanted.add(fetch);
   }

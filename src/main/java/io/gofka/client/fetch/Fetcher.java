@@ -54,7 +54,7 @@ public final class Fetcher {
     this.cluster = cluster;
     this.settings = settings;
     this.listener = listener;
-    this.plan = new FetchPlan(settings);
+    this.plan = new FetchPlan(settings, cluster.settings().backoff());
     this.messages = new FetchMessages(settings);
     this.connections = cluster.connections();
     this.secondConnections = cluster.connections();

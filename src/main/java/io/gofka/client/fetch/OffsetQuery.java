@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * One question about many partitions, sent to their leaders. Partitions whose leader has moved or
@@ -51,8 +50,8 @@ final class OffsetQuery {
 
   private static final int FIRST_VERSION_WITH_EARLIEST_LOCAL = 8;
   private static final int CONSUMER = -1;
-  private static final long RETRY_MS = 50;
-  private static final long MAX_RETRY_MS = 1_000;
+  private static final int RETRY_MS = 50;
+  private static final int MAX_RETRY_MS = 1_000;
 
   /** How long a leader is to wait for a bucket, if its partitions may be left out. */
   private static final int UNREADABLE_AFTER_MS = 5_000;
@@ -65,7 +64,7 @@ final class OffsetQuery {
   private final long timestamp;
   private final boolean readCommitted;
   private final long deadlineMs;
-  private final Backoff pauses = new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current());
+  private final Backoff pauses;
   private final Set<TopicPartition> open;
   private final Map<TopicPartition, Long> found = new HashMap<>();
   private final Map<TopicPartition, Long> timestampsMs = new HashMap<>();
@@ -84,6 +83,7 @@ final class OffsetQuery {
       long timestamp,
       boolean readCommitted) {
     this.cluster = cluster;
+    this.pauses = cluster.retryPauses(RETRY_MS, MAX_RETRY_MS);
     this.connections = connections;
     this.open = new HashSet<>(partitions);
     this.timestamp = timestamp;

@@ -1,6 +1,7 @@
 package io.gofka.client.fetch;
 
 import io.gofka.client.connection.Remedy;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
@@ -45,8 +46,8 @@ final class PartitionFetch {
   private static final int NO_NODE = -1;
   private static final long UNKNOWN = -1;
   private static final long NEVER = Long.MIN_VALUE;
-  private static final long RETRY_MS = 20;
-  private static final long MAX_RETRY_MS = 1_000;
+  private static final int RETRY_MS = 20;
+  private static final int MAX_RETRY_MS = 1_000;
 
   /** How long to read from a follower before the leader is asked again which node is best. */
   private static final long FOLLOWER_LEASE_MS = 5 * 60 * 1_000;
@@ -63,7 +64,7 @@ final class PartitionFetch {
   private final FetchSettings settings;
   private final PartitionBuffer buffer;
   private final FetchedLog log;
-  private final Backoff pauses = Backoff.withoutJitter(RETRY_MS, MAX_RETRY_MS);
+  private final Backoff pauses;
   private long offset;
   private int fetchedEpoch;
   private boolean hasFetched;
@@ -83,13 +84,20 @@ final class PartitionFetch {
   /**
    * @param log what is known of the records before the offset; learns of those that are fetched
    */
-  PartitionFetch(TopicPartition partition, long offset, FetchedLog log, FetchSettings settings) {
+  PartitionFetch(
+      TopicPartition partition,
+      long offset,
+      FetchedLog log,
+      FetchSettings settings,
+      RetryBackoff backoff) {
     this.partition = partition;
     this.offset = offset;
     this.log = log;
     this.fetchedEpoch = log.epochBefore(offset);
     this.buffer = new PartitionBuffer(offset);
     this.settings = settings;
+    var limits = backoff.or(RETRY_MS, MAX_RETRY_MS);
+    this.pauses = Backoff.withoutJitter(limits.shortestMs(), limits.longestMs());
     this.askBytes = Math.min(FIRST_BYTES, settings.maxPartitionBytes());
   }
 

@@ -1,6 +1,7 @@
 package io.gofka.client.group;
 
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.Cluster;
 import io.gofka.client.group.MemberEffect.Identity;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -30,7 +30,7 @@ final class Commits {
   private final BiConsumer<Identity, ErrorCode> onRefused;
   private final CommitQueue<StartingPoint> queue = new CommitQueue<>();
   private final Map<Long, Promise<Void>> promises = new HashMap<>();
-  private final Backoff pauses = new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current());
+  private final Backoff pauses;
   private boolean pausing;
 
   /**
@@ -39,12 +39,13 @@ final class Commits {
    * @param onRefused told why the coordinator refuses the whole member
    */
   Commits(
-      ClientLoop loop,
+      Cluster cluster,
       GroupOffsets offsets,
       Supplier<Optional<Identity>> committer,
       Supplier<String> metadata,
       BiConsumer<Identity, ErrorCode> onRefused) {
-    this.loop = loop;
+    this.loop = cluster.loop();
+    this.pauses = cluster.retryPauses(RETRY_MS, MAX_RETRY_MS);
     this.offsets = offsets;
     this.committer = committer;
     this.metadata = metadata;

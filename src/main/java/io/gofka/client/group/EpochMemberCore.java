@@ -1,6 +1,7 @@
 package io.gofka.client.group;
 
 import io.gofka.client.connection.Remedy;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.group.MemberEffect.EpochHeartbeat;
 import io.gofka.client.group.MemberEffect.Fail;
 import io.gofka.client.group.MemberEffect.ForgetCoordinator;
@@ -87,11 +88,12 @@ final class EpochMemberCore implements ProtocolCore {
       Ownership ownership,
       GroupSettings settings,
       Refusals refusals,
+      RetryBackoff backoff,
       RandomGenerator random) {
     this.memberId = memberId;
     this.ownership = ownership;
     this.refusals = refusals;
-    this.turns = new Turns(settings.heartbeatIntervalMs(), random);
+    this.turns = new Turns(settings.heartbeatIntervalMs(), backoff, random);
   }
 
   // ---- questions

@@ -125,7 +125,7 @@ public final class GroupMember {
     offsets = new GroupOffsets(cluster, coordinator, membership, topicIds);
     commits =
         new Commits(
-            cluster.loop(),
+            cluster,
             offsets,
             () -> core.committer(),
             this::metadata,
@@ -157,7 +157,13 @@ public final class GroupMember {
   private void newCore() {
     Refusals refusals = new Refusals(membership, settings);
     if (choice.isClassic()) {
-      classicCore = new MemberCore(ownership, settings, refusals, ThreadLocalRandom.current());
+      classicCore =
+          new MemberCore(
+              ownership,
+              settings,
+              refusals,
+              cluster.settings().backoff(),
+              ThreadLocalRandom.current());
       calls = new CoordinatorCalls(coordinator, requests, classicCore, settings);
       core = classicCore;
     } else {
@@ -167,6 +173,7 @@ public final class GroupMember {
               ownership,
               settings,
               refusals,
+              cluster.settings().backoff(),
               ThreadLocalRandom.current());
       core = epochCore;
     }
@@ -191,7 +198,7 @@ public final class GroupMember {
         .onFailure(
             cause -> {
               if (MemberRequests.isTemporary(cause)) {
-                cluster.pause(RETRY_MS).onSuccess(over -> join());
+                retryPause().onSuccess(over -> join());
               } else {
                 onFailure(cause);
               }
@@ -217,7 +224,7 @@ public final class GroupMember {
         .recover(
             cause ->
                 MemberRequests.isCuredByWaiting(cause)
-                    ? cluster.pause(RETRY_MS).compose(over -> beginBeforeJoining())
+                    ? retryPause().compose(over -> beginBeforeJoining())
                     : Future.succeededFuture());
   }
 
@@ -507,7 +514,7 @@ public final class GroupMember {
                     membership.group(),
                     Names.some(begin.topics()),
                     cause.getMessage());
-                cluster.pause(RETRY_MS).onSuccess(over -> begin(begin, true));
+                retryPause().onSuccess(over -> begin(begin, true));
               }
             });
   }
@@ -563,5 +570,9 @@ public final class GroupMember {
 
   private static long nowMs() {
     return Clock.SYSTEM.nowMs();
+  }
+
+  private Future<Void> retryPause() {
+    return cluster.pause(cluster.settings().backoff().constantMs(RETRY_MS));
   }
 }

@@ -1,6 +1,7 @@
 package io.gofka.client.group;
 
 import io.gofka.client.connection.Remedy;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.group.ConsumerProtocol.Assignment;
 import io.gofka.client.group.ConsumerProtocol.Mark;
 import io.gofka.client.group.MemberEffect.Begin;
@@ -101,15 +102,19 @@ final class MemberCore implements ProtocolCore {
   private Optional<String> newReason = Optional.empty();
 
   MemberCore(GroupSettings settings, Refusals refusals, RandomGenerator random) {
-    this(new Ownership(), settings, refusals, random);
+    this(new Ownership(), settings, refusals, RetryBackoff.UNSET, random);
   }
 
   MemberCore(
-      Ownership ownership, GroupSettings settings, Refusals refusals, RandomGenerator random) {
+      Ownership ownership,
+      GroupSettings settings,
+      Refusals refusals,
+      RetryBackoff backoff,
+      RandomGenerator random) {
     this.ownership = ownership;
     this.settings = settings;
     this.refusals = refusals;
-    this.turns = new Turns(settings.heartbeatIntervalMs(), random);
+    this.turns = new Turns(settings.heartbeatIntervalMs(), backoff, random);
   }
 
   // ---- questions

@@ -2,8 +2,6 @@ package io.gofka.client.group;
 
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.value.Place;
-import io.gofka.common.Backoff;
-import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.util.Collection;
@@ -11,7 +9,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -61,9 +58,12 @@ public final class StableOffsets {
   private <T> Future<Map<TopicPartition, T>> read(
       Supplier<Future<Map<TopicPartition, GroupOffsets.Committed>>> request,
       BiFunction<Long, String, T> reader) {
-    long deadlineMs = Clock.SYSTEM.nowMs() + cluster.settings().requestTimeoutMs();
-    return ask(
-            request, deadlineMs, new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current()))
+    return cluster
+        .repeat(
+            () -> ask(request),
+            MemberRequests::isTemporary,
+            cluster.settings().requestTimeoutMs(),
+            cluster.retryPauses(RETRY_MS, MAX_RETRY_MS))
         .map(
             found -> {
               Map<TopicPartition, T> read = new HashMap<>();
@@ -74,18 +74,10 @@ public final class StableOffsets {
             });
   }
 
-  private <T> Future<T> ask(Supplier<Future<T>> request, long deadlineMs, Backoff pauses) {
+  private <T> Future<T> ask(Supplier<Future<T>> request) {
     return coordinator.isClosed()
         ? Future.failedFuture(new IllegalStateException("the reader of offsets is closed"))
-        : request
-            .get()
-            .recover(
-                cause ->
-                    MemberRequests.isTemporary(cause) && Clock.SYSTEM.nowMs() < deadlineMs
-                        ? cluster
-                            .pause(pauses.nextMs())
-                            .compose(over -> ask(request, deadlineMs, pauses))
-                        : Future.failedFuture(cause));
+        : request.get();
   }
 
   public Future<Void> close() {

@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -54,7 +53,7 @@ final class StartingPoints {
   }
 
   void find(Start start) {
-    find(start, new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current()));
+    find(start, cluster.retryPauses(RETRY_MS, MAX_RETRY_MS));
   }
 
   private void find(Start start, Backoff pauses) {

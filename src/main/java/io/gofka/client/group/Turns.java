@@ -1,5 +1,6 @@
 package io.gofka.client.group;
 
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.common.Backoff;
 import java.util.random.RandomGenerator;
 
@@ -26,9 +27,9 @@ final class Turns {
   /** Grows with each request and whenever earlier ones don't matter any more. */
   private int turn;
 
-  Turns(int heartbeatIntervalMs, RandomGenerator random) {
+  Turns(int heartbeatIntervalMs, RetryBackoff backoff, RandomGenerator random) {
     this.heartbeatIntervalMs = heartbeatIntervalMs;
-    this.pauses = new Backoff(RETRY_MS, MAX_RETRY_MS, random);
+    this.pauses = backoff.or(RETRY_MS, MAX_RETRY_MS).begin(random);
   }
 
   /** A request is sent; its answer has to bring back this number. */

@@ -1,5 +1,6 @@
 package io.gofka.client.queue;
 
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.consume.order.FailureRule;
 import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.HandlerTask.Kind;
@@ -56,6 +57,7 @@ public final class QueueCore {
 
   private final FailureRule rule;
   private final HandlerPolicy.End end;
+  private final RetryBackoff backoff;
   private final RandomGenerator random;
   private final boolean isStream;
   private final int maxHeld;
@@ -72,9 +74,11 @@ public final class QueueCore {
   private boolean isPaused;
   private boolean isDraining;
 
-  public QueueCore(HandlingRules rules, HandlerPolicy policy, RandomGenerator random) {
+  public QueueCore(
+      HandlingRules rules, HandlerPolicy policy, RetryBackoff backoff, RandomGenerator random) {
     this.rule = new FailureRule(policy);
     this.end = policy.end();
+    this.backoff = backoff;
     this.random = random;
     this.isStream = rules.order() == HandlingRules.Order.NONE;
     this.maxHeld = Math.max(MAX_HELD, rules.maxAhead());
@@ -92,7 +96,7 @@ public final class QueueCore {
           .forEach(
               id ->
                   sessions.computeIfAbsent(
-                      id, first -> new ShareSession(id, effects::add, random)));
+                      id, first -> new ShareSession(id, effects::add, backoff, random)));
       sessions.forEach((id, session) -> session.want(partitions.getOrDefault(id, Set.of())));
     }
   }

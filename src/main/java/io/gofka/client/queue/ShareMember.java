@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /**
@@ -45,7 +44,7 @@ final class ShareMember {
   private final CoordinatorLink coordinator;
   private final Consumer<Set<PartitionId>> onAssignment;
   private final Consumer<Throwable> onFailure;
-  private final Backoff retries = new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current());
+  private final Backoff retries;
 
   private Set<String> topics = Set.of();
 
@@ -68,6 +67,7 @@ final class ShareMember {
       Consumer<Set<PartitionId>> onAssignment,
       Consumer<Throwable> onFailure) {
     this.cluster = cluster;
+    this.retries = cluster.retryPauses(RETRY_MS, MAX_RETRY_MS);
     this.group = membership.group();
     this.rack = membership.rack();
     this.memberId = memberId;

@@ -1,6 +1,7 @@
 package io.gofka.client.queue;
 
 import io.gofka.client.connection.Remedy;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.queue.QueueEffect.AckFailed;
 import io.gofka.client.queue.ShareAnswer.Acquired;
 import io.gofka.client.value.StoredRecord;
@@ -63,10 +64,11 @@ final class ShareSession {
   /** No lock has to be renewed or expires before this time. */
   private long checkAtMs = Long.MAX_VALUE;
 
-  ShareSession(int nodeId, Consumer<AckFailed> failures, RandomGenerator random) {
+  ShareSession(
+      int nodeId, Consumer<AckFailed> failures, RetryBackoff backoff, RandomGenerator random) {
     this.nodeId = nodeId;
     this.failures = failures;
-    this.pauses = new Backoff(RETRY_MS, MAX_RETRY_MS, random);
+    this.pauses = backoff.or(RETRY_MS, MAX_RETRY_MS).begin(random);
   }
 
   /** The assigned partitions that this broker leads. */

@@ -1,5 +1,6 @@
 package io.gofka.client.send;
 
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.common.Backoff;
 import io.gofka.common.TopicPartition;
 import java.util.ArrayDeque;
@@ -75,10 +76,11 @@ final class PartitionQueue {
 
   private String lastProblem = "";
 
-  PartitionQueue(TopicQueue topic, TopicPartition partition, RandomGenerator random) {
+  PartitionQueue(
+      TopicQueue topic, TopicPartition partition, RetryBackoff backoff, RandomGenerator random) {
     this.topic = topic;
     this.partition = partition;
-    this.pauses = new Backoff(FIRST_PAUSE_MS, MAX_PAUSE_MS, random);
+    this.pauses = backoff.or(FIRST_PAUSE_MS, MAX_PAUSE_MS).begin(random);
   }
 
   TopicQueue topic() {

@@ -3,6 +3,7 @@ package io.gofka.client.send;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Remedy;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.send.Effect.AddPartitions;
 import io.gofka.client.send.Effect.AskProducerId;
@@ -34,6 +35,7 @@ final class ProducerCore {
   private static final int PRODUCER_ID_PAUSE_MS = 100;
 
   private final SendSettings settings;
+  private final RetryBackoff backoff;
   private final RandomGenerator random;
   private final SendBuffer buffer;
   private final NodeLoad nodes;
@@ -50,8 +52,10 @@ final class ProducerCore {
   /**
    * @param maxInFlight requests to one node
    */
-  ProducerCore(SendSettings settings, int maxInFlight, RandomGenerator random) {
+  ProducerCore(
+      SendSettings settings, int maxInFlight, RetryBackoff backoff, RandomGenerator random) {
     this.settings = settings;
+    this.backoff = backoff;
     this.random = random;
     this.buffer = new SendBuffer(settings.bufferBytes());
     this.nodes = new NodeLoad(Math.min(maxInFlight, PartitionQueue.MAX_IN_FLIGHT));
@@ -69,7 +73,8 @@ final class ProducerCore {
 
   private void place(QueuedRecord record, long nowMs) {
     TopicQueue topic =
-        topics.computeIfAbsent(record.content().topic(), name -> new TopicQueue(name, random));
+        topics.computeIfAbsent(
+            record.content().topic(), name -> new TopicQueue(name, backoff, random));
     if (topic.isKnown(record)) {
       enqueue(topic, record, nowMs);
     } else {
@@ -205,7 +210,7 @@ final class ProducerCore {
   /** The brokers haven't given a producer id. */
   void onNoProducerId(Throwable cause, long nowMs) {
     asksProducerId = false;
-    askAgainMs = nowMs + PRODUCER_ID_PAUSE_MS;
+    askAgainMs = nowMs + backoff.constantMs(PRODUCER_ID_PAUSE_MS);
     if (Failures.isDenied(cause)
         || (cause instanceof ApiException refused && !Remedy.isTemporary(refused.errorCode()))) {
       failAll(unknown -> Failures.toUser(cause));

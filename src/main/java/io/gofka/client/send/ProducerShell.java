@@ -90,7 +90,11 @@ final class ProducerShell {
     this.settings = settings;
     this.connections = cluster.connections();
     this.core =
-        new ProducerCore(settings, cluster.settings().maxInFlight(), new SplittableRandom());
+        new ProducerCore(
+            settings,
+            cluster.settings().maxInFlight(),
+            cluster.settings().backoff(),
+            new SplittableRandom());
     this.writer = new BatchWriter(loop);
     this.questions = new ClusterQuestions(cluster, core, this::work);
     this.outbox =

@@ -1,6 +1,7 @@
 package io.gofka.client.send;
 
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.send.Effect.LookUp;
@@ -27,6 +28,7 @@ final class TopicQueue {
   private static final double RATIO_STEP = 0.005;
 
   private final String name;
+  private final RetryBackoff backoff;
   private final RandomGenerator random;
   private final StickyPartition sticky;
   private final List<PartitionQueue> partitions = new ArrayList<>();
@@ -41,8 +43,9 @@ final class TopicQueue {
   private double ratio = 1;
   private String lastProblem = "";
 
-  TopicQueue(String name, RandomGenerator random) {
+  TopicQueue(String name, RetryBackoff backoff, RandomGenerator random) {
     this.name = name;
+    this.backoff = backoff;
     this.random = random;
     this.sticky = new StickyPartition(random);
   }
@@ -120,7 +123,7 @@ final class TopicQueue {
     for (PartitionLayout known : layout.partitions()) {
       int index = known.partition().partition();
       if (index == partitions.size()) {
-        partitions.add(new PartitionQueue(this, known.partition(), random));
+        partitions.add(new PartitionQueue(this, known.partition(), backoff, random));
       }
       partitions.get(index).onLeader(known.leaderId());
     }
@@ -133,7 +136,7 @@ final class TopicQueue {
   void onNoLayout(String problem, long nowMs) {
     asking = false;
     lastProblem = problem;
-    pausedUntilMs = nowMs + PAUSE_MS;
+    pausedUntilMs = nowMs + backoff.constantMs(PAUSE_MS);
   }
 
   /** Why the brokers have not described it; empty when they have. */

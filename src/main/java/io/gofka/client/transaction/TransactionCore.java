@@ -2,6 +2,7 @@ package io.gofka.client.transaction;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Remedy;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.send.ProducerIdentity;
 import io.gofka.client.send.ProducerIdentity.TransactionVersion;
 import io.gofka.client.transaction.Request.AddOffsets;
@@ -74,6 +75,13 @@ final class TransactionCore {
   private final int waitMs;
   private final TransactionFailures failures;
   private final Backoff pauses;
+
+  /**
+   * Waiting for the previous transaction to end is routine, so {@code retry.backoff.ms} doesn't
+   * apply.
+   */
+  private final Backoff routinePauses;
+
   private final Set<TopicPartition> toAdd = new TreeSet<>();
   private List<TransactionEffect> effects = new ArrayList<>();
 
@@ -100,11 +108,17 @@ final class TransactionCore {
   /**
    * @param waitMs how long a caller waits for the beginning, and for the commit
    */
-  TransactionCore(String id, TransactionSettings settings, int waitMs, RandomGenerator random) {
+  TransactionCore(
+      String id,
+      TransactionSettings settings,
+      int waitMs,
+      RetryBackoff backoff,
+      RandomGenerator random) {
     this.settings = settings;
     this.waitMs = waitMs;
     this.failures = new TransactionFailures(id, settings);
-    this.pauses = new Backoff(FIRST_PAUSE_MS, MAX_PAUSE_MS, random);
+    this.pauses = backoff.or(FIRST_PAUSE_MS, MAX_PAUSE_MS).begin(random);
+    this.routinePauses = new Backoff(FIRST_PAUSE_MS, MAX_PAUSE_MS, random);
   }
 
   // ---- The caller
@@ -227,7 +241,8 @@ final class TransactionCore {
     if (answer.isFenced() && !(request instanceof CommitOffsets)) {
       onFenced();
     } else if (isWorthRepeating(request, answer)) {
-      pausedUntilMs = nowMs + pauses.nextMs();
+      boolean isRoutine = answer.error() == ErrorCode.CONCURRENT_TRANSACTIONS;
+      pausedUntilMs = nowMs + (isRoutine ? routinePauses : pauses).nextMs();
     } else if (request instanceof Init) {
       onInit(answer, nowMs);
     } else if (request instanceof End end) {
@@ -279,6 +294,7 @@ final class TransactionCore {
       discard(failures.refused(answer), nowMs);
     } else if (request instanceof AddPartitions add) {
       pauses.reset();
+      routinePauses.reset();
       toAdd.removeAll(add.partitions());
       effects.add(new Added(add.partitions()));
     } else if (request instanceof AddOffsets) {
@@ -327,6 +343,7 @@ final class TransactionCore {
   private void become(State next) {
     state = next;
     pauses.reset();
+    routinePauses.reset();
     pausedUntilMs = Long.MIN_VALUE;
   }
 

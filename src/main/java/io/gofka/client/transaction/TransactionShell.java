@@ -49,7 +49,9 @@ public final class TransactionShell {
     this.loop = cluster.loop();
     this.id = id;
     this.waitMs = sending.deliveryTimeoutMs();
-    this.core = new TransactionCore(id, settings, waitMs, new SplittableRandom());
+    this.core =
+        new TransactionCore(
+            id, settings, waitMs, cluster.settings().backoff(), new SplittableRandom());
     this.requests = new CoordinatorRequests(cluster, id, settings);
     this.producer = new TransactionalProducer(cluster, sending, this::onNewPartitions);
   }

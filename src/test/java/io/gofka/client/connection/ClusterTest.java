@@ -382,7 +382,7 @@ class ClusterTest {
         defaults.maxWaiting(),
         defaults.maxResponseBytes(),
         defaults.reconnects(),
-        defaults.retries(),
+        defaults.backoff(),
         metadataMaxAgeMs,
         defaults.rebootstrapMs(),
         maxIdleMs,

@@ -3,6 +3,7 @@ package io.gofka.client.consume;
 import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.consume.order.SimulatedLog;
 import io.gofka.client.consume.order.SimulatedSource;
 import io.gofka.client.fetch.FetchListener;
@@ -160,6 +161,11 @@ final class SimulatedCluster implements ClusterAccess {
               sent.add(RecordToSend.of(record).encode(0));
               return new SentRecord("dead", 0, sent.size(), Instant.EPOCH);
             });
+  }
+
+  @Override
+  public RetryBackoff backoff() {
+    return RetryBackoff.UNSET;
   }
 
   @Override

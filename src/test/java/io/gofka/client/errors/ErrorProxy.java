@@ -1,6 +1,7 @@
 package io.gofka.client.errors;
 
 import io.gofka.client.connection.Remedy;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.protocol.ApiKey;
@@ -63,6 +64,8 @@ final class ErrorProxy {
     private Object identity;
     private final Promise<Remedy> remedy = Promise.promise();
     private boolean hasFailed;
+    private long failedAtMs;
+    private final Promise<Long> pauseMs = Promise.promise();
 
     Watch(Case watched) {
       this.watched = watched;
@@ -95,6 +98,11 @@ final class ErrorProxy {
   /** What the client of this case does after the error; never completes if it does nothing. */
   Future<Remedy> watch(Case watched) {
     return watches.computeIfAbsent(watched.toString(), name -> new Watch(watched)).remedy.future();
+  }
+
+  /** The time from the error to the next attempt of this case's client. */
+  Future<Long> pauseMs(Case watched) {
+    return watches.computeIfAbsent(watched.toString(), name -> new Watch(watched)).pauseMs.future();
   }
 
   private void serve(NetSocket client) {
@@ -165,6 +173,7 @@ final class ErrorProxy {
         watch.remedy.tryComplete(remedy(watch, watch.identity));
       }
     } else if (watch.hasFailed) {
+      watch.pauseMs.tryComplete(Clock.SYSTEM.nowMs() - watch.failedAtMs);
       watch.remedy.tryComplete(remedy(watch, identity(key, in, version)));
     } else {
       watch.identity = identity(key, in, version);
@@ -219,6 +228,7 @@ final class ErrorProxy {
       return frame;
     }
     watch.hasFailed = true;
+    watch.failedAtMs = Clock.SYSTEM.nowMs();
     watch.sent.clear();
     ByteBuf out = Unpooled.buffer();
     Wire.frame(UnpooledByteBufAllocator.DEFAULT, header, headerVersion, response, to.version)

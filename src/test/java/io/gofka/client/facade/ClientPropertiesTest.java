@@ -101,6 +101,18 @@ class ClientPropertiesTest {
   }
 
   @Test
+  void requestKeepsItsOwnPausesUnlessTheUserSetsOthers() {
+    assertEquals(new Pauses(10, 250), pauses(Map.of()));
+    assertEquals(new Pauses(100, 1_000), pauses(Map.of("retry.backoff.ms", 100)));
+    assertEquals(new Pauses(1_000, 1_000), pauses(Map.of("retry.backoff.ms", 5_000)));
+    assertEquals(new Pauses(10, 5_000), pauses(Map.of("retry.backoff.max.ms", 5_000)));
+  }
+
+  private Pauses pauses(Map<String, Object> properties) {
+    return read(properties).connections().backoff().or(10, 250);
+  }
+
+  @Test
   void consumersReadOnlyWhatIsCommitted() {
     ClientConfig config = read(Map.of("isolation.level", "read_uncommitted", "fetch.min.bytes", 7));
     assertEquals(true, config.consuming().readCommitted());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.fetch.FetchPlan.Ask;
 import io.gofka.client.fetch.FetchPlan.Leader;
 import io.gofka.client.fetch.FetchPlan.Outcome;
@@ -33,7 +34,7 @@ class FetchPlanTest {
   private final Map<TopicPartition, Integer> epochs = new HashMap<>();
   private UUID topicId = new UUID(0, 1);
   private long nowMs = 1_000;
-  private FetchPlan plan = new FetchPlan(FetchSettings.defaults());
+  private FetchPlan plan = new FetchPlan(FetchSettings.defaults(), RetryBackoff.UNSET);
 
   private static TopicPartition partition(int index) {
     return new TopicPartition("t", index);
@@ -358,7 +359,7 @@ class FetchPlanTest {
   @Test
   void allPartitionsTogetherKeepToTheLimit() {
     FetchSettings small = new FetchSettings(1, 100_000, 500, 64 * 1024, true, "");
-    plan = new FetchPlan(small);
+    plan = new FetchPlan(small, RetryBackoff.UNSET);
     plan.seek(A, 0);
     plan.seek(B, 0);
     Batches log = new Batches(0);

@@ -1,5 +1,6 @@
 package io.gofka.client.group;
 
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.group.ConsumerProtocol.Subscribed;
 import io.gofka.client.group.MemberEffect.EpochHeartbeat;
 import io.gofka.client.group.MemberEffect.Fail;
@@ -85,9 +86,15 @@ final class ClientProcess implements GroupWorld.GroupProcess {
     core =
         world.protocols == GroupWorld.Protocols.CLASSIC
                 || (world.protocols == GroupWorld.Protocols.BOTH && world.random.nextBoolean())
-            ? new MemberCore(ownership, GroupWorld.SETTINGS, refusals, world.random)
+            ? new MemberCore(
+                ownership, GroupWorld.SETTINGS, refusals, RetryBackoff.UNSET, world.random)
             : new EpochMemberCore(
-                "m" + owner, ownership, GroupWorld.SETTINGS, refusals, world.random);
+                "m" + owner,
+                ownership,
+                GroupWorld.SETTINGS,
+                refusals,
+                RetryBackoff.UNSET,
+                world.random);
     commits = new CommitQueue<>();
     perform(core.start(world.nowMs()));
     after(world.random.nextInt(1_000), this::consume);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.group.EpochMemberCore.Answer;
 import io.gofka.client.group.MemberEffect.EpochHeartbeat;
 import io.gofka.client.group.MemberEffect.Fail;
@@ -40,6 +41,7 @@ class EpochMemberCoreTest {
                   new Place.Earliest(),
                   ""),
               SETTINGS),
+          RetryBackoff.UNSET,
           new Random(1));
   private List<MemberEffect> effects = core.start(0);
   private long nowMs;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.consume.order.HandlerTask.Kind;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.consume.order.HandlingRules.Order;
@@ -38,7 +39,11 @@ class QueueCoreTest {
 
   private void start(Order order, int handlers, HandlerPolicy policy) {
     core =
-        new QueueCore(new HandlingRules(order, handlers, Optional.empty()), policy, new Random(1));
+        new QueueCore(
+            new HandlingRules(order, handlers, Optional.empty()),
+            policy,
+            RetryBackoff.UNSET,
+            new Random(1));
     core.onLeaders(Map.of(1, Set.of(JOBS)));
     decide();
   }

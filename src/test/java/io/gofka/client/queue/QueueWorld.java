@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.consume.order.HandlerTask.Kind;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.consume.order.HandlingRules.Lists;
@@ -74,6 +75,7 @@ final class QueueWorld {
         new QueueCore(
             new HandlingRules(Order.KEY, handlers, lists),
             HandlerPolicy.of(FailurePolicy.deadLetter("dead").retries(RETRIES)),
+            RetryBackoff.UNSET,
             random);
     leaders.slots().filter(slot -> !slot.isGap && random.nextInt(15) == 0).forEach(poison::add);
     after(0, () -> core.onLeaders(leaders.byLeader()));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.record.compression.Codec;
 import io.gofka.protocol.record.compression.Compression;
@@ -39,8 +40,10 @@ class BatchWriterTest {
 
   private static ProduceCall call(int bytes, Codec codec) {
     Random random = new Random(1);
-    TopicQueue topic = new TopicQueue("t", random);
-    Batch batch = new Batch(new PartitionQueue(topic, new TopicPartition("t", 0), random), 0);
+    TopicQueue topic = new TopicQueue("t", RetryBackoff.UNSET, random);
+    Batch batch =
+        new Batch(
+            new PartitionQueue(topic, new TopicPartition("t", 0), RetryBackoff.UNSET, random), 0);
     batch.add(new TestRecord(1, "t", 0, bytes));
     batch.number(7, (short) 0, 0);
     return new ProduceCall(List.of(batch), Compression.of(codec), 1_000);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.send.Effect.LookUp;
@@ -31,6 +32,7 @@ abstract class DrivenCore {
           new SendSettings(
               LINGER_MS, BATCH_BYTES, BUFFER_BYTES, 3_000, DELIVERY_MS, Compression.NONE),
           5,
+          RetryBackoff.UNSET,
           new Random(1));
   long nowMs = 1_000;
   int nextId;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.send.Effect.Failed;
@@ -83,7 +84,7 @@ final class SendSimulation {
     partitions = IntStream.range(0, PARTITIONS).mapToObj(i -> new SimulatedPartition(old)).toList();
     SendSettings settings =
         new SendSettings(random.nextInt(10), 2_000, 20_000, 10_000, DELIVERY_MS, Compression.NONE);
-    core = new ProducerCore(settings, 5, random);
+    core = new ProducerCore(settings, 5, RetryBackoff.UNSET, random);
   }
 
   /** Runs to the end, and checks it. */

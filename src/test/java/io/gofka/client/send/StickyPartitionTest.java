@@ -3,6 +3,7 @@ package io.gofka.client.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,8 @@ class StickyPartitionTest {
   private final StickyPartition sticky = new StickyPartition(random);
   private final List<PartitionQueue> partitions =
       IntStream.range(0, 3)
-          .mapToObj(i -> new PartitionQueue(null, new TopicPartition("t", i), random))
+          .mapToObj(
+              i -> new PartitionQueue(null, new TopicPartition("t", i), RetryBackoff.UNSET, random))
           .toList();
 
   /** Sends some records, and returns how many went to each partition. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.send.ProducerIdentity;
 import io.gofka.client.send.ProducerIdentity.TransactionVersion;
 import io.gofka.client.transaction.Request.AddOffsets;
@@ -37,7 +38,8 @@ class TransactionCoreTest {
   private static final Ended COMMITTED = new Ended(Optional.empty());
 
   private final TransactionCore core =
-      new TransactionCore("shop", TransactionSettings.defaults(), WAIT_MS, new Random(1));
+      new TransactionCore(
+          "shop", TransactionSettings.defaults(), WAIT_MS, RetryBackoff.UNSET, new Random(1));
   private long nowMs;
 
   private List<TransactionEffect> after(int ms) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.send.ProducerIdentity;
 import io.gofka.client.send.ProducerIdentity.TransactionVersion;
 import io.gofka.client.transaction.TransactionEffect.Added;
@@ -120,7 +121,8 @@ class TransactionSimulationTest {
 
     private final class Producer {
       final TransactionCore core =
-          new TransactionCore("shop", new TransactionSettings(5_000), 3_000, random);
+          new TransactionCore(
+              "shop", new TransactionSettings(5_000), 3_000, RetryBackoff.UNSET, random);
       ProducerIdentity identity;
       long lastCommitMs;
       private Attempt attempt;

@@ -11,5 +11,20 @@ public enum Compatibility {
   FORWARD_TRANSITIVE,
   /** Both. */
   FULL,
-  FULL_TRANSITIVE
+  FULL_TRANSITIVE;
+
+  /** Whether a new version must read what earlier versions wrote. */
+  public boolean isBackward() {
+    return this != NONE && this != FORWARD && this != FORWARD_TRANSITIVE;
+  }
+
+  /** Whether earlier versions must read what a new version writes. */
+  public boolean isForward() {
+    return this != NONE && this != BACKWARD && this != BACKWARD_TRANSITIVE;
+  }
+
+  /** Whether all earlier versions count, and not only the latest. */
+  public boolean isTransitive() {
+    return this == BACKWARD_TRANSITIVE || this == FORWARD_TRANSITIVE || this == FULL_TRANSITIVE;
+  }
 }

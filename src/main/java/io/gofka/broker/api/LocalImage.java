@@ -39,9 +39,8 @@ public final class LocalImage {
                 bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .map(
             current -> {
-              if (current.metadataOffset() >= image.metadataOffset()) {
-                hold(current);
-              }
+              // A later change may have arrived first.
+              hold(current.metadataOffset() >= image.metadataOffset() ? current : image);
               return null;
             });
   }

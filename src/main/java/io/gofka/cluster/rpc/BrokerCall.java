@@ -28,11 +28,16 @@ record BrokerCall<Q, A, F extends MessageLite, G extends MessageLite>(
   /**
    * The first version of the protocol between nodes that has the call.
    *
-   * @param whyNot the message of the BROKER_NOT_AVAILABLE with which the call fails before that
+   * @param error the error of a call to an older broker
+   * @param whyNot the message of that error
    */
-  record Since(int version, String whyNot) {
+  record Since(int version, ErrorCode error, String whyNot) {
     /** The call is sent on every connection. */
     static final Since UNCHECKED = new Since(Limits.LEAST_VERSION, "");
+
+    Since(int version, String whyNot) {
+      this(version, ErrorCode.BROKER_NOT_AVAILABLE, whyNot);
+    }
   }
 
   /** How long the asking broker waits for the reply. */
@@ -80,7 +85,7 @@ record BrokerCall<Q, A, F extends MessageLite, G extends MessageLite>(
 
   private Future<G> send(NodeConnection to, F request) {
     return to.version() < since.version
-        ? Future.failedFuture(new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, since.whyNot))
+        ? Future.failedFuture(new ApiException(since.error, since.whyNot))
         : to.call(method, request, timeout.ms);
   }
 }

@@ -8,6 +8,7 @@ import io.gofka.cluster.rpc.share.DeadLetterForms;
 import io.gofka.cluster.rpc.share.EndOffsetForms;
 import io.gofka.cluster.rpc.share.ShareStateForms;
 import io.gofka.cluster.rpc.transaction.TransactionForms;
+import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.schema.SchemaAddresses;
 import io.gofka.coordinator.share.ShareAddresses;
@@ -26,7 +27,10 @@ final class BrokerCalls {
           "the broker runs a release that can't be asked about orphaned transactions");
 
   private static final Since SCHEMAS =
-      new Since(Limits.SCHEMAS_VERSION, SchemaAddresses.OLD_RELEASE);
+      new Since(
+          Limits.SCHEMAS_VERSION,
+          ErrorCode.UNSUPPORTED_VERSION,
+          "its leader runs a release without a schema registry");
 
   static final List<BrokerCall<?, ?, ?, ?>> ALL =
       List.of(

@@ -384,7 +384,7 @@ final class Registrations {
     Optional<String> group = policy.groupOf(completed());
     List<Version> inGroup =
         live.stream().filter(each -> policy.groupOf(each.schema()).equals(group)).toList();
-    return level().name().endsWith("TRANSITIVE") ? inGroup : last(inGroup);
+    return level().isTransitive() ? inGroup : last(inGroup);
   }
 
   private static List<Version> last(List<Version> versions) {
@@ -416,10 +416,10 @@ final class Registrations {
       return List.of("It can't be compared with %s: %s".formatted(name, invalid.getMessage()));
     }
     List<String> reasons = new ArrayList<>();
-    if (!level().name().startsWith("FORWARD")) {
+    if (level().isBackward()) {
       parsed().whyItCantRead(old).forEach(why -> reasons.add(inWords(why, "the new schema", name)));
     }
-    if (!level().name().startsWith("BACKWARD")) {
+    if (level().isForward()) {
       old.whyItCantRead(parsed()).forEach(why -> reasons.add(inWords(why, name, "the new schema")));
     }
     return reasons;

@@ -235,15 +235,21 @@ public final class RegistryVerticle extends VerticleBase {
     return call.answer.future().isComplete();
   }
 
+  /** Another attempt can't help while the leader runs a release without a registry. */
+  private static Throwable refusalIfTooOld(Throwable cause) {
+    return cause instanceof ApiException refused
+            && refused.errorCode() == ErrorCode.UNSUPPORTED_VERSION
+        ? Queries.refusal(
+            RegistryException.UNREACHABLE,
+            "The topic _schemas is not available: %s. Upgrade that broker.",
+            cause.getMessage())
+        : cause;
+  }
+
   private void onFailure(Call<?> call, Throwable cause) {
     if (cause instanceof RegistryException) {
       call.answer.tryFail(cause);
-    } else if (SchemaAddresses.OLD_RELEASE.equals(cause.getMessage())) {
-      call.answer.tryFail(
-          Queries.refusal(
-              RegistryException.UNREACHABLE,
-              "The topic _schemas is not available: %s. Upgrade that broker.",
-              cause.getMessage()));
+
     } else if (cause instanceof ApiException refused) {
       trouble = Optional.of(refused.getMessage());
       // A load skips what compaction has removed, so it can't be continued later.
@@ -421,7 +427,7 @@ public final class RegistryVerticle extends VerticleBase {
                         ErrorCode.REQUEST_TIMED_OUT, "its leader or a replica doesn't answer")));
     brokers
         .request(leader, SchemaAddresses.SCHEMAS_EXCHANGE, asked)
-        .onComplete(reply::tryComplete, reply::tryFail);
+        .onComplete(reply::tryComplete, cause -> reply.tryFail(refusalIfTooOld(cause)));
     return reply
         .future()
         .andThen(ended -> vertx.cancelTimer(timer))

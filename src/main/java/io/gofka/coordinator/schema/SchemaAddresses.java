@@ -31,9 +31,6 @@ public final class SchemaAddresses {
    */
   static final Address<Exchange, Integer> SCHEMAS_WRITE = new Address<>("schemas.write");
 
-  /** The message with which a request to an older broker fails. */
-  public static final String OLD_RELEASE = "its leader runs a release without a schema registry";
-
   private SchemaAddresses() {}
 
   /**

@@ -59,6 +59,10 @@ final class OversizedBatches {
     }
   }
 
+  boolean isIdle() {
+    return !isFetching && suspects.isEmpty() && held.isEmpty();
+  }
+
   void maybeFetch(long nowMs) {
     held.removeIf(each -> !each.pending.rules().awaits(each.pending.step()));
     boolean isRetryDue = !held.isEmpty() && nowMs - held.peek().sinceMs >= RETRY_MS;

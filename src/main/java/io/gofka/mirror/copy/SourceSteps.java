@@ -71,6 +71,14 @@ final class SourceSteps {
                       steps.stream().map(SourceSteps::from).toList(), MirrorFetcher.TICK_MS, 1));
     }
 
+    boolean isIdle() {
+      return !isFetching
+          && !isConfirmingGaps
+          && waiting.isEmpty()
+          && waitingGaps.isEmpty()
+          && oversized.isIdle();
+    }
+
     void enqueue(PendingStep pending) {
       (((Fetch) pending.step()).confirmsGap() ? waitingGaps : waiting).add(pending);
     }
@@ -192,6 +200,8 @@ final class SourceSteps {
       throttleBytesPerSecond = mirror.throttleBytesPerSecond();
       throttledUntilMs = Double.NEGATIVE_INFINITY;
     }
+    // A broker that has left the source must not keep its share of the bytes in flight.
+    nodes.entrySet().removeIf(node -> !source.knows(node.getKey()) && node.getValue().isIdle());
     for (Node node : nodes.values()) {
       node.oversized.maybeFetch(Clock.SYSTEM.nowMs());
       maybeConfirmGaps(node);

@@ -35,6 +35,7 @@ class RegistryVerticleTest {
   private final MemoryTopic topic = new MemoryTopic(Integer.MAX_VALUE);
   private Runnable meanwhile = () -> {};
   private boolean hasLostAnswer;
+  private volatile boolean isLeaderOld;
   private Registry registry;
 
   @BeforeEach
@@ -64,6 +65,9 @@ class RegistryVerticleTest {
   }
 
   private Future<Excerpt> answer(Exchange asked) {
+    if (isLeaderOld) {
+      return Future.failedFuture(new ApiException(ErrorCode.UNSUPPORTED_VERSION, "too old"));
+    }
     Excerpt excerpt = topic.answer(asked);
     if (asked.entries().isEmpty() || hasLostAnswer) {
       return Future.succeededFuture(excerpt);
@@ -72,6 +76,13 @@ class RegistryVerticleTest {
     topic.read();
     meanwhile.run();
     return Future.failedFuture(new ApiException(ErrorCode.NETWORK_EXCEPTION, "it is lost"));
+  }
+
+  @Test
+  void leaderOfAnOldReleaseIsNotAskedAgain() {
+    isLeaderOld = true;
+
+    refused(RegistryException.UNREACHABLE, () -> await(registry.versions("a", false)));
   }
 
   @Test

@@ -167,6 +167,31 @@ class SourceStepsTest {
     return new ListOffsetsResponse().topics(List.of(topic));
   }
 
+  @Test
+  void replacedBrokerDoesNotShrinkTheFetches() throws Exception {
+    nodes.start(2);
+    copy();
+    awaitAll();
+    for (int i = 0; i < PARTITIONS; i++) {
+      nodes.lead(new TopicPartition("t", i), 2);
+    }
+    nodes.fence(1);
+    Await.until("broker 1 has got a whole fetch", () -> maxBytesOfWholeFetch(1).isPresent());
+    nodes.stop(1);
+
+    Await.until("broker 2 has got a whole fetch", () -> maxBytesOfWholeFetch(2).isPresent());
+    assertEquals(maxBytesOfWholeFetch(1), maxBytesOfWholeFetch(2));
+  }
+
+  private Optional<Integer> maxBytesOfWholeFetch(int nodeId) {
+    return nodes.received(ApiKey.FETCH).stream()
+        .filter(each -> each.nodeId() == nodeId)
+        .map(each -> (FetchRequest) each.asked().request())
+        .filter(fetch -> fetch.topics().get(0).partitions().size() == PARTITIONS)
+        .map(FetchRequest::maxBytes)
+        .findFirst();
+  }
+
   private void awaitAll() {
     Await.until(() -> "all are copied: " + problems, () -> copied.size() == PARTITIONS);
   }

@@ -3,6 +3,7 @@ package io.gofka.metadata.command;
 import io.gofka.metadata.command.Command.Form;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AddRaftVoterRequest;
 import io.gofka.protocol.message.AddRaftVoterResponse;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
@@ -59,9 +60,9 @@ import io.gofka.protocol.message.UpdateTiersReply;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * All commands of the active controller. If a request fails as a whole, the result is an {@link
@@ -75,29 +76,32 @@ public final class Commands {
   /** First number of the commands that only nodes send; those of clients have their API keys. */
   static final int FIRST_OWN = 1_000;
 
+  /** Filled by the declarations below. */
+  private static final Map<Short, Command<?, ?>> BY_ID = new HashMap<>();
+
   /** Create topics. One result for each name, in the order of the request. */
   public static final Command<CreateTopicsRequest, CreateTopicsResponse> CREATE_TOPICS =
-      Command.ofClients(ApiKey.CREATE_TOPICS, 7);
+      ofClients(ApiKey.CREATE_TOPICS, 7);
 
   /** Delete topics. TOPIC_DELETION_DISABLED when the cluster is configured so. */
   public static final Command<DeleteTopicsRequest, DeleteTopicsResponse> DELETE_TOPICS =
-      Command.ofClients(ApiKey.DELETE_TOPICS, 6);
+      ofClients(ApiKey.DELETE_TOPICS, 6);
 
   /** Add partitions to topics. */
   public static final Command<CreatePartitionsRequest, CreatePartitionsResponse> CREATE_PARTITIONS =
-      Command.ofClients(ApiKey.CREATE_PARTITIONS, 3);
+      ofClients(ApiKey.CREATE_PARTITIONS, 3);
 
   /** Replace all settings of resources, each resource as a whole or not at all. */
   public static final Command<AlterConfigsRequest, AlterConfigsResponse> ALTER_CONFIGS =
-      Command.ofClients(ApiKey.ALTER_CONFIGS, 2);
+      ofClients(ApiKey.ALTER_CONFIGS, 2);
 
   /** Set and remove client quotas (KIP-546). One result for each entity, in the same order. */
   public static final Command<AlterClientQuotasRequest, AlterClientQuotasResponse>
-      ALTER_CLIENT_QUOTAS = Command.ofClients(ApiKey.ALTER_CLIENT_QUOTAS, 1);
+      ALTER_CLIENT_QUOTAS = ofClients(ApiKey.ALTER_CLIENT_QUOTAS, 1);
 
   /** Change single settings of resources (KIP-339), each resource as a whole or not at all. */
   public static final Command<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse>
-      INCREMENTAL_ALTER_CONFIGS = Command.ofClients(ApiKey.INCREMENTAL_ALTER_CONFIGS, 1);
+      INCREMENTAL_ALTER_CONFIGS = ofClients(ApiKey.INCREMENTAL_ALTER_CONFIGS, 1);
 
   /**
    * Move partitions to other replicas, or cancel such moves (KIP-455). Answered when they are
@@ -105,26 +109,26 @@ public final class Commands {
    */
   public static final Command<
           AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse>
-      ALTER_PARTITION_REASSIGNMENTS = Command.ofClients(ApiKey.ALTER_PARTITION_REASSIGNMENTS, 1);
+      ALTER_PARTITION_REASSIGNMENTS = ofClients(ApiKey.ALTER_PARTITION_REASSIGNMENTS, 1);
 
   /**
    * Elect leaders of partitions (KIP-460). For a request without partitions, which means all, the
    * reply only has those whose leader changed or whose election failed.
    */
   public static final Command<ElectLeadersRequest, ElectLeadersResponse> ELECT_LEADERS =
-      Command.ofClients(ApiKey.ELECT_LEADERS, 2);
+      ofClients(ApiKey.ELECT_LEADERS, 2);
 
   /** Create ACLs. One result for each, in the order of the request. */
   public static final Command<CreateAclsRequest, CreateAclsResponse> CREATE_ACLS =
-      Command.ofClients(ApiKey.CREATE_ACLS, 3);
+      ofClients(ApiKey.CREATE_ACLS, 3);
 
   /** Delete the ACLs that filters select. One result for each filter, in the same order. */
   public static final Command<DeleteAclsRequest, DeleteAclsResponse> DELETE_ACLS =
-      Command.ofClients(ApiKey.DELETE_ACLS, 3);
+      ofClients(ApiKey.DELETE_ACLS, 3);
 
   /** Unregister a broker that won't come back. BROKER_ID_NOT_REGISTERED. */
   public static final Command<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_BROKER =
-      Command.ofClients(ApiKey.UNREGISTER_BROKER, 0);
+      ofClients(ApiKey.UNREGISTER_BROKER, 0);
 
   /**
    * Change finalized feature levels (KIP-584, KIP-1022), all or none. The error is that of the
@@ -132,7 +136,7 @@ public final class Commands {
    * FEATURE_UPDATE_FAILED, INVALID_REQUEST.
    */
   public static final Command<UpdateFeaturesRequest, UpdateFeaturesResponse> UPDATE_FEATURES =
-      Command.ofClients(ApiKey.UPDATE_FEATURES, 2);
+      ofClients(ApiKey.UPDATE_FEATURES, 2);
 
   /**
    * Make a controller a voter that so far only follows the metadata log (KIP-853). DUPLICATE_VOTER
@@ -141,7 +145,7 @@ public final class Commands {
    * another change of the voters is in progress.
    */
   public static final Command<AddRaftVoterRequest, AddRaftVoterResponse> ADD_RAFT_VOTER =
-      Command.ofClients(ApiKey.ADD_RAFT_VOTER, 1);
+      ofClients(ApiKey.ADD_RAFT_VOTER, 1);
 
   /**
    * Remove a voter; the controller continues to follow the log (KIP-853). VOTER_NOT_FOUND,
@@ -149,7 +153,7 @@ public final class Commands {
    * change of the voters is in progress.
    */
   public static final Command<RemoveRaftVoterRequest, RemoveRaftVoterResponse> REMOVE_RAFT_VOTER =
-      Command.ofClients(ApiKey.REMOVE_RAFT_VOTER, 0);
+      ofClients(ApiKey.REMOVE_RAFT_VOTER, 0);
 
   /**
    * Describe the state of the quorum (KIP-595), as the active controller knows it; nothing is
@@ -157,21 +161,21 @@ public final class Commands {
    * It has the names of all nodes ({@link io.gofka.protocol.NodeNames}), but not their addresses.
    */
   public static final Command<DescribeQuorumRequest, DescribeQuorumResponse> DESCRIBE_QUORUM =
-      Command.ofClients(ApiKey.DESCRIBE_QUORUM, 2);
+      ofClients(ApiKey.DESCRIBE_QUORUM, 2);
 
   /**
    * Allocate a block of producer ids to a broker. Answered when the allocation is committed.
    * BROKER_ID_NOT_REGISTERED.
    */
   public static final Command<AllocateProducerIdsRequest, AllocateProducerIdsResponse>
-      ALLOCATE_PRODUCER_IDS = Command.ofClients(ApiKey.ALLOCATE_PRODUCER_IDS, 0);
+      ALLOCATE_PRODUCER_IDS = ofClients(ApiKey.ALLOCATE_PRODUCER_IDS, 0);
 
   /**
    * Register a broker at its start. DUPLICATE_BROKER_REGISTRATION, INVALID_REGISTRATION,
    * UNSUPPORTED_VERSION.
    */
   public static final Command<RegisterBroker, RegisterBroker.Registration> REGISTER_BROKER =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN,
           "RegisterBroker",
           RegisterBrokerCommand.HIGHEST_VERSION,
@@ -182,7 +186,7 @@ public final class Commands {
    * Register a controller with its addresses; answered with its numeric id. INVALID_REGISTRATION.
    */
   public static final Command<RegisterController, Integer> REGISTER_CONTROLLER =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 1,
           "RegisterController",
           RegisterControllerCommand.HIGHEST_VERSION,
@@ -202,7 +206,7 @@ public final class Commands {
    * most one of several requests with the same epoch is accepted.
    */
   public static final Command<AlterPartitionCommand, AlterPartitionReply> ALTER_PARTITION =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 2,
           "AlterPartition",
           AlterPartitionCommand.HIGHEST_VERSION,
@@ -219,7 +223,7 @@ public final class Commands {
    * BROKER_ID_NOT_REGISTERED; deleted partitions are ignored.
    */
   public static final Command<ReplicasFailedCommand, Void> REPLICAS_FAILED =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 3,
           "ReplicasFailed",
           ReplicasFailedCommand.HIGHEST_VERSION,
@@ -228,7 +232,7 @@ public final class Commands {
 
   /** Ask whether a node may stop now; nothing is written to the log. */
   public static final Command<AskToStop, AskToStop.Answer> ASK_TO_STOP =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 4,
           "AskToStop",
           AskToStopCommand.HIGHEST_VERSION,
@@ -237,25 +241,25 @@ public final class Commands {
 
   /** Set and delete SCRAM credentials (KIP-554), those of each user together or not at all. */
   public static final Command<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse>
-      ALTER_USER_SCRAM_CREDENTIALS = Command.ofClients(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, 0);
+      ALTER_USER_SCRAM_CREDENTIALS = ofClients(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, 0);
 
   /** Create the users of a configuration file that no file has named before. */
   public static final Command<FirstUsers, Void> FIRST_USERS =
-      Command.ofNodes(FIRST_OWN + 5, "FirstUsers", 0, () -> UserForms.FIRST_USERS, () -> null);
+      ofNodes(FIRST_OWN + 5, "FirstUsers", 0, () -> UserForms.FIRST_USERS, () -> null);
 
   /**
    * Store a new delegation token. POLICY_VIOLATION when there are too many, UNSUPPORTED_VERSION
    * while a node runs a release without them.
    */
   public static final Command<DelegationTokenImage, Void> CREATE_TOKEN =
-      Command.ofNodes(FIRST_OWN + 6, "CreateToken", 0, () -> UserForms.TOKEN, () -> null);
+      ofNodes(FIRST_OWN + 6, "CreateToken", 0, () -> UserForms.TOKEN, () -> null);
 
   /**
    * Renew, shorten or remove a delegation token. DELEGATION_TOKEN_NOT_FOUND,
    * DELEGATION_TOKEN_OWNER_MISMATCH, DELEGATION_TOKEN_EXPIRED.
    */
   public static final Command<TokenExpiryCommand, DelegationTokenImage> SET_TOKEN_EXPIRY =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 7,
           "TokenExpiry",
           0,
@@ -268,7 +272,7 @@ public final class Commands {
    * without mirrors.
    */
   public static final Command<AlterMirrorRequest, AlterMirrorResponse> ALTER_MIRROR =
-      Command.ofClients(ApiKey.ALTER_MIRROR, 0);
+      ofClients(ApiKey.ALTER_MIRROR, 0);
 
   /**
    * Create and change the topics of a mirror, in the order of the schema's fields. Repeating it
@@ -277,7 +281,7 @@ public final class Commands {
    * settings together.
    */
   public static final Command<UpdateMirrorCommand, UpdateMirrorReply> UPDATE_MIRROR =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 8,
           "UpdateMirror",
           0,
@@ -294,7 +298,7 @@ public final class Commands {
    * INVALID_CONFIG for any manifest while the brokers have different buckets.
    */
   public static final Command<UpdateTiersCommand, UpdateTiersReply> UPDATE_TIERS =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 9,
           "UpdateTiers",
           0,
@@ -307,7 +311,7 @@ public final class Commands {
    * INVALID_REQUEST.
    */
   public static final Command<RestoreTopicCommand, Void> RESTORE_TOPIC =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 10, "RestoreTopic", 0, () -> Form.of(RestoreTopicCommand::read), () -> null);
 
   /**
@@ -315,7 +319,7 @@ public final class Commands {
    * node is too old for that, INVALID_CONFIG while the brokers have different buckets.
    */
   public static final Command<BeginRoundCommand, BeginRoundReply> BEGIN_ROUND =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 11,
           "BeginRound",
           0,
@@ -327,7 +331,7 @@ public final class Commands {
    * brokers have different buckets, INVALID_UPDATE_VERSION for a round that began before a claim.
    */
   public static final Command<FinishRoundCommand, FinishRoundReply> FINISH_ROUND =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 12,
           "FinishRound",
           0,
@@ -339,55 +343,35 @@ public final class Commands {
    * that {@code _schemas} is deleted.
    */
   public static final Command<RaiseSchemaIdCommand, Void> RAISE_SCHEMA_ID =
-      Command.ofNodes(
+      ofNodes(
           FIRST_OWN + 13,
           "RaiseSchemaId",
           0,
           () -> Form.of(RaiseSchemaIdCommand::read),
           () -> null);
 
-  private static final Map<Short, Command<?, ?>> BY_ID = new HashMap<>();
+  private Commands() {}
 
-  static {
-    for (Command<?, ?> command :
-        List.of(
-            CREATE_TOPICS,
-            DELETE_TOPICS,
-            CREATE_PARTITIONS,
-            ALTER_CONFIGS,
-            ALTER_CLIENT_QUOTAS,
-            INCREMENTAL_ALTER_CONFIGS,
-            ALTER_PARTITION_REASSIGNMENTS,
-            ELECT_LEADERS,
-            CREATE_ACLS,
-            DELETE_ACLS,
-            UNREGISTER_BROKER,
-            UPDATE_FEATURES,
-            ADD_RAFT_VOTER,
-            REMOVE_RAFT_VOTER,
-            DESCRIBE_QUORUM,
-            ALLOCATE_PRODUCER_IDS,
-            ALTER_USER_SCRAM_CREDENTIALS,
-            FIRST_USERS,
-            CREATE_TOKEN,
-            SET_TOKEN_EXPIRY,
-            REGISTER_BROKER,
-            REGISTER_CONTROLLER,
-            ALTER_PARTITION,
-            REPLICAS_FAILED,
-            ASK_TO_STOP,
-            ALTER_MIRROR,
-            UPDATE_MIRROR,
-            UPDATE_TIERS,
-            RESTORE_TOPIC,
-            BEGIN_ROUND,
-            FINISH_ROUND,
-            RAISE_SCHEMA_ID)) {
-      BY_ID.put(command.id(), command);
-    }
+  private static <Q extends ApiMessage, R extends ApiMessage> Command<Q, R> ofClients(
+      ApiKey api, int firstVersion) {
+    return register(Command.ofClients(api, firstVersion));
   }
 
-  private Commands() {}
+  private static <Q, R> Command<Q, R> ofNodes(
+      int id,
+      String name,
+      int latestVersion,
+      Supplier<Form<Q, ?>> request,
+      Supplier<Form<R, ?>> reply) {
+    return register(Command.ofNodes(id, name, latestVersion, request, reply));
+  }
+
+  private static <Q, R> Command<Q, R> register(Command<Q, R> command) {
+    if (BY_ID.put(command.id(), command) != null) {
+      throw new IllegalStateException("two commands have the number " + command.id());
+    }
+    return command;
+  }
 
   /** All commands of this release. */
   public static Collection<Command<?, ?>> all() {

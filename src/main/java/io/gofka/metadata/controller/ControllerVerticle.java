@@ -9,9 +9,11 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.command.AskToStop;
+import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
-import io.gofka.metadata.command.RegisterBroker;
+import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.controller.MetadataStateMachine.Prepared;
 import io.gofka.metadata.decision.BrokerDecisions;
 import io.gofka.metadata.decision.MetadataDecisions;
@@ -30,10 +32,8 @@ import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.protocol.message.AddRaftVoterRequest;
-import io.gofka.protocol.message.DescribeQuorumRequest;
+import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.MetadataRecord;
-import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -41,11 +41,14 @@ import io.vertx.core.VerticleBase;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -115,6 +118,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   private final ControllerSettings settings;
   private final MetadataStateMachine machine = new MetadataStateMachine();
   private final MetadataDecisions decisions;
+  private final Map<Command<?, ?>, Function<?, ?>> byCommand = new HashMap<>();
   private final Supplier<UUID> newIds;
   private final BrokerLivenessShell brokers;
   private final QuorumAdminShell quorum;
@@ -178,6 +182,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
     this.quorum = new QuorumAdminShell(log);
     this.watch = new QuorumWatchShell(bus, log);
     this.returns = new LeaderReturns(settings.sessionTimeoutMs());
+    bindCommands();
   }
 
   /** Completes when this node has read its log and, if it is the leader, the cluster has an id. */
@@ -186,7 +191,8 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
     return Future.all(
             List.of(
                 handlers.serve(
-                    CommandAddresses.CONTROLLER_COMMAND, request -> decide(request.asked())),
+                    CommandAddresses.CONTROLLER_COMMAND,
+                    request -> onCommand(request).map(result -> result)),
                 handlers.serve(CommandAddresses.BROKER_HEARTBEAT, brokers::onHeartbeat),
                 handlers.serve(CommandAddresses.BROKER_STREAM_BROKEN, brokers::onStreamBroken)))
         .compose(served -> Future.fromCompletionStage(log.open(this), context))
@@ -371,35 +377,50 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
 
   // Commands
 
-  private Future<CommandResult<?>> decide(Object asked) {
-    checkLeading();
-    if (asked instanceof RegisterBroker register) {
-      return brokers.register(register).map(result -> result);
+  private void bindCommands() {
+    decisions.commands().forEach(this::decideFromMetadata);
+    decide(Commands.REGISTER_BROKER, brokers::register);
+    decide(Commands.DESCRIBE_QUORUM, asked -> readIndex().map(read -> asResult(describeQuorum())));
+    decide(
+        Commands.ADD_RAFT_VOTER,
+        voter -> quorum.add(machine.committed(), voter).map(this::asResult));
+    decide(
+        Commands.REMOVE_RAFT_VOTER,
+        voter -> quorum.remove(machine.committed(), voter).map(this::asResult));
+    decide(Commands.ASK_TO_STOP, asked -> readIndex().map(read -> mayStop(asked)));
+    for (Command<?, ?> command : Commands.all()) {
+      if (!byCommand.containsKey(command)) {
+        throw new IllegalStateException("the command " + command + " has no decision");
+      }
     }
-    if (asked instanceof DescribeQuorumRequest) {
-      return Future.fromCompletionStage(log.readIndex(), context)
-          .map(
-              read ->
-                  asResult(
-                      quorum.describe(
-                          machine.committed(),
-                          brokers.followers(),
-                          log.nowMs(),
-                          Clock.SYSTEM.timestampMs())));
-    }
-    if (asked instanceof AddRaftVoterRequest add) {
-      return quorum.add(machine.committed(), add).map(this::asResult);
-    }
-    if (asked instanceof RemoveRaftVoterRequest remove) {
-      return quorum.remove(machine.committed(), remove).map(this::asResult);
-    }
-    if (asked instanceof AskToStop ask) {
-      return Future.fromCompletionStage(log.readIndex(), context).map(read -> mayStop(ask));
-    }
-    return perform(decisions.steps(asked)).map(result -> result);
   }
 
-  private CommandResult<?> mayStop(AskToStop ask) {
+  private <Q, R> void decideFromMetadata(Command<Q, R> command) {
+    decide(command, asked -> perform(decisions.steps(command, asked)));
+  }
+
+  private <Q, R> void decide(
+      Command<Q, R> command, Function<Q, Future<CommandResult<R>>> decision) {
+    byCommand.put(command, decision);
+  }
+
+  @SuppressWarnings("unchecked") // decide has checked the types.
+  private <Q, R> Future<CommandResult<R>> onCommand(CommandRequest<Q, R> request) {
+    checkLeading();
+    var decision = (Function<Q, Future<CommandResult<R>>>) byCommand.get(request.command());
+    return decision.apply(request.asked());
+  }
+
+  private Future<?> readIndex() {
+    return Future.fromCompletionStage(log.readIndex(), context);
+  }
+
+  private DescribeQuorumResponse describeQuorum() {
+    return quorum.describe(
+        machine.committed(), brokers.followers(), log.nowMs(), Clock.SYSTEM.timestampMs());
+  }
+
+  private CommandResult<AskToStop.Answer> mayStop(AskToStop ask) {
     checkLeading();
     return asResult(permits.onAsked(ask, machine.committed(), log.state(), log.nowMs()));
   }

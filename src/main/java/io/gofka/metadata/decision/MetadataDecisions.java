@@ -1,46 +1,26 @@
 package io.gofka.metadata.decision;
 
-import io.gofka.metadata.command.FirstUsers;
+import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
-import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfigs;
-import io.gofka.protocol.message.AllocateProducerIdsRequest;
-import io.gofka.protocol.message.AlterClientQuotasRequest;
-import io.gofka.protocol.message.AlterConfigsRequest;
-import io.gofka.protocol.message.AlterMirrorRequest;
-import io.gofka.protocol.message.AlterPartitionCommand;
-import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
-import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
-import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.ConfigRecord;
-import io.gofka.protocol.message.CreateAclsRequest;
-import io.gofka.protocol.message.CreatePartitionsRequest;
-import io.gofka.protocol.message.CreateTopicsRequest;
-import io.gofka.protocol.message.DeleteAclsRequest;
-import io.gofka.protocol.message.DeleteTopicsRequest;
-import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.FeatureLevelRecord;
-import io.gofka.protocol.message.FinishRoundCommand;
-import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.MetadataRecord;
-import io.gofka.protocol.message.RaiseSchemaIdCommand;
-import io.gofka.protocol.message.ReplicasFailedCommand;
-import io.gofka.protocol.message.RestoreTopicCommand;
-import io.gofka.protocol.message.TokenExpiryCommand;
-import io.gofka.protocol.message.UnregisterBrokerRequest;
-import io.gofka.protocol.message.UpdateFeaturesRequest;
-import io.gofka.protocol.message.UpdateMirrorCommand;
-import io.gofka.protocol.message.UpdateTiersCommand;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -61,6 +41,7 @@ public final class MetadataDecisions {
   private final FeatureDecisions features;
   private final UserDecisions users;
   private final RandomGenerator random;
+  private final Map<Command<?, ?>, Function<?, ?>> byCommand = new HashMap<>();
 
   /**
    * @param config this node's static configuration
@@ -77,103 +58,68 @@ public final class MetadataDecisions {
     features = new FeatureDecisions(topicRules);
     users = new UserDecisions(topicIds);
     this.random = random;
+    bindCommands();
+  }
+
+  private void bindCommands() {
+    decide(Commands.CREATE_TOPICS, topics::create);
+    decide(Commands.DELETE_TOPICS, topics::delete);
+    decide(Commands.CREATE_PARTITIONS, partitions::create);
+    decide(Commands.INCREMENTAL_ALTER_CONFIGS, configs::alter);
+    decide(Commands.ALTER_CONFIGS, configs::replace);
+    decide(Commands.CREATE_ACLS, AclDecisions::create);
+    decide(Commands.DELETE_ACLS, AclDecisions::delete);
+    decide(Commands.ALTER_CLIENT_QUOTAS, QuotaDecisions::alter);
+    decide(Commands.ALTER_PARTITION, leaders::alter);
+    decide(Commands.REPLICAS_FAILED, leaders::giveUp);
+    decide(Commands.ALTER_PARTITION_REASSIGNMENTS, reassignments::alter);
+    decideInSteps(Commands.ELECT_LEADERS, leaders::elect);
+    decide(Commands.UPDATE_FEATURES, features::update);
+    decide(Commands.ALTER_USER_SCRAM_CREDENTIALS, users::alter);
+    decide(Commands.FIRST_USERS, users::createFirst);
+    decide(Commands.CREATE_TOKEN, TokenDecisions::create);
+    decide(Commands.SET_TOKEN_EXPIRY, TokenDecisions::setExpiry);
+    decide(Commands.ALLOCATE_PRODUCER_IDS, BrokerDecisions::allocateProducerIds);
+    decide(Commands.REGISTER_CONTROLLER, BrokerDecisions::registerController);
+    decide(Commands.UNREGISTER_BROKER, BrokerDecisions::unregister);
+    decide(
+        Commands.ALTER_MIRROR,
+        (image, request) -> new MirrorDecisions(topics, random).alter(image, request));
+    decide(
+        Commands.UPDATE_MIRROR,
+        (image, command) ->
+            new MirrorUpdate(topics, partitions, configs, topicRules, image, command).decide());
+    decide(Commands.UPDATE_TIERS, TierDecisions::update);
+    decide(Commands.BEGIN_ROUND, RoundDecisions::begin);
+    decide(Commands.FINISH_ROUND, RoundDecisions::finish);
+    decide(Commands.RAISE_SCHEMA_ID, SchemaIdDecisions::raise);
+    decide(
+        Commands.RESTORE_TOPIC,
+        (image, command) -> RestoreDecisions.restore(image, command, topics, random));
+  }
+
+  private <Q, R> void decide(
+      Command<Q, R> command, BiFunction<ClusterImage, Q, Decision<R>> decision) {
+    decideInSteps(command, asked -> atOnce(decision, asked));
+  }
+
+  private <Q, R> void decideInSteps(Command<Q, R> command, Function<Q, Steps<R>> steps) {
+    byCommand.put(command, steps);
+  }
+
+  /** The commands that need nothing but the metadata for their decision. */
+  public Set<Command<?, ?>> commands() {
+    return Collections.unmodifiableSet(byCommand.keySet());
   }
 
   /**
-   * The steps in which a command is decided.
+   * The steps that decide one of the {@link #commands}. The last step has the reply.
    *
-   * @param asked a request of one of the {@link io.gofka.metadata.command.Commands}
-   * @return steps, the last of which has the reply
-   * @throws io.gofka.common.ApiException when it is refused at once
-   * @throws IllegalArgumentException when the command isn't one about metadata
+   * @throws io.gofka.common.ApiException when the request is refused at once
    */
-  public Steps<?> steps(Object asked) {
-    if (asked instanceof CreateTopicsRequest create) {
-      return atOnce(topics::create, create);
-    }
-    if (asked instanceof DeleteTopicsRequest delete) {
-      return atOnce(topics::delete, delete);
-    }
-    if (asked instanceof CreatePartitionsRequest create) {
-      return atOnce(partitions::create, create);
-    }
-    if (asked instanceof IncrementalAlterConfigsRequest alter) {
-      return atOnce(configs::alter, alter);
-    }
-    if (asked instanceof AlterConfigsRequest replace) {
-      return atOnce(configs::replace, replace);
-    }
-    if (asked instanceof CreateAclsRequest create) {
-      return atOnce(AclDecisions::create, create);
-    }
-    if (asked instanceof DeleteAclsRequest delete) {
-      return atOnce(AclDecisions::delete, delete);
-    }
-    if (asked instanceof AlterClientQuotasRequest alter) {
-      return atOnce(QuotaDecisions::alter, alter);
-    }
-    if (asked instanceof AlterPartitionCommand alter) {
-      return atOnce(leaders::alter, alter);
-    }
-    if (asked instanceof ReplicasFailedCommand failed) {
-      return atOnce(leaders::giveUp, failed);
-    }
-    if (asked instanceof AlterPartitionReassignmentsRequest alter) {
-      return atOnce(reassignments::alter, alter);
-    }
-    if (asked instanceof ElectLeadersRequest elect) {
-      return leaders.elect(elect);
-    }
-    if (asked instanceof UpdateFeaturesRequest update) {
-      return atOnce(features::update, update);
-    }
-    if (asked instanceof AlterUserScramCredentialsRequest alter) {
-      return atOnce(users::alter, alter);
-    }
-    if (asked instanceof FirstUsers first) {
-      return atOnce(users::createFirst, first);
-    }
-    if (asked instanceof DelegationTokenImage token) {
-      return atOnce(TokenDecisions::create, token);
-    }
-    if (asked instanceof TokenExpiryCommand expiry) {
-      return atOnce(TokenDecisions::setExpiry, expiry);
-    }
-    if (asked instanceof AllocateProducerIdsRequest allocate) {
-      return atOnce(BrokerDecisions::allocateProducerIds, allocate);
-    }
-    if (asked instanceof RegisterController register) {
-      return atOnce(BrokerDecisions::registerController, register);
-    }
-    if (asked instanceof UnregisterBrokerRequest unregister) {
-      return atOnce(BrokerDecisions::unregister, unregister);
-    }
-    if (asked instanceof AlterMirrorRequest alter) {
-      return atOnce(new MirrorDecisions(topics, random)::alter, alter);
-    }
-    if (asked instanceof UpdateMirrorCommand update) {
-      return atOnce(
-          (image, command) ->
-              new MirrorUpdate(topics, partitions, configs, topicRules, image, command).decide(),
-          update);
-    }
-    if (asked instanceof UpdateTiersCommand update) {
-      return atOnce(TierDecisions::update, update);
-    }
-    if (asked instanceof BeginRoundCommand begin) {
-      return atOnce(RoundDecisions::begin, begin);
-    }
-    if (asked instanceof FinishRoundCommand finish) {
-      return atOnce(RoundDecisions::finish, finish);
-    }
-    if (asked instanceof RaiseSchemaIdCommand raise) {
-      return atOnce(SchemaIdDecisions::raise, raise);
-    }
-    if (asked instanceof RestoreTopicCommand restore) {
-      return atOnce(
-          (image, command) -> RestoreDecisions.restore(image, command, topics, random), restore);
-    }
-    throw new IllegalArgumentException("no decision for a " + asked.getClass().getSimpleName());
+  @SuppressWarnings("unchecked") // decideInSteps has checked the types.
+  public <Q, R> Steps<R> steps(Command<Q, R> command, Q asked) {
+    return ((Function<Q, Steps<R>>) byCommand.get(command)).apply(asked);
   }
 
   /**

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
+import io.gofka.metadata.command.CommandLookup;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.MetadataDecisions;
 import io.gofka.metadata.image.BrokerBucket;
@@ -225,7 +226,7 @@ final class BucketCluster {
       needed().forEach(key -> lastNeededMicros.put(key, world.nowMicros()));
     }
     long index = image.metadataOffset() + 1;
-    var step = decisions.steps(command).next(image, index);
+    var step = decisions.steps(CommandLookup.of(command), command).next(image, index);
     commit(ImageUpdate.apply(image, index, step.records()).image());
     return step.reply();
   }

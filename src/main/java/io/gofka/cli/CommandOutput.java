@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -21,10 +20,6 @@ public class CommandOutput {
           "Print JSON for programs. An error is a JSON object in the last line of the standard"
               + " error.")
   private boolean json;
-
-  @Mixin
-  @SuppressWarnings("unused") // Picocli reads it.
-  private HelpOption help;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;

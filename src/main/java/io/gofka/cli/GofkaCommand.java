@@ -4,11 +4,12 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -25,9 +26,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "Without a command, it starts a server with default settings."
     },
     versionProvider = GofkaCommand.VersionLine.class,
-    synopsisHeading = "Usage: ",
-    commandListHeading = "%nCommands:%n",
-    optionListHeading = "%nOptions:%n",
     footer = {
       "",
       "Configuration:",
@@ -57,10 +55,6 @@ public final class GofkaCommand implements Callable<Integer> {
   private static final int ONE_LINE = 1_000;
 
   private final ServerRunner runner;
-
-  @Mixin
-  @SuppressWarnings("unused") // Picocli reads it.
-  private HelpOption help;
 
   @Option(
       names = {"-V", "--version"},
@@ -111,10 +105,29 @@ public final class GofkaCommand implements Callable<Integer> {
     CommandLine line = new CommandLine(new GofkaCommand(runner));
     line.addSubcommand(new ServerCommand(runner));
     CommandList.addTo(line, needed);
+    addHelp(line);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setOut(out);
     line.setErr(err);
     return line;
+  }
+
+  /** Gives a command and all commands below it the option --help and the headings of the help. */
+  private static void addHelp(CommandLine command) {
+    command
+        .getCommandSpec()
+        .addOption(
+            OptionSpec.builder("-h", "--help")
+                .usageHelp(true)
+                .description("Show this help.")
+                .build())
+        .usageMessage()
+        .optionListHeading("%nOptions:%n")
+        .commandListHeading("%nCommands:%n");
+    // A command with an alias is listed twice.
+    for (CommandLine below : Set.copyOf(command.getSubcommands().values())) {
+      addHelp(below);
+    }
   }
 
   private static int explain(ParameterException mistake, PrintWriter err, List<String> words) {
@@ -146,11 +159,7 @@ public final class GofkaCommand implements Callable<Integer> {
     return failure.orElse(RUNNING);
   }
 
-  @Command(
-      name = "server",
-      description = "Start a server.",
-      mixinStandardHelpOptions = false,
-      optionListHeading = "%nOptions:%n")
+  @Command(name = "server", description = "Start a server.")
   private static final class ServerCommand implements Callable<Integer> {
     private final ServerRunner runner;
 
@@ -163,10 +172,6 @@ public final class GofkaCommand implements Callable<Integer> {
         })
     private String config;
 
-    @Mixin
-    @SuppressWarnings("unused") // Picocli reads it.
-    private HelpOption help;
-
     ServerCommand(ServerRunner runner) {
       this.runner = runner;
     }
@@ -177,18 +182,11 @@ public final class GofkaCommand implements Callable<Integer> {
     }
   }
 
-  @Command(
-      name = "version",
-      description = VersionCommand.SUMMARY,
-      optionListHeading = "%nOptions:%n")
+  @Command(name = "version", description = VersionCommand.SUMMARY)
   static final class VersionCommand implements Callable<Integer> {
     static final String SUMMARY = "Show the version.";
 
     @Spec private CommandSpec spec;
-
-    @Mixin
-    @SuppressWarnings("unused") // Picocli reads it.
-    private HelpOption help;
 
     @Override
     public Integer call() {

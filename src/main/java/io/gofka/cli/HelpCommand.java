@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -14,15 +13,11 @@ import picocli.CommandLine.Spec;
  * {@code gofka help cluster balance} is {@code gofka cluster balance --help}. Picocli's own help
  * command reads only the first name, and prints another command's help for a wrong second one.
  */
-@Command(name = "help", description = HelpCommand.SUMMARY, optionListHeading = "%nOptions:%n")
+@Command(name = "help", description = HelpCommand.SUMMARY)
 public final class HelpCommand implements Callable<Integer> {
   public static final String SUMMARY = "Show the help of a command.";
 
   @Spec private CommandSpec spec;
-
-  @Mixin
-  @SuppressWarnings("unused") // Picocli reads it.
-  private HelpOption help;
 
   @Parameters(paramLabel = "COMMAND", description = "Its full name, such as cluster balance.")
   private List<String> names = List.of();

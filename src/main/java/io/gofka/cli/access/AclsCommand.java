@@ -25,8 +25,6 @@ import picocli.CommandLine.Parameters;
     name = "acls",
     description = AclsCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       AclsCommand.ListAcls.class,
       AclsCommand.Allow.class,
@@ -103,8 +101,7 @@ public final class AclsCommand implements Callable<Integer> {
   @Command(
       name = "list",
       description = "List the ACLs that apply to a user or a resource, also by a prefix or '*'.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class ListAcls implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private AclResources resources;
@@ -170,11 +167,7 @@ public final class AclsCommand implements Callable<Integer> {
   }
 
   /** {@code gofka acls allow}. */
-  @Command(
-      name = "allow",
-      description = "Allow a user to do something.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+  @Command(name = "allow", description = "Allow a user to do something.", abbreviateSynopsis = true)
   static final class Allow extends Add {
     @Override
     boolean allows() {
@@ -186,8 +179,7 @@ public final class AclsCommand implements Callable<Integer> {
   @Command(
       name = "deny",
       description = "Deny a user something, whatever other ACLs allow.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Deny extends Add {
     @Override
     boolean allows() {
@@ -200,8 +192,7 @@ public final class AclsCommand implements Callable<Integer> {
       name = "remove",
       description =
           "Remove all ACLs of a user, or only the ACLs for the given operations and resources.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Remove implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private AclResources resources;

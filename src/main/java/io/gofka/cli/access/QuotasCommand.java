@@ -24,8 +24,6 @@ import picocli.CommandLine.Parameters;
     name = "quotas",
     description = QuotasCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       QuotasCommand.ListQuotas.class,
       QuotasCommand.Change.class,
@@ -88,11 +86,7 @@ public final class QuotasCommand implements Callable<Integer> {
   }
 
   /** {@code gofka quotas list}. */
-  @Command(
-      name = "list",
-      description = "List all quotas.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+  @Command(name = "list", description = "List all quotas.", abbreviateSynopsis = true)
   static final class ListQuotas implements Callable<Integer> {
     @Mixin private ClientConnection connection;
 
@@ -106,8 +100,7 @@ public final class QuotasCommand implements Callable<Integer> {
   @Command(
       name = "set",
       description = "Set some limits; the others stay as they are.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Change implements Callable<Integer> {
     @Mixin private ClientConnection connection;
 
@@ -130,8 +123,7 @@ public final class QuotasCommand implements Callable<Integer> {
   @Command(
       name = "remove",
       description = "Remove some limits of a quota, or all.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Remove implements Callable<Integer> {
     @Mixin private ClientConnection connection;
 

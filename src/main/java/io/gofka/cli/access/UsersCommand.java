@@ -25,8 +25,6 @@ import picocli.CommandLine.Parameters;
     name = "users",
     description = UsersCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       UsersCommand.ListUsers.class,
       UsersCommand.SetPassword.class,
@@ -85,8 +83,7 @@ public final class UsersCommand implements Callable<Integer> {
   @Command(
       name = "list",
       description = "List the users that have SCRAM passwords.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class ListUsers implements Callable<Integer> {
     @Mixin private ClientConnection connection;
 
@@ -101,8 +98,7 @@ public final class UsersCommand implements Callable<Integer> {
       name = "set",
       aliases = "add",
       description = "Add a user, or change its password, for SCRAM-SHA-256 and SCRAM-SHA-512.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class SetPassword implements Callable<Integer> {
     @Mixin private ClientConnection connection;
 
@@ -145,8 +141,7 @@ public final class UsersCommand implements Callable<Integer> {
   @Command(
       name = "remove",
       description = "Remove the passwords of a user. Its ACLs and quotas stay.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Remove implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private PlanOptions plan;

@@ -1,6 +1,5 @@
 package io.gofka.cli.certs;
 
-import io.gofka.cli.HelpOption;
 import io.gofka.cli.ServerRunner;
 import io.gofka.common.Clock;
 import io.netty.util.NetUtil;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -25,17 +23,11 @@ import picocli.CommandLine.Spec;
     name = "certs",
     description = CertsCommand.SUMMARY,
     subcommands = CertsCommand.Demo.class,
-    synopsisSubcommandLabel = "COMMAND",
-    commandListHeading = "%nCommands:%n",
-    optionListHeading = "%nOptions:%n")
+    synopsisSubcommandLabel = "COMMAND")
 public final class CertsCommand implements Callable<Integer> {
   public static final String SUMMARY = "Make keys and certificates for TLS.";
 
   @Spec private CommandSpec spec;
-
-  @Mixin
-  @SuppressWarnings("unused") // Picocli reads it.
-  private HelpOption help;
 
   @Override
   public Integer call() {
@@ -47,16 +39,11 @@ public final class CertsCommand implements Callable<Integer> {
       description = {
         "Make a small CA, certificates for nodes and clients, and their settings.",
         "Only their owner can read the keys. No file is overwritten."
-      },
-      optionListHeading = "%nOptions:%n")
+      })
   static final class Demo implements Callable<Integer> {
     private static final int MAX_DAYS = 36_500;
 
     @Spec private CommandSpec spec;
-
-    @Mixin
-    @SuppressWarnings("unused") // Picocli reads it.
-    private HelpOption help;
 
     @Option(
         names = "--dir",

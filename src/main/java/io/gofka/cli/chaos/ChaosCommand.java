@@ -1,7 +1,6 @@
 package io.gofka.cli.chaos;
 
 import io.gofka.cli.CtrlC;
-import io.gofka.cli.HelpOption;
 import io.gofka.cli.chaos.PageClient.Failure;
 import io.gofka.cli.text.TextTable;
 import io.vertx.core.json.JsonObject;
@@ -23,17 +22,11 @@ import picocli.CommandLine.Spec;
       "It needs the dashboard of a node with chaos.enabled, as in 'gofka demo'."
     },
     subcommands = {ChaosCommand.Run.class, ChaosCommand.Scenarios.class, ChaosCommand.Undo.class},
-    synopsisSubcommandLabel = "COMMAND",
-    commandListHeading = "%nCommands:%n",
-    optionListHeading = "%nOptions:%n")
+    synopsisSubcommandLabel = "COMMAND")
 public final class ChaosCommand implements Callable<Integer> {
   public static final String SUMMARY = "Break a cluster on purpose and see it recover.";
 
   @Spec private CommandSpec spec;
-
-  @Mixin
-  @SuppressWarnings("unused") // Picocli reads it.
-  private HelpOption help;
 
   @Override
   public Integer call() {
@@ -48,8 +41,7 @@ public final class ChaosCommand implements Callable<Integer> {
         "Run a scenario, and print how the cluster recovers.",
         "The exit code is 0 only if the cluster has recovered and no record was lost.",
         "Ctrl-C undoes all faults."
-      },
-      optionListHeading = "%nOptions:%n")
+      })
   static final class Run implements Callable<Integer> {
     private static final long POLL_MS = 250;
 
@@ -128,7 +120,7 @@ public final class ChaosCommand implements Callable<Integer> {
   }
 
   /** Shows the scenarios. */
-  @Command(name = "list", description = "Show the scenarios.", optionListHeading = "%nOptions:%n")
+  @Command(name = "list", description = "Show the scenarios.")
   static final class Scenarios implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private PageOptions options;
@@ -155,7 +147,7 @@ public final class ChaosCommand implements Callable<Integer> {
   }
 
   /** Ends all faults. */
-  @Command(name = "undo", description = "End all faults.", optionListHeading = "%nOptions:%n")
+  @Command(name = "undo", description = "End all faults.")
   static final class Undo implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private PageOptions options;

@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
       "Distribute leaders, replicas and bytes evenly over the brokers, and replicas over racks.",
       "Ctrl-C cancels the moves under way; run the command again to continue.",
       "--json requires --dry-run and prints the plan."
-    },
-    optionListHeading = "%nOptions:%n")
+    })
 final class BalanceCommand implements Callable<Integer> {
   private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(2);
 

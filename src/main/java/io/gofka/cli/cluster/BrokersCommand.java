@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code gofka brokers}: addresses, states and numbers of partitions of all brokers. */
-@Command(name = "brokers", description = BrokersCommand.SUMMARY, optionListHeading = "%nOptions:%n")
+@Command(name = "brokers", description = BrokersCommand.SUMMARY)
 public final class BrokersCommand implements Callable<Integer> {
   public static final String SUMMARY =
       "Show the brokers of a cluster and their numbers of partitions.";

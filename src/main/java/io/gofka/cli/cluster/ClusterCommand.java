@@ -32,8 +32,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description = ClusterCommand.SUMMARY,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       ClusterCommand.AddController.class,
       ClusterCommand.RemoveController.class,
@@ -252,8 +250,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
   @Command(
       name = "add-controller",
-      description = "Make a running controller a voter of the metadata quorum.",
-      optionListHeading = "%nOptions:%n")
+      description = "Make a running controller a voter of the metadata quorum.")
   static final class AddController implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private Voter voter;
@@ -269,8 +266,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
   @Command(
       name = "remove-controller",
-      description = "Remove a controller from the voters, before you shut it down for good.",
-      optionListHeading = "%nOptions:%n")
+      description = "Remove a controller from the voters, before you shut it down for good.")
   static final class RemoveController implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private Voter voter;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code gofka cluster elect-leaders}. */
 @Command(
     name = "elect-leaders",
-    description = "Let each partition be led by its preferred leader, if that is in sync.",
-    optionListHeading = "%nOptions:%n")
+    description = "Let each partition be led by its preferred leader, if that is in sync.")
 final class ElectLeaders implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions plan;

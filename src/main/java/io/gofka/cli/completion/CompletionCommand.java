@@ -1,6 +1,5 @@
 package io.gofka.cli.completion;
 
-import io.gofka.cli.HelpOption;
 import io.gofka.cli.ProgramFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -22,7 +20,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     description = CompletionCommand.SUMMARY,
-    optionListHeading = "%nOptions:%n",
     footer = {
       "",
       "Run the line for your shell, or add it to the shell's startup file:",
@@ -42,10 +39,6 @@ public final class CompletionCommand implements Callable<Integer> {
           + " registry";
 
   @Spec private CommandSpec spec;
-
-  @Mixin
-  @SuppressWarnings("unused") // Picocli reads it.
-  private HelpOption help;
 
   @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish")
   private String name;

@@ -1,6 +1,12 @@
 package io.gofka.cli.completion;
 
+import io.gofka.client.inspect.DataFormat;
+import io.gofka.protocol.record.compression.Codec;
+import io.gofka.schema.Compatibility;
+import io.gofka.schema.Mode;
+import io.gofka.schema.SchemaType;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,23 +30,21 @@ final class CompletionWords {
           Map.entry("GROUP", "@groups"),
           Map.entry("TRANSACTION", "@transactions"),
           Map.entry("SUBJECT", "@schemas"),
-          Map.entry("LANGUAGE", "AVRO PROTOBUF JSON"),
-          Map.entry(
-              "COMPATIBILITY",
-              "BACKWARD BACKWARD_TRANSITIVE FORWARD FORWARD_TRANSITIVE FULL FULL_TRANSITIVE NONE"),
-          Map.entry("REGISTRY_MODE", "READWRITE READONLY READONLY_OVERRIDE IMPORT"),
+          Map.entry("LANGUAGE", names(SchemaType.values())),
+          Map.entry("COMPATIBILITY", names(Compatibility.values())),
+          Map.entry("REGISTRY_MODE", names(Mode.values())),
           Map.entry("MIRROR", "@mirror"),
           Map.entry("APP", "@streams"),
           Map.entry("PROFILE", "@profiles"),
           Map.entry("MEANING", "tombstone empty"),
           Map.entry("FILE", "@files"),
           Map.entry("KIND", "topic group broker"),
-          Map.entry("SHELL", "bash zsh fish"),
+          Map.entry("SHELL", lowerCaseNames(Shell.values())),
           Map.entry("MECHANISM", "SCRAM-SHA-512 SCRAM-SHA-256 PLAIN"),
           Map.entry("OPERATION", "producer consumer all read write create delete alter describe"),
           Map.entry("POSITION", "earliest latest 1h"),
-          Map.entry("FORMAT", "auto text json hex base64 int32 int64"),
-          Map.entry("CODEC", "none gzip snappy lz4 zstd"));
+          Map.entry("FORMAT", lowerCaseNames(DataFormat.values())),
+          Map.entry("CODEC", lowerCaseNames(Codec.values())));
 
   private final Map<String, CommandSpec> commands = new LinkedHashMap<>();
 
@@ -49,6 +53,14 @@ final class CompletionWords {
   CompletionWords(CommandSpec root, Shell shell) {
     this.shell = shell;
     add("", root);
+  }
+
+  private static String names(Enum<?>[] values) {
+    return Stream.of(values).map(Enum::name).collect(Collectors.joining(" "));
+  }
+
+  private static String lowerCaseNames(Enum<?>[] values) {
+    return names(values).toLowerCase(Locale.ROOT);
   }
 
   private void add(String path, CommandSpec command) {

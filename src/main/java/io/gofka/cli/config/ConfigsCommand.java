@@ -26,8 +26,6 @@ import picocli.CommandLine.Spec;
     name = "configs",
     description = ConfigsCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {ConfigsCommand.Change.class, ConfigsCommand.Unset.class, HelpCommand.class},
     footer = {
       "",
@@ -72,8 +70,7 @@ public final class ConfigsCommand implements Callable<Integer> {
   @Command(
       name = "set",
       description = "Set some settings; the others stay as they are.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Change implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private Owner owner;
@@ -106,8 +103,7 @@ public final class ConfigsCommand implements Callable<Integer> {
   @Command(
       name = "unset",
       description = "Remove settings, so that the defaults apply again.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Unset implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private Owner owner;

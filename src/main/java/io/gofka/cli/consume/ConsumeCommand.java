@@ -5,7 +5,6 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.FormatOptions;
 import io.gofka.cli.schema.RegistryOptions;
-import io.gofka.cli.text.Counts;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.admin.ClientAdmin;
@@ -19,6 +18,7 @@ import io.gofka.client.inspect.RecordSchemas;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TimeAsOffset;
 import io.gofka.common.Clock;
+import io.gofka.common.Counts;
 import io.gofka.common.HeapShare;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.Cancellable;
@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
     name = "consume",
     description = ConsumeCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
     footer = {
       "",
       "A POSITION is earliest, latest, an offset such as 4711, an age such as 1h, or a",

@@ -2,7 +2,6 @@ package io.gofka.cli.demo;
 
 import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.cli.CtrlC;
-import io.gofka.cli.HelpOption;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.launch.ClassDataArchive;
 import io.gofka.node.GofkaNode;
@@ -17,7 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -30,8 +28,7 @@ import picocli.CommandLine.Spec;
       DemoCommand.SUMMARY,
       "It runs until Ctrl-C and leaves nothing behind. A port that is in use is replaced by the"
           + " next free one."
-    },
-    optionListHeading = "%nOptions:%n")
+    })
 public final class DemoCommand implements Callable<Integer> {
   public static final String SUMMARY = "Start a cluster on this machine, with its dashboard.";
 
@@ -41,10 +38,6 @@ public final class DemoCommand implements Callable<Integer> {
   private static final int ATTEMPTS = 4;
 
   @Spec private CommandSpec spec;
-
-  @Mixin
-  @SuppressWarnings("unused") // Picocli reads it.
-  private HelpOption help;
 
   @Option(
       names = "--controllers",

@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
       "Show why a group has rebalanced, how long that took, and what moved.",
       "Its coordinator remembers the last " + StoryStore.MAX_PER_GROUP + " rebalances."
     },
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class GroupHistory implements Callable<Integer> {
   @Mixin private ClientConnection connection;
 

@@ -1,7 +1,6 @@
 package io.gofka.cli.group;
 
 import io.gofka.cli.text.Ages;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.GroupDetails.Member;
@@ -9,6 +8,7 @@ import io.gofka.client.GroupLag;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.TopicPartition;
 import io.gofka.client.admin.MeasuredLag;
+import io.gofka.common.Counts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

@@ -26,8 +26,6 @@ import picocli.CommandLine.Spec;
     name = "groups",
     description = GroupsCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       GroupsCommand.ListGroups.class,
       GroupsCommand.Describe.class,
@@ -108,11 +106,7 @@ public final class GroupsCommand implements Callable<Integer> {
   }
 
   /** {@code gofka groups list}, also for groups that are called like a command. */
-  @Command(
-      name = "list",
-      description = "List all groups.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+  @Command(name = "list", description = "List all groups.", abbreviateSynopsis = true)
   static final class ListGroups implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private ListOptions list;
@@ -126,8 +120,7 @@ public final class GroupsCommand implements Callable<Integer> {
   @Command(
       name = "describe",
       description = "Show the members of groups, and how far they are behind.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Describe implements Callable<Integer> {
     @Mixin private ClientConnection connection;
 
@@ -147,8 +140,7 @@ public final class GroupsCommand implements Callable<Integer> {
         "Delete groups with their offsets, after asking.",
         "Their consumers must be stopped."
       },
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Delete implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private PlanOptions options;

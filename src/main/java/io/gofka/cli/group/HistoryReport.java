@@ -1,6 +1,6 @@
 package io.gofka.cli.group;
 
-import io.gofka.cli.text.Counts;
+import io.gofka.common.Counts;
 import io.gofka.coordinator.group.story.StoryText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

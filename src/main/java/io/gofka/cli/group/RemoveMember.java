@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
       "Remove members from a classic or consumer group, after asking.",
       "The other members get their partitions at once. A member that still runs joins again."
     },
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class RemoveMember implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions options;

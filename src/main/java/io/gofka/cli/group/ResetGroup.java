@@ -2,7 +2,6 @@ package io.gofka.cli.group;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.PositionText;
 import io.gofka.cli.text.Sentences;
 import io.gofka.cli.text.TextTable;
@@ -13,6 +12,7 @@ import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.PartitionReset;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
+import io.gofka.common.Counts;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalInt;
@@ -31,7 +31,6 @@ import picocli.CommandLine.Parameters;
       "Shows what the group would read again or skip, and asks."
     },
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
     footer = {
       "",
       "Examples:",

@@ -111,8 +111,7 @@ abstract class ChangeMirror implements Callable<Integer> {
   @Command(
       name = "create",
       description = "Create a mirror of another cluster.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Create extends ChangeMirror {
     /** For the brokers' first comparison of both clusters. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
@@ -172,8 +171,7 @@ abstract class ChangeMirror implements Callable<Integer> {
   @Command(
       name = "set",
       description = "Change a mirror. What isn't given stays as it is.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Set extends ChangeMirror {
     @Override
     public Integer call() {

@@ -19,8 +19,6 @@ import picocli.CommandLine.Parameters;
     name = "mirror",
     description = MirrorCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       ChangeMirror.Create.class,
       ChangeMirror.Set.class,

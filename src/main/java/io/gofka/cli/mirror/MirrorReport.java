@@ -2,9 +2,9 @@ package io.gofka.cli.mirror;
 
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
+import io.gofka.common.Counts;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.mirror.status.MirrorStatus.Activity;

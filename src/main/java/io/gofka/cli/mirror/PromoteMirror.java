@@ -6,10 +6,10 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.schema.SchemaWarnings;
 import io.gofka.cli.text.Ages;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Clock;
+import io.gofka.common.Counts;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.NamePattern;
 import io.gofka.metadata.image.TopicImage;
@@ -51,8 +51,7 @@ import picocli.CommandLine.Parameters;
       "Wait until writes to the source have stopped and everything is copied. Then stop mirroring, and let the topics accept writes.",
       "This wait ends after 90 seconds. If you give --timeout, that limits both this wait and each wait for an answer."
     },
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class PromoteMirror implements Callable<Integer> {
   private static final long PAUSE_MS = 50;
 

@@ -2,8 +2,8 @@ package io.gofka.cli.mirror;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.text.Counts;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.common.Counts;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.protocol.message.AlterMirrorRequest;
@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "remove",
     description = "Remove a mirror. Its promoted topics stay.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class RemoveMirror implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions options;

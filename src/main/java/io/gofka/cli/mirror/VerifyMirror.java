@@ -26,8 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description = "Compare the records that both clusters have. Exit code 1 unless they are equal.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class VerifyMirror implements Callable<Integer> {
   private static final long MAX_COPY_WAIT_MS = 10_000;
   private static final String EQUAL = "equal";

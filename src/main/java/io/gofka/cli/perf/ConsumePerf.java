@@ -18,8 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "consume",
     description = "Read records as fast as possible, without a group.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class ConsumePerf implements Callable<Integer> {
   @Mixin private PerfOptions options;
 

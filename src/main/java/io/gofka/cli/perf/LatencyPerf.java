@@ -24,8 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "latency",
     description = "Measure how long a record takes from a producer to a consumer, one by one.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class LatencyPerf implements Callable<Integer> {
   /** A number for the run and one for the record tell them from what others send. */
   private static final int MIN_BYTES = 2 * Long.BYTES;

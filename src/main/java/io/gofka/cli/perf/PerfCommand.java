@@ -10,10 +10,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "perf",
     description = PerfCommand.SUMMARY,
-    commandListHeading = "%nCommands:%n",
     abbreviateSynopsis = true,
     synopsisSubcommandLabel = "COMMAND",
-    optionListHeading = "%nOptions:%n",
     subcommands = {ProducePerf.class, ConsumePerf.class, LatencyPerf.class, HelpCommand.class})
 public final class PerfCommand implements Callable<Integer> {
   public static final String SUMMARY = "Measure throughput and latency of a cluster.";

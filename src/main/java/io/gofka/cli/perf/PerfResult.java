@@ -1,6 +1,6 @@
 package io.gofka.cli.perf;
 
-import io.gofka.cli.text.Counts;
+import io.gofka.common.Counts;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;

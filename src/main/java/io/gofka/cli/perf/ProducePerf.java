@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "produce",
     description = "Send random records, and measure until they are acknowledged.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class ProducePerf implements Callable<Integer> {
   private static final int MAX_BYTES_UNDERWAY = 32 << 20;
   private static final int RECORD_OVERHEAD_BYTES = 100;

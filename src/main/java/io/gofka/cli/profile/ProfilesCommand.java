@@ -27,8 +27,6 @@ import picocli.CommandLine.Parameters;
     name = "profiles",
     description = ProfilesCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       ProfilesCommand.ListProfiles.class,
       ProfilesCommand.Add.class,
@@ -105,7 +103,7 @@ public final class ProfilesCommand implements Callable<Integer> {
   }
 
   /** {@code gofka profiles list}. */
-  @Command(name = "list", description = "List the profiles.", optionListHeading = "%nOptions:%n")
+  @Command(name = "list", description = "List the profiles.")
   static final class ListProfiles implements Callable<Integer> {
     @Mixin private CommandOutput output;
 
@@ -119,8 +117,7 @@ public final class ProfilesCommand implements Callable<Integer> {
   @Command(
       name = "add",
       description = "Save an address with its TLS and login, in a file that only you can read.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   @SuppressWarnings("unused") // The values are read by their names.
   static final class Add implements Callable<Integer> {
     @Mixin private CommandOutput output;
@@ -168,8 +165,7 @@ public final class ProfilesCommand implements Callable<Integer> {
   @Command(
       name = "use",
       description = "Make a profile the default, for commands that name no cluster.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Use implements Callable<Integer> {
     @Mixin private CommandOutput output;
 
@@ -196,8 +192,7 @@ public final class ProfilesCommand implements Callable<Integer> {
   @Command(
       name = "remove",
       description = "Remove a profile, with its password. The cluster isn't touched.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Remove implements Callable<Integer> {
     @Mixin private CommandOutput output;
 

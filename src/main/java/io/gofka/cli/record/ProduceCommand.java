@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
     name = "produce",
     description = ProduceCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
     footer = {
       "",
       "With --json, the input is objects as 'gofka consume --json', 'kcat -J' and",

@@ -3,7 +3,7 @@ package io.gofka.cli.record;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.ServerRunner;
-import io.gofka.cli.text.Counts;
+import io.gofka.common.Counts;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.Set;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** What the commands of {@code gofka schemas} share. */
-@Command(abbreviateSynopsis = true, optionListHeading = "%nOptions:%n")
+@Command(abbreviateSynopsis = true)
 abstract class SchemaAction implements Callable<Integer> {
   @Mixin ClientConnection connection;
   @Mixin private RegistryOptions options;

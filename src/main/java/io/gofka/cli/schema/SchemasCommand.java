@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "schemas",
     description = SchemasCommand.SUMMARY,
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       SchemasCommand.ListSubjects.class,
       SchemasCommand.Show.class,

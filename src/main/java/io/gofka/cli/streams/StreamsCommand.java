@@ -30,8 +30,6 @@ import picocli.CommandLine.Spec;
     name = "streams",
     description = StreamsCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       StreamsCommand.ListApplications.class,
       StreamsCommand.Describe.class,
@@ -134,11 +132,7 @@ public final class StreamsCommand implements Callable<Integer> {
   }
 
   /** {@code gofka streams list}. */
-  @Command(
-      name = "list",
-      description = "List all applications.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+  @Command(name = "list", description = "List all applications.", abbreviateSynopsis = true)
   static final class ListApplications implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private ListOptions list;
@@ -153,8 +147,7 @@ public final class StreamsCommand implements Callable<Integer> {
   @Command(
       name = "describe",
       description = "Show graph, rates and tasks, and which task holds time back.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Describe implements Callable<Integer> {
     @Mixin private ClientConnection connection;
 
@@ -174,8 +167,7 @@ public final class StreamsCommand implements Callable<Integer> {
         "Delete an application's offsets and internal topics, after asking.",
         "Its instances must be stopped. At their next start, they compute everything again."
       },
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class ResetApplication implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private PlanOptions options;

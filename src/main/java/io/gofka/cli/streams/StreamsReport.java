@@ -1,9 +1,9 @@
 package io.gofka.cli.streams;
 
 import io.gofka.cli.text.Ages;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
+import io.gofka.common.Counts;
 import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.InstanceReport;

@@ -1,5 +1,6 @@
 package io.gofka.cli.text;
 
+import io.gofka.common.Counts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

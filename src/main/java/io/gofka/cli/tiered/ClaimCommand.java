@@ -19,8 +19,7 @@ import picocli.CommandLine.Mixin;
     name = "claim",
     description =
         "Declare that no other cluster needs this cluster's folder in the bucket, so that paused deletions go on.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class ClaimCommand implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions plan;

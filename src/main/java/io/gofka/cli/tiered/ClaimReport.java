@@ -2,10 +2,10 @@ package io.gofka.cli.tiered;
 
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.cli.text.Times;
+import io.gofka.common.Counts;
 import io.gofka.protocol.message.ClaimBucketResponse;
 import io.gofka.protocol.message.ClaimBucketResponse.ForeignMark;
 import io.gofka.protocol.message.ClaimBucketResponse.LentFolder;

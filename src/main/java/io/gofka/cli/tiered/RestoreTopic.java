@@ -3,7 +3,6 @@ package io.gofka.cli.tiered;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.SettingText;
 import io.gofka.cli.text.TextTable;
@@ -11,6 +10,7 @@ import io.gofka.cli.text.Times;
 import io.gofka.client.connection.Call;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.restore.RestoreVerticle;
 import io.gofka.protocol.ApiKey;
@@ -36,8 +36,7 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     description =
         "Restore a deleted topic or another cluster's topic from the bucket, or list such topics.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class RestoreTopic implements Callable<Integer> {
   private static final int FIRST_VERSION_WITH_HISTORY = 1;
 

@@ -16,8 +16,6 @@ import picocli.CommandLine.Parameters;
     name = "tiered",
     description = TieredCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {VerifyTopic.class, RestoreTopic.class, ClaimCommand.class, HelpCommand.class},
     footer = {"", "Examples:", "  gofka tiered clicks", "  gofka tiered restore clicks"})
 public final class TieredCommand implements Callable<Integer> {

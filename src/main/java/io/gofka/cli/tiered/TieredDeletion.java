@@ -1,12 +1,12 @@
 package io.gofka.cli.tiered;
 
 import io.gofka.cli.text.Ages;
-import io.gofka.cli.text.Counts;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Plan;
 import io.gofka.client.Position;
 import io.gofka.client.Setting;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.common.Counts;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
 import io.smallrye.mutiny.Uni;

@@ -1,8 +1,8 @@
 package io.gofka.cli.tiered;
 
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
+import io.gofka.common.Counts;
 import io.gofka.log.tier.verify.VerifiedPage.State;
 import io.gofka.protocol.message.VerifyTierResponse;
 import io.gofka.protocol.message.VerifyTierResponse.ObjectProblem;

@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description = "Check that the bucket has all objects of a topic; exit code 1 if not.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class VerifyTopic implements Callable<Integer> {
   /** A check can take hours, so a broker's restart or a short outage must not end it. */
   private static final int MAX_RETRIES = 4;

@@ -1,8 +1,8 @@
 package io.gofka.cli.topic;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.cli.text.Counts;
 import io.gofka.client.GofkaException;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
@@ -20,8 +20,7 @@ import picocli.CommandLine.Spec;
       "Add partitions to a topic.",
       "New records of a key may then go to another partition than its older records."
     },
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class AddPartitions implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Spec private CommandSpec spec;

@@ -1,7 +1,6 @@
 package io.gofka.cli.topic;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.SettingText;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
@@ -9,6 +8,7 @@ import io.gofka.client.NewTopic;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.value.TopicToCreate;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -26,7 +26,6 @@ import picocli.CommandLine.Spec;
     name = "create",
     description = "Create a topic.",
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
     footer = {"", "Example:", "  gofka topics create orders -p 6 -r 3 --config retention.ms=30d"})
 final class CreateTopic implements Callable<Integer> {
 

@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "delete",
     description = "Delete topics with all their records, after asking.",
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class DeleteTopics implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions options;

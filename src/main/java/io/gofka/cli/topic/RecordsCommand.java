@@ -18,10 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "records",
     description = RecordsCommand.SUMMARY,
-    commandListHeading = "%nCommands:%n",
     abbreviateSynopsis = true,
     synopsisSubcommandLabel = "COMMAND",
-    optionListHeading = "%nOptions:%n",
     subcommands = {RecordsCommand.Delete.class, HelpCommand.class})
 public final class RecordsCommand implements Callable<Integer> {
   public static final String SUMMARY = "Delete the oldest records of a topic.";
@@ -39,7 +37,6 @@ public final class RecordsCommand implements Callable<Integer> {
       name = "delete",
       description = "Delete the records of a topic that lie before a position, after asking.",
       abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n",
       footer = {
         "",
         "Example, which keeps the last day:",

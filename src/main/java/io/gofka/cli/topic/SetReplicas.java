@@ -18,8 +18,7 @@ import picocli.CommandLine.Parameters;
       "Change the replication factor of a topic.",
       "Ctrl-C cancels the moves under way; run the command again to continue."
     },
-    abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n")
+    abbreviateSynopsis = true)
 final class SetReplicas implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions plan;

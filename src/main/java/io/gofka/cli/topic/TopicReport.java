@@ -1,11 +1,11 @@
 package io.gofka.cli.topic;
 
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.TopicDescription.Partition;
 import io.gofka.client.admin.PartitionHealth;
+import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -33,8 +33,6 @@ import picocli.CommandLine.Spec;
     name = "topics",
     description = TopicsCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       TopicsCommand.ListTopics.class,
       TopicsCommand.Describe.class,
@@ -152,11 +150,7 @@ public final class TopicsCommand implements Callable<Integer> {
   }
 
   /** {@code gofka topics list}, also for topics that are called like a command. */
-  @Command(
-      name = "list",
-      description = "List all topics.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+  @Command(name = "list", description = "List all topics.", abbreviateSynopsis = true)
   static final class ListTopics implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private ListOptions list;
@@ -170,8 +164,7 @@ public final class TopicsCommand implements Callable<Integer> {
   @Command(
       name = "describe",
       description = "Show the partitions of topics: leaders, replicas, offsets and sizes.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Describe implements Callable<Integer> {
     @Mixin private ClientConnection connection;
 

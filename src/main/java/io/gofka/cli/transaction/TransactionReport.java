@@ -1,13 +1,13 @@
 package io.gofka.cli.transaction;
 
 import io.gofka.cli.text.Ages;
-import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.GroupLag;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.OpenTransaction.Partition;
 import io.gofka.client.OpenTransaction.State;
+import io.gofka.common.Counts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

@@ -20,8 +20,6 @@ import picocli.CommandLine.Option;
     name = "transactions",
     description = TransactionsCommand.SUMMARY,
     abbreviateSynopsis = true,
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
       TransactionsCommand.ListTransactions.class,
       TransactionsCommand.Describe.class,
@@ -91,8 +89,7 @@ public final class TransactionsCommand implements Callable<Integer> {
   @Command(
       name = "list",
       description = "List all open transactions, hanging ones first.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class ListTransactions implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private ListOptions list;
@@ -107,8 +104,7 @@ public final class TransactionsCommand implements Callable<Integer> {
   @Command(
       name = "describe",
       description = "Show where transactions are open, and which groups they hold back.",
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class Describe implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private TransactionChoice choice;
@@ -127,8 +123,7 @@ public final class TransactionsCommand implements Callable<Integer> {
         "Abort open transactions, after asking.",
         "Their records are dropped, and their producers get an error."
       },
-      abbreviateSynopsis = true,
-      optionListHeading = "%nOptions:%n")
+      abbreviateSynopsis = true)
   static final class End implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private TransactionChoice choice;

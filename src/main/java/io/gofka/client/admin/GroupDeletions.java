@@ -4,6 +4,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
 import io.gofka.client.connection.Call;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
@@ -109,7 +110,7 @@ final class GroupDeletions {
                           + " in "
                           + topic
                           + ", of "
-                          + Counted.of(partitions.size(), "partition"),
+                          + Counts.of(partitions.size(), "partition"),
                       () ->
                           progress.isShareGroup()
                               ? shares.delete(group, topic)

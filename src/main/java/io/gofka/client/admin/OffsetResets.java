@@ -7,6 +7,7 @@ import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TimeAsOffset;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
@@ -86,7 +87,7 @@ final class OffsetResets {
       throw new GofkaException.Refused(
           topic.name()
               + " has "
-              + Counted.of(all.size(), "partition")
+              + Counts.of(all.size(), "partition")
               + ", and none with number "
               + number,
           ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.toString());

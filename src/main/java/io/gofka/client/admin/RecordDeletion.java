@@ -9,6 +9,7 @@ import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TimeAsOffset;
 import io.gofka.common.ApiException;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
@@ -67,7 +68,7 @@ final class RecordDeletion {
             .sum();
     return new PlannedAction(
         calls.cluster().loop(),
-        "deletes " + Counted.of(records, "record") + " of " + topic.name(),
+        "deletes " + Counts.of(records, "record") + " of " + topic.name(),
         () -> delete(topic, new TreeMap<>(ends)));
   }
 

@@ -1,6 +1,7 @@
 package io.gofka.client.admin;
 
 import io.gofka.client.value.Place;
+import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -59,11 +60,11 @@ record ResetPreview(
     if (committed.isEmpty()) {
       return group + " has no offsets in " + topic + " yet, and begins at " + beginning(time);
     }
-    String skips = "skips " + Counted.of(skipped(), "record");
+    String skips = "skips " + Counts.of(skipped(), "record");
     if (readAgain() > 0) {
       return group
           + " reads "
-          + Counted.of(readAgain(), "record")
+          + Counts.of(readAgain(), "record")
           + " of "
           + topic
           + " again"

@@ -5,6 +5,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetLookup;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
@@ -51,9 +52,9 @@ final class TopicDeletion {
                               "deletes "
                                   + name
                                   + ": "
-                                  + Counted.of(all.size(), "partition")
+                                  + Counts.of(all.size(), "partition")
                                   + " with "
-                                  + Counted.of(
+                                  + Counts.of(
                                       sum(offsets.resultAt(1)) - sum(offsets.resultAt(0)), "record")
                                   + (name.equals("_schemas") ? LOST_SCHEMAS : ""),
                               () -> delete(topic)));

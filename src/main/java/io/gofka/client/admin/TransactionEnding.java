@@ -5,6 +5,7 @@ import io.gofka.client.OpenTransaction;
 import io.gofka.client.OpenTransaction.State;
 import io.gofka.client.admin.TransactionCalls.AtCoordinator;
 import io.gofka.client.admin.TransactionCalls.InPartition;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
@@ -73,7 +74,7 @@ final class TransactionEnding {
   private static String names(List<TopicPartition> partitions) {
     int count = partitions.size();
     return count == 0 || count > MAX_NAMED_PARTITIONS
-        ? Counted.of(count, "partition")
+        ? Counts.of(count, "partition")
         : partitions.stream()
             .sorted()
             .map(TopicPartition::toString)

@@ -1,10 +1,10 @@
 package io.gofka.client.balance;
 
-import io.gofka.client.admin.Counted;
 import io.gofka.client.balance.BalancePlan.Move;
 import io.gofka.client.balance.ClusterLoad.Placement;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.ApiException;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ public sealed interface Goal {
           (id, count) ->
               obstacles.add(
                   "Broker %s can't take over %s: it is down or not in sync"
-                      .formatted(id, Counted.of(count, "partition"))));
+                      .formatted(id, Counts.of(count, "partition"))));
       ClusterLoad load = survey.load(Set.of());
       var shares = new Layout(load).shares();
       return Proposal.of(

@@ -1,8 +1,8 @@
 package io.gofka.client.balance;
 
-import io.gofka.client.admin.Counted;
 import io.gofka.client.balance.Layout.Broker;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.common.Counts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -70,7 +70,7 @@ final class ReplicationPlanner {
     if (factor > survey.brokers().size()) {
       return Optional.of(
           "Each of %s replicas needs a broker of its own, and the cluster has %s"
-              .formatted(factor, Counted.of(survey.brokers().size(), "broker")));
+              .formatted(factor, Counts.of(survey.brokers().size(), "broker")));
     }
     if (!state.hasLeader()) {
       return Optional.of(state.partition() + " has no leader; start a broker that has a replica");
@@ -85,7 +85,7 @@ final class ReplicationPlanner {
     if (factor < facts.minIsr()) {
       return Optional.of(
           "min.insync.replicas of %s is %s, which is more than %s; lower that setting first"
-              .formatted(topic, facts.minIsr(), Counted.of(factor, "replica")));
+              .formatted(topic, facts.minIsr(), Counts.of(factor, "replica")));
     }
     return Optional.empty();
   }

@@ -1,7 +1,7 @@
 package io.gofka.mirror.verify;
 
 import io.gofka.client.GofkaException;
-import io.gofka.client.admin.Counted;
+import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ public sealed interface Verification {
     @Override
     public String sentence() {
       return "%s: %s %s equal."
-          .formatted(topic, Counted.of(records, "record"), records == 1 ? "is" : "are");
+          .formatted(topic, Counts.of(records, "record"), records == 1 ? "is" : "are");
     }
   }
 
@@ -51,12 +51,12 @@ public sealed interface Verification {
           "%s: %s the same %s."
               .formatted(
                   topic,
-                  Counted.of(keys, "key") + (keys == 1 ? " has" : " have"),
+                  Counts.of(keys, "key") + (keys == 1 ? " has" : " have"),
                   keys == 1 ? "value" : "values");
       return notCompared == 0
           ? equal
           : "%s Not compared: %s with newer records."
-              .formatted(equal, Counted.of(notCompared, "key"));
+              .formatted(equal, Counts.of(notCompared, "key"));
     }
   }
 
@@ -67,7 +67,7 @@ public sealed interface Verification {
     @Override
     public String sentence() {
       return "%s Only at the source: %s."
-          .formatted(common.sentence(), Counted.of(lacking, "offset"));
+          .formatted(common.sentence(), Counts.of(lacking, "offset"));
     }
   }
 

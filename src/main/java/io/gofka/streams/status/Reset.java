@@ -7,10 +7,10 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Plan;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
-import io.gofka.client.admin.Counted;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.TopicNames;
 import io.gofka.common.Clock;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.InternalTopics;
@@ -139,7 +139,7 @@ public final class Reset implements Plan {
               if (members > 0) {
                 throw new GofkaException.Refused(
                     "%s can't be reset while it has %s. Stop all first; one that was killed, or has an instance id, counts until its session times out"
-                        .formatted(name, Counted.of(members, "running instance")),
+                        .formatted(name, Counts.of(members, "running instance")),
                     ErrorCode.NON_EMPTY_GROUP.toString());
               }
             })
@@ -207,10 +207,10 @@ public final class Reset implements Plan {
     return "deletes the offsets of %s, and %s with %s"
             .formatted(
                 name,
-                Counted.of(deletions.size(), "internal topic"),
-                Counted.of(deletions.stream().mapToLong(Deletion::records).sum(), "record"))
+                Counts.of(deletions.size(), "internal topic"),
+                Counts.of(deletions.stream().mapToLong(Deletion::records).sum(), "record"))
         + (unread == 0
             ? ""
-            : "; the topics of " + Counted.of(unread, "version") + " that can't be read may stay");
+            : "; the topics of " + Counts.of(unread, "version") + " that can't be read may stay");
   }
 }

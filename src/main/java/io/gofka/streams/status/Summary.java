@@ -1,6 +1,6 @@
 package io.gofka.streams.status;
 
-import io.gofka.client.admin.Counted;
+import io.gofka.common.Counts;
 import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.task.TimeWait;
 import io.gofka.streams.topology.TaskId;
@@ -176,13 +176,13 @@ public record Summary(
     if (withoutReport > 0) {
       notes.add(
           "The group has "
-              + Counted.of(withoutReport, "member")
+              + Counts.of(withoutReport, "member")
               + " without a recent report: starting, dead, or with a clock that is wrong.");
     }
     if (ofOtherVersions > 0) {
       notes.add(
           "The graph leaves out "
-              + Counted.of(ofOtherVersions, "instance")
+              + Counts.of(ofOtherVersions, "instance")
               + " of another version.");
     }
     if (version.filter(shown -> shown.graph().vertices().isEmpty()).isPresent()) {
@@ -192,7 +192,7 @@ public record Summary(
         Stream.concat(app.unreadVersions().stream(), app.unreadReports().stream()).toList();
     if (!unread.isEmpty()) {
       notes.add(
-          Counted.of(unread.size(), "record")
+          Counts.of(unread.size(), "record")
               + " of "
               + app.name()
               + ".streams can't be read, such as "
@@ -221,11 +221,11 @@ public record Summary(
 
   /** Such as {@code 2 instances, 6 tasks, 1 restoring}. */
   public String headline() {
-    String all = Counted.of(activeTasks().count(), "task");
+    String all = Counts.of(activeTasks().count(), "task");
     if (running.isEmpty()) {
       return "no instance runs, " + all;
     }
-    return Counted.of(running.size(), "instance")
+    return Counts.of(running.size(), "instance")
         + ", "
         + all
         + (troubles().isEmpty() ? "" : ", " + troubles());

@@ -2,6 +2,7 @@ package io.gofka.cli.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.common.Counts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,6 @@ package io.gofka.dashboard.area.move;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.admin.Counted;
 import io.gofka.client.balance.BalancePlan;
 import io.gofka.client.balance.BalancePlan.Move;
 import io.gofka.client.balance.BalanceRun.Settings;
@@ -11,6 +10,7 @@ import io.gofka.client.balance.Proposal;
 import io.gofka.client.balance.Survey;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.facade.ClientBuilder;
+import io.gofka.common.Counts;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
@@ -185,7 +185,7 @@ public final class MoveArea implements Area {
       throw new Refused(
           NOT_STARTED
               + "Wait for the moves of "
-              + Counted.of(moving, "partition")
+              + Counts.of(moving, "partition")
               + ", or cancel them.");
     }
     for (Move move : plan.moves()) {

@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.move;
 
-import io.gofka.client.admin.Counted;
 import io.gofka.client.balance.Goal;
+import io.gofka.common.Counts;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Refused;
@@ -65,7 +65,7 @@ record MoveRequest(Goal goal, String title) {
     require(factor >= 1 && factor <= Short.MAX_VALUE, "A partition has 1 to 32,767 replicas.");
     return new MoveRequest(
         new Goal.Replicas(topic, (int) factor),
-        "Give " + topic + " " + Counted.of(factor, "replica"));
+        "Give " + topic + " " + Counts.of(factor, "replica"));
   }
 
   private static void require(boolean holds, String otherwise) {

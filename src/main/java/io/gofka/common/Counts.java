@@ -1,4 +1,4 @@
-package io.gofka.cli.text;
+package io.gofka.common;
 
 import java.util.Locale;
 

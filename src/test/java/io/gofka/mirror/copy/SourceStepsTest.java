@@ -45,8 +45,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @InCi
 class SourceStepsTest {
   private static final int PARTITIONS = 9;
-  private static final MirrorImage MIRROR =
-      new MirrorImage("old", "", "scripted", ".*", "", ".*", Set.of(), Map.of(), false, 0, 1);
 
   private final Vertx vertx = Vertx.vertx();
   private final List<MirroredPartition> partitions = new ArrayList<>();
@@ -61,6 +59,12 @@ class SourceStepsTest {
   private boolean isCompacted;
   private ScriptedCluster nodes;
   private Cluster source;
+  private MirrorImage mirror = throttledTo(MirrorImage.NO_THROTTLE);
+
+  private static MirrorImage throttledTo(long bytesPerSecond) {
+    return new MirrorImage(
+        "old", "", "scripted", ".*", "", ".*", Set.of(), Map.of(), false, bytesPerSecond, 1);
+  }
 
   @BeforeEach
   void start() throws Exception {
@@ -169,6 +173,7 @@ class SourceStepsTest {
 
   @Test
   void replacedBrokerDoesNotShrinkTheFetches() throws Exception {
+    mirror = throttledTo(10_000);
     nodes.start(2);
     copy();
     awaitAll();
@@ -253,9 +258,9 @@ class SourceStepsTest {
         rules.onDone();
       } else if (step != null) {
         var id = new TopicIdPartition(nodes.topicId("t"), "t", i);
-        steps.carryOut(List.of(new PendingStep(id, 0, rules, step)), MIRROR);
+        steps.carryOut(List.of(new PendingStep(id, 0, rules, step)), mirror);
       }
     }
-    steps.maybeFetch(MIRROR, true);
+    steps.maybeFetch(mirror, true);
   }
 }

@@ -1,41 +1,51 @@
 package io.gofka.simulation;
 
 import io.gofka.common.Clock;
-import io.gofka.log.message.FindOffsets.Found;
-import io.gofka.log.message.FindRemote;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
-import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.TierVerticle;
-import io.gofka.log.tier.format.PieceMeta;
-import io.gofka.log.tier.read.RemoteReads;
+import io.gofka.log.tier.read.RemoteReadsVerticle;
 import io.gofka.metadata.image.DeleteDelay;
-import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.config.RemoteRequests;
-import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.simulation.TierWorkload.Situation;
 import io.netty.buffer.ByteBuf;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /**
- * What a simulated broker has for its bucket in one life: a real {@link TierVerticle}, and real
- * {@link RemoteReads} with a small cache.
+ * What a simulated broker has for its bucket in one life: a real {@link TierVerticle}, and a real
+ * {@link RemoteReadsVerticle} with a small cache.
  */
-final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
+final class SimulatedTier {
   /** Of the verticle's clock, so that a deleted folder is forgotten after five minutes. */
   private static final int CLOCK_SPEED = 12;
 
   /** Half a minute of the simulation. */
   static final DeleteDelay DELETE_DELAY = new DeleteDelay(CLOCK_SPEED * 30_000);
+
+  private static final BrokerConfig SETTINGS =
+      BrokerConfig.of(
+          Map.of(
+              "remote.log.storage.system.enable",
+              "true",
+              "gofka.remote.bucket",
+              "simulated",
+              "remote.log.reader.threads",
+              "3"));
 
   private final TierWorkload workload;
   private final SimulatedBroker broker;
@@ -43,7 +53,7 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
   private final int life;
   private final LazyBucket lazy;
   private final long cacheBytes;
-  private final RemoteReads reads;
+  private final RemoteReadsVerticle reads;
   private final List<ByteBuf> served = new ArrayList<>();
   private int downloads;
 
@@ -66,7 +76,9 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
             1,
             3,
             500);
-    this.reads = new RemoteReads(bucket, () -> config, this);
+    this.reads =
+        new RemoteReadsVerticle(
+            broker.services().bus(), workload.idOf(broker), SETTINGS, config, bucket, broker);
     Clock fast =
         new Clock() {
           @Override
@@ -81,7 +93,7 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
         };
     MetadataServices services = broker.services();
     lazy = new LazyBucket(() -> bucket);
-    services.loop().runPoolsBy(work -> bucket.work(broker, work));
+    services.loop().runPoolsBy((pool, work) -> bucket.work(broker, work));
     services
         .loop()
         .start(
@@ -93,6 +105,10 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
                 lazy,
                 fast,
                 broker.world().random().split()));
+    SimulatedLoop readers = new SimulatedLoop(broker, 0);
+    readers.runPoolsBy((pool, work) -> download(work));
+    readers.start(reads);
+    services.bus().observe(this::onRequest);
   }
 
   /** In a later turn of this life. */
@@ -104,108 +120,52 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
 
   // ---- uploads
 
-  @Override
-  public <T> void call(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    long micros = bucket.delayMicros();
-    bucket
-        .work(broker, () -> work.run(bucket))
-        .onComplete(later(micros, done)::accept, later(micros, failed)::accept);
+  SimulatedShard.Tier ofShard() {
+    return new SimulatedShard.Tier(lazy, workload.pieceBytes());
   }
 
-  @Override
-  public <T> void transfer(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+  void call(Callable<Object> work, Promise<Object> done) {
+    Consumer<AsyncResult<Object>> ended = later(bucket.delayMicros(), done::handle);
+    bucket.work(broker, work).onComplete(ended::accept);
+  }
+
+  void transfer(Callable<Object> work, Promise<Object> done) {
     workload.maybeStrikeWithin(broker, Situation.FAULT_DURING_AN_UPLOAD, 0.02);
-    call(work, done, failed);
-  }
-
-  @Override
-  public void update(TierUpdate update, Runnable accepted, Consumer<Throwable> failed) {
-    broker.trace("asks for %s", update);
-    Consumer<Void> done = later(0, any -> accepted.run());
-    broker
-        .services()
-        .bus()
-        .request(LogAddresses.TIER_UPDATE, update)
-        .onComplete(done::accept, later(0, failed)::accept);
-  }
-
-  @Override
-  public Optional<String> whyUploadsWait() {
-    return lazy.whyUploadsWait();
-  }
-
-  @Override
-  public long retentionCheckMs() {
-    return 5_000;
-  }
-
-  @Override
-  public int pieceBytes() {
-    return workload.pieceBytes();
+    call(work, done);
   }
 
   // ---- reads
 
-  @Override
-  public void readLastMeta(
-      TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
-    Consumer<PieceMeta> adopt =
-        meta -> {
-          broker.trace("has the last meta of %s", asked);
-          workload.maybeStrikeWithin(broker, Situation.FAULT_DURING_AN_ADOPTION, 0.3);
-          found.accept(meta);
-        };
-    reads.lastMeta(asked, later(0, adopt), later(0, failed));
+  private void onRequest(Address<?, ?> address, Object asked, Future<?> answer) {
+    if (address.equals(LogAddresses.LOG_READ_LAST_META)) {
+      answer.onSuccess(
+          meta -> {
+            broker.trace("has the last meta of %s", asked);
+            workload.maybeStrikeWithin(broker, Situation.FAULT_DURING_AN_ADOPTION, 0.3);
+          });
+    } else if (address.equals(LogAddresses.LOG_READ_REMOTE)) {
+      served.removeIf(bytes -> bytes.refCnt() == 0);
+      ((List<?>) answer.result())
+          .stream()
+              .map(result -> ((Result) result).records())
+              .filter(ByteBuf::isReadable)
+              .forEach(served::add);
+      checkCache();
+    }
   }
 
-  @Override
-  public void read(ReadRemote asked, Consumer<List<Result>> read) {
-    List<Result> results = reads.read(asked);
-    served.removeIf(bytes -> bytes.refCnt() == 0);
-    results.stream().map(Result::records).filter(ByteBuf::isReadable).forEach(served::add);
-    checkCache();
-    later(0, read).accept(results);
-  }
-
-  @Override
-  public void await(ReadRemote asked, Consumer<Boolean> ended) {
-    reads.await(asked, later(0, ended));
-  }
-
-  @Override
-  public void find(FindRemote asked, Consumer<Optional<Found>> found, Consumer<Throwable> failed) {
-    reads.find(asked, later(0, found), later(0, failed));
-  }
-
-  @Override
-  public long nowMs() {
-    return broker.nowMs();
-  }
-
-  @Override
-  public <T> void work(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+  private Future<Object> download(Callable<Object> work) {
+    Promise<Object> done = Promise.promise();
     downloads++;
     bucket
         .work(broker, work)
         .onComplete(
             ended -> {
               downloads--;
-              try {
-                if (ended.succeeded()) {
-                  done.accept(ended.result());
-                } else {
-                  failed.accept(ended.cause());
-                }
-              } catch (RuntimeException bug) {
-                throw new Violation("reads don't throw", broker.name() + ": " + bug, bug);
-              }
+              done.handle(ended);
               checkCache();
             });
-  }
-
-  @Override
-  public void after(long delayMs, Runnable action) {
-    broker.afterMs(delayMs, action);
+    return done.future();
   }
 
   /** One manifest or meta may exceed its part of the cache; a manifest's size is guessed first. */
@@ -221,7 +181,7 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
 
   /** Frees the memory of a process that has ended; returns how many answers still held some. */
   int close() {
-    reads.close();
+    reads.stop();
     int held = 0;
     for (ByteBuf bytes : served) {
       if (bytes.refCnt() > 0) {

@@ -45,8 +45,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @InCi
 class SourceStepsTest {
   private static final int PARTITIONS = 9;
-  private static final MirrorImage MIRROR =
-      new MirrorImage("old", "", "scripted", ".*", "", ".*", Set.of(), Map.of(), false, 0, 1);
 
   private final Vertx vertx = Vertx.vertx();
   private final List<MirroredPartition> partitions = new ArrayList<>();
@@ -61,6 +59,12 @@ class SourceStepsTest {
   private boolean isCompacted;
   private ScriptedCluster nodes;
   private Cluster source;
+  private MirrorImage mirror = throttledTo(MirrorImage.NO_THROTTLE);
+
+  private static MirrorImage throttledTo(long bytesPerSecond) {
+    return new MirrorImage(
+        "old", "", "scripted", ".*", "", ".*", Set.of(), Map.of(), false, bytesPerSecond, 1);
+  }
 
   @BeforeEach
   void start() throws Exception {
@@ -167,6 +171,32 @@ class SourceStepsTest {
     return new ListOffsetsResponse().topics(List.of(topic));
   }
 
+  @Test
+  void replacedBrokerDoesNotShrinkTheFetches() throws Exception {
+    mirror = throttledTo(10_000);
+    nodes.start(2);
+    copy();
+    awaitAll();
+    for (int i = 0; i < PARTITIONS; i++) {
+      nodes.lead(new TopicPartition("t", i), 2);
+    }
+    nodes.fence(1);
+    Await.until("broker 1 has got a whole fetch", () -> maxBytesOfWholeFetch(1).isPresent());
+    nodes.stop(1);
+
+    Await.until("broker 2 has got a whole fetch", () -> maxBytesOfWholeFetch(2).isPresent());
+    assertEquals(maxBytesOfWholeFetch(1), maxBytesOfWholeFetch(2));
+  }
+
+  private Optional<Integer> maxBytesOfWholeFetch(int nodeId) {
+    return nodes.received(ApiKey.FETCH).stream()
+        .filter(each -> each.nodeId() == nodeId)
+        .map(each -> (FetchRequest) each.asked().request())
+        .filter(fetch -> fetch.topics().get(0).partitions().size() == PARTITIONS)
+        .map(FetchRequest::maxBytes)
+        .findFirst();
+  }
+
   private void awaitAll() {
     Await.until(() -> "all are copied: " + problems, () -> copied.size() == PARTITIONS);
   }
@@ -228,9 +258,9 @@ class SourceStepsTest {
         rules.onDone();
       } else if (step != null) {
         var id = new TopicIdPartition(nodes.topicId("t"), "t", i);
-        steps.carryOut(List.of(new PendingStep(id, 0, rules, step)), MIRROR);
+        steps.carryOut(List.of(new PendingStep(id, 0, rules, step)), mirror);
       }
     }
-    steps.maybeFetch(MIRROR, true);
+    steps.maybeFetch(mirror, true);
   }
 }

@@ -86,7 +86,8 @@
     <errorprone.version>2.42.0</errorprone.version>
 
     <!-- the Kafka whose wire schemas are generated from, and whose clients and tools test us -->
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
+    <kafka.connectors.version>4.3.1</kafka.connectors.version>
     <junit.version>5.14.1</junit.version>
     <selenium.version>4.38.0</selenium.version>
     <axe.version>4.10.1</axe.version>
@@ -2035,13 +2036,13 @@
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>connect-file</artifactId>
-          <version>${kafka.version}</version>
+          <version>${kafka.connectors.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>connect-mirror</artifactId>
-          <version>${kafka.version}</version>
+          <version>${kafka.connectors.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -51,6 +51,9 @@ final class CoordinatorRequests {
   /** InitProducerId can name the current producer id and epoch (KIP-360). */
   private static final int INIT_WITH_EPOCH = 3;
 
+  /** Later versions of TxnOffsetCommit name topics by their ids. */
+  private static final int LAST_WITH_TOPIC_NAMES = 5;
+
   /** Later versions of AddPartitionsToTxn are for brokers. */
   private static final int LAST_ADD_PARTITIONS = 3;
 
@@ -181,7 +184,7 @@ final class CoordinatorRequests {
             .producerEpoch(own.epoch())
             .groupId(consumed.group())
             .memberId(member.memberId())
-            .generationId(member.generationId())
+            .generationIdOrMemberEpoch(member.generationId())
             .groupInstanceId(member.instanceId().orElse(null))
             .topics(topics(consumed));
     return send(
@@ -197,7 +200,7 @@ final class CoordinatorRequests {
             },
             TxnOffsetCommitResponse.class,
             0,
-            highestVersion(ApiKey.TXN_OFFSET_COMMIT, own)),
+            Math.min(LAST_WITH_TOPIC_NAMES, highestVersion(ApiKey.TXN_OFFSET_COMMIT, own))),
         response -> {
           Map<TopicPartition, Short> codes = new HashMap<>();
           for (var topic : response.topics()) {

@@ -149,7 +149,7 @@ class KafkaDefinitionsTest {
   @Test
   void clientMetricsSettingsAreThoseOfKafka() {
     assertEquals(
-        new TreeSet<>(ClientMetricsConfigs.names()),
+        new TreeSet<>(ClientMetricsConfigs.configNames()),
         names(io.gofka.platform.config.ClientMetricsConfigs.KEYS));
     for (ConfigKey<?> key : io.gofka.platform.config.ClientMetricsConfigs.KEYS.keys()) {
       ConfigDef.ConfigKey their = ClientMetricsConfigs.configDef().configKeys().get(key.name());

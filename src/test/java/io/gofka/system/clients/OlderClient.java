@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -24,7 +25,6 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.utils.AppInfoParser;
 
 /**
  * One day in the life of a client, written with what the 2.x, 3.x and 4.x lines have in common.
@@ -50,7 +50,11 @@ public final class OlderClient {
     }
     client.shareInAGroup();
     client.copyInTransactions();
-    System.out.println("OK " + AppInfoParser.getVersion());
+    var build = new Properties();
+    try (var in = TopicPartition.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+      build.load(in);
+    }
+    System.out.println("OK " + build.getProperty("version"));
   }
 
   private void administer() throws Exception {

@@ -114,7 +114,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
             verification(version),
             new CommitOffsets(
                 request.groupId(),
-                request.generationId(),
+                request.generationIdOrMemberEpoch(),
                 request.memberId(),
                 Optional.ofNullable(request.groupInstanceId()),
                 OptionalLong.empty(),

@@ -120,8 +120,9 @@ class TxnOffsetCommitHandlerTest extends GroupBroker {
         List.of(ErrorCode.INVALID_PRODUCER_ID_MAPPING), send(request(5, 0).producerId(-1), 4));
     assertEquals(List.of(ErrorCode.INVALID_GROUP_ID), send(request(5, 0).groupId(""), 4));
     TxnOffsetCommitRequest ofMember = request(5, 0).memberId(member("g").memberId());
-    assertEquals(List.of(ErrorCode.ILLEGAL_GENERATION), send(ofMember.generationId(2), 3));
-    assertEquals(List.of(ErrorCode.NONE), send(ofMember.generationId(1), 3));
+    assertEquals(
+        List.of(ErrorCode.ILLEGAL_GENERATION), send(ofMember.generationIdOrMemberEpoch(2), 3));
+    assertEquals(List.of(ErrorCode.NONE), send(ofMember.generationIdOrMemberEpoch(1), 3));
     assertEquals(List.of(ErrorCode.UNKNOWN_MEMBER_ID), send(ofMember.groupInstanceId("none"), 3));
   }
 }

@@ -221,6 +221,27 @@ class ArchitectureTest {
                   .and(DescribedPredicate.not(ADDRESSES)));
 
   @ArchTest
+  static final ArchRule LOGS_KNOW_MIRRORS_ONLY_AS_TOPIC_WRITERS =
+      noClasses()
+          .that()
+          .resideInAPackage("io.gofka.log..")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching("io\\.gofka\\.metadata\\.image\\.Mirror.*");
+
+  /** A broker without mirrors loads the handlers, but no class of the client. */
+  @ArchTest
+  static final ArchRule HANDLERS_OF_MIRRORS_NEED_NO_CLIENT =
+      only(
+          "io.gofka.mirror.api",
+          "io.gofka.mirror.api",
+          "io.gofka.broker.api",
+          "io.gofka.metadata..",
+          "io.gofka.platform..",
+          "io.gofka.protocol..",
+          "io.gofka.common..");
+
+  @ArchTest
   static final ArchRule RUNTIME_KNOWS_NO_COORDINATOR =
       noClasses()
           .that()

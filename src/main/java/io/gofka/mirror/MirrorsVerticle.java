@@ -1,7 +1,6 @@
 package io.gofka.mirror;
 
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.common.ApiException;
@@ -10,6 +9,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.mirror.api.MirrorAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.DescribeMirrorsRequest;

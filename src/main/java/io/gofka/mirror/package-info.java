@@ -5,7 +5,8 @@
  *
  * <p>In {@code copy}, each partition's leader fetches the source's batches and appends them. {@code
  * plan} compares the topics, settings and group offsets of both clusters. {@code verify} compares
- * their records. {@code status} has what users are told about all this.
+ * their records. {@code status} has what users are told about all this, and {@code api} has the
+ * request handlers.
  *
  * <p>Every broker has a {@link io.gofka.mirror.MirrorsVerticle}. With the first mirror it starts
  * {@code RunningMirrors}, which keeps a client, a fetcher and a {@code MirrorManager} for each. The

@@ -44,6 +44,7 @@ import io.gofka.metadata.node.InternalTopicGrowthVerticle;
 import io.gofka.metadata.node.InternalTopicShell;
 import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.mirror.MirrorsVerticle;
+import io.gofka.mirror.api.MirrorApis;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.metrics.InitialSync;
@@ -260,7 +261,9 @@ final class NodeBroker {
                 clients.listen(
                     brokerId,
                     broker ->
-                        BrokerApis.create(broker, stages.loops().dataLoops(), dirs, validation),
+                        MirrorApis.addTo(
+                            BrokerApis.create(broker, stages.loops().dataLoops(), dirs, validation),
+                            broker),
                     this::announce));
   }
 

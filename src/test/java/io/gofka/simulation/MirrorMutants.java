@@ -18,7 +18,7 @@ final class MirrorMutants {
             "offset"),
         new Mutant(
             "a promoted topic accepts low producer ids",
-            "metadata/image/MirroredWrites.java",
+            "metadata/image/TopicWriters.java",
             "producerId < ProducerIds.FIRST_HIGH_ID",
             "producerId < 0"),
         new Mutant(
@@ -34,12 +34,12 @@ final class MirrorMutants {
         new Mutant(
             "a read-only topic isn't synced",
             "log/partition/InternalDurability.java",
-            "MirroredTopicImage::isReadOnly",
-            "it -> it.state() == State.ENDING"),
+            "writers.areClients()",
+            "writers != TopicWriters.PROMOTION"),
         new Mutant(
             "a promotion doesn't sync",
             "log/partition/InternalDurability.java",
-            "it.state() == State.ENDING",
+            "writers == TopicWriters.PROMOTION",
             "false"),
         new Mutant(
             "a promotion doesn't wait for the followers' syncs",
@@ -59,7 +59,7 @@ final class MirrorMutants {
         new Mutant(
             "copied offsets aren't synced",
             "log/partition/InternalDurability.java",
-            "image.mirrors().hasReadOnlyTopic()",
+            "!TopicWriters.areClientsInAllTopics(image)",
             "false"),
         new Mutant(
             "no leader reports its topic as unsure",

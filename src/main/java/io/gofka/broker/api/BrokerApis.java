@@ -3,12 +3,9 @@ package io.gofka.broker.api;
 import static io.gofka.platform.config.BrokerNetworkKeys.FETCH_MAX_BYTES;
 import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS;
 
-import io.gofka.broker.api.cluster.AlterMirrorHandler;
 import io.gofka.broker.api.cluster.ClaimBucketHandler;
-import io.gofka.broker.api.cluster.DescribeMirrorsHandler;
 import io.gofka.broker.api.cluster.DescribeTiersHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
-import io.gofka.broker.api.cluster.PromoteMirrorHandler;
 import io.gofka.broker.api.cluster.RestoreTopicHandler;
 import io.gofka.broker.api.cluster.VerifyTierHandler;
 import io.gofka.broker.api.data.DeleteRecordsHandler;
@@ -66,7 +63,7 @@ import io.gofka.log.message.LogDirs;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.ApiKey;
 
-/** The APIs that a broker offers: which handler answers which key. */
+/** The APIs that a broker offers: which handler answers which key. Mirrors add their own. */
 public final class BrokerApis {
   private BrokerApis() {}
 
@@ -121,9 +118,6 @@ public final class BrokerApis {
     apis.register(ApiKey.PUSH_TELEMETRY, new PushTelemetryHandler(broker, apis.software()));
     apis.register(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(broker));
     apis.register(ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(broker));
-    apis.register(ApiKey.ALTER_MIRROR, new AlterMirrorHandler(broker));
-    apis.register(ApiKey.DESCRIBE_MIRRORS, new DescribeMirrorsHandler(broker));
-    apis.register(ApiKey.PROMOTE_MIRROR, new PromoteMirrorHandler(broker));
     apis.register(ApiKey.CLAIM_BUCKET, new ClaimBucketHandler(broker));
     apis.register(ApiKey.DESCRIBE_TIERS, new DescribeTiersHandler(broker));
     apis.register(ApiKey.RESTORE_TOPIC, new RestoreTopicHandler(broker));

@@ -3,13 +3,11 @@ package io.gofka.log.partition;
 import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
 
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.MirroredTopicImage;
-import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.config.ConfigResource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Syncs the internal topics while any other topic is synced. They say whether its records are
@@ -31,20 +29,22 @@ public final class InternalDurability {
   /** The settings that a topic's logs follow instead of the broker's defaults. */
   public static Map<String, String> overrides(ClusterImage image, String topic) {
     Map<String, String> own = image.overrides(ConfigResource.topic(topic));
-    Optional<MirroredTopicImage> mirrored =
-        image.topic(topic).flatMap(it -> image.mirrors().topic(it.id()));
-    boolean hasCopiedOffsets =
-        topic.equals(TopicImage.CONSUMER_OFFSETS) && image.mirrors().hasReadOnlyTopic();
-    if (mirrored.filter(MirroredTopicImage::isReadOnly).isEmpty()
-        && !hasCopiedOffsets
+    TopicWriters writers =
+        image.topic(topic).map(it -> TopicWriters.of(image, it.id())).orElse(TopicWriters.CLIENTS);
+    boolean hasMirroredOffsets =
+        topic.equals(TopicImage.CONSUMER_OFFSETS) && !TopicWriters.areClientsInAllTopics(image);
+    if (writers.areClients()
+        && !hasMirroredOffsets
         && !topic.equals(TopicImage.SCHEMAS)
         && !(TopicImage.isInternal(topic) && hasSyncedTopic(image))) {
       return own;
     }
-    boolean isEnding = mirrored.filter(it -> it.state() == State.ENDING).isPresent();
+    boolean isEnding = writers == TopicWriters.PROMOTION;
     Map<String, String> synced = new HashMap<>(own);
     synced.merge(
-        GOFKA_DURABILITY.name(), FSYNC, (set, fsync) -> isEnding || hasCopiedOffsets ? fsync : set);
+        GOFKA_DURABILITY.name(),
+        FSYNC,
+        (set, fsync) -> isEnding || hasMirroredOffsets ? fsync : set);
     return synced;
   }
 

@@ -241,8 +241,7 @@ final class ShardAdoptions {
   /** A mirror gets the markers from its source. */
   private List<Open> decided(ShardPartition partition) {
     TierPointer pointer = committed(partition);
-    if (pointer.endOffset() <= pointer.startOffset()
-        || shard.image().mirrors().isReadOnly(partition.id().topicId())) {
+    if (pointer.endOffset() <= pointer.startOffset() || !partition.writers().areClients()) {
       return List.of();
     }
     return partition

@@ -282,7 +282,7 @@ final class ShardFollowing {
     PartitionLog log = partition.log();
     long offset = Math.min(logStartOffset, log.highWatermark());
     try {
-      if (shard.image().mirrors().isReadOnly(partition.id().topicId())) {
+      if (!partition.writers().areClients()) {
         log.syncAndDeleteBefore(offset);
       } else {
         log.deleteBefore(offset);

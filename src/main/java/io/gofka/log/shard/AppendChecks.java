@@ -8,8 +8,8 @@ import io.gofka.log.message.ContentCheck;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.CopiedBatches;
-import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.BatchValidator;
 import io.gofka.protocol.record.CheckedRecords;
@@ -164,10 +164,10 @@ public final class AppendChecks {
   /**
    * Checked when the records arrive and again right before they are appended.
    *
-   * @throws ApiException POLICY_VIOLATION, see {@link MirrorAccess}
+   * @throws ApiException POLICY_VIOLATION, see {@link TopicWriters}
    */
   void checkOrigin(QueuedAppend queued) {
-    MirrorAccess.check(shard.image().mirrors(), queued.id(), queued.origin());
+    queued.partition().checkWriter(queued.origin());
   }
 
   /** Puts the leader epoch into a mirror's batches, and checks them as a follower does. */
@@ -251,7 +251,7 @@ public final class AppendChecks {
   }
 
   private Optional<String> refusalOfProducer(QueuedAppend queued, RecordBatch batch) {
-    return MirroredWrites.refusalOf(shard.image(), queued.id(), batch.producerId());
+    return TopicWriters.refusalOf(shard.image(), queued.id(), batch.producerId());
   }
 
   // ---- the records

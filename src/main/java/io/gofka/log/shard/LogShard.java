@@ -21,6 +21,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.ConfigResource;
 import java.io.IOException;
@@ -342,6 +343,8 @@ public final class LogShard {
       return;
     }
     image = change.image();
+    // First, because each later step may let waiting appends go on.
+    change.changedMirroredTopics().forEach(id -> image.topic(id).ifPresent(this::updateWriters));
     replication.onImage(image);
     change.deletedTopics().forEach(this::onDeleted);
     // Before the roles: a new leader compares its log with the pointer.
@@ -378,6 +381,13 @@ public final class LogShard {
             .toList();
     changed.forEach(each -> each.updatePointer(image.tiers().pointer(each.id())));
     return changed;
+  }
+
+  private void updateWriters(TopicImage topic) {
+    TopicWriters writers = TopicWriters.of(image, topic.id());
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      partition(topic.partition(i)).ifPresent(partition -> partition.updateWriters(writers));
+    }
   }
 
   private void updateConfigs(ImageChange change) {
@@ -465,6 +475,7 @@ public final class LogShard {
       partition.requireConfirmations();
     }
     partition.updatePointer(image.tiers().pointer(id));
+    partition.updateWriters(TopicWriters.of(image, id.topicId()));
     return partition;
   }
 
@@ -624,11 +635,7 @@ public final class LogShard {
   void forgetDeletedTransactions(ShardPartition partition) {
     PartitionLog log = partition.log();
     if (log.lastStableOffset() == log.logStartOffset()
-        && image
-            .mirrors()
-            .topic(partition.id().topicId())
-            .filter(it -> !it.isReadOnly())
-            .isPresent()) {
+        && partition.writers() == TopicWriters.CLIENTS_AFTER_PROMOTION) {
       log.producers().forgetDeletedTransactions(partition.visibleStartOffset());
     }
   }

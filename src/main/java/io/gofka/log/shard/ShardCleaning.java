@@ -148,7 +148,7 @@ public final class ShardCleaning {
     LogCompaction compaction = partition.log().compaction();
     Expiry expiry =
         isCopiedBelow(partition, scope.get().endOffset()) ? Expiry.POSTPONED : Expiry.ALLOWED;
-    boolean isMirrored = shard.image().mirrors().topic(partition.id().topicId()).isPresent();
+    boolean isMirrored = partition.writers().beganWithMirror();
     LogCleaning cleaning =
         new LogCleaning(
             compaction.plan(scope.get(), expiry, isMirrored, loop.timestampMs()),

@@ -42,7 +42,7 @@ final class ShardDoubts {
       if (partition.isOpen()
           && partition.led().isPresent()
           // No coordinator here knows the transactions of a mirror's source.
-          && !shard.image().mirrors().isReadOnly(partition.id().topicId())
+          && partition.writers().areClients()
           && partition.log().producers().firstUnstableOffset().isPresent()) {
         addUnended(partition, unended);
       }

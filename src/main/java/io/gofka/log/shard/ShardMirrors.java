@@ -233,7 +233,7 @@ final class ShardMirrors {
   private void deleteBefore(LeaderSteps steps, long offset, LeaderSteps.Step next) {
     LeaderSteps.Step delete =
         partition -> {
-          MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.MIRROR);
+          partition.checkWriter(Origin.MIRROR);
           shard.checkDeletable(partition);
           partition.log().syncAndDeleteBefore(offset);
           shard.replication().leading().onLogStartMoved(partition);
@@ -246,7 +246,7 @@ final class ShardMirrors {
             delete.run(partition);
             return;
           }
-          MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.MIRROR);
+          partition.checkWriter(Origin.MIRROR);
           shard.checkDeletable(partition);
           partition.log().syncBefore(offset);
           steps.afterDiskTasks(partition, it -> steps.afterStartRaised(it, offset, delete));
@@ -272,7 +272,7 @@ final class ShardMirrors {
     steps.run(
         partition -> {
           // No mirrored batch is accepted from here on, but one may be being written.
-          MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.PROMOTION);
+          partition.checkWriter(Origin.PROMOTION);
           steps.afterWrite(quiet -> abortOpen(steps, quiet, aborted, report));
         });
   }

@@ -40,7 +40,7 @@ final class ShardOpenTransactions {
               .oldestOpen(
                   partition.id().topicPartition(), log.highWatermark(), MOST_OF_A_PARTITION);
       if (!open.isEmpty()
-          && !shard.image().mirrors().isReadOnly(partition.id().topicId())
+          && partition.writers().areClients()
           && timestampMs - open.get(0).beganTimestampMs() > maxTimeoutMs + LATE_PADDING_MS) {
         late++;
       }

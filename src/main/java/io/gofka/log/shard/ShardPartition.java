@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
@@ -16,6 +17,7 @@ import io.gofka.log.replication.PartitionReplicaLog;
 import io.gofka.log.replication.ShardReplication;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.protocol.record.RefusedSequences;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -38,6 +40,7 @@ public final class ShardPartition {
   private PartitionImage image;
   private LogConfig config;
   private Optional<TierPointer> pointer = Optional.empty();
+  private TopicWriters writers = TopicWriters.CLIENTS;
   private boolean needsConfirmations;
   private final ShardLimits limits;
   private Optional<PartitionLog> log = Optional.empty();
@@ -86,6 +89,27 @@ public final class ShardPartition {
   /** On a broker with a bucket: see {@link ShardConfirmations}. */
   void requireConfirmations() {
     needsConfirmations = true;
+  }
+
+  public TopicWriters writers() {
+    return writers;
+  }
+
+  void updateWriters(TopicWriters changed) {
+    writers = changed;
+  }
+
+  /**
+   * @throws ApiException POLICY_VIOLATION if this origin may not change the log now
+   */
+  void checkWriter(Origin origin) {
+    TopicWriters writer =
+        switch (origin) {
+          case MIRROR -> TopicWriters.MIRROR;
+          case PROMOTION -> TopicWriters.PROMOTION;
+          default -> TopicWriters.CLIENTS;
+        };
+    writers.check(writer, id.topic());
   }
 
   void updatePointer(Optional<TierPointer> committed) {

@@ -619,7 +619,7 @@ final class ShardQueries {
     ShardPartition partition = readable(id);
     shard.checkDeletable(partition);
     PartitionLog log = partition.leaderLog(-1);
-    MirrorAccess.check(shard.image().mirrors(), id, Origin.CLIENT);
+    partition.checkWriter(Origin.CLIENT);
     if (log.config().compact() && !log.config().delete()) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION, id.topic() + " is compacted, its records are not deleted");

@@ -5,8 +5,7 @@
  * owns the partitions. Start with these two. {@link ShardAppends}, {@link ShardReads} and {@link
  * ShardQueries} serve requests; {@link ShardWork} runs the work that has to wait for the disk.
  * {@link LogMove} moves a log to another directory, {@link LogCleanerVerticle} and {@link
- * ShardCleaning} compact logs. {@link ShardMirrors} serves mirrors, and {@link MirrorAccess} keeps
- * their topics read-only for all others. {@link ShardUploads} uploads tiered partitions, and {@link
- * ShardRemoteReads} asks for their older records.
+ * ShardCleaning} compact logs. {@link ShardMirrors} serves mirrors. {@link ShardUploads} uploads
+ * tiered partitions, and {@link ShardRemoteReads} asks for their older records.
  */
 package io.gofka.log.shard;

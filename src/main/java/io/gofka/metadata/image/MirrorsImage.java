@@ -38,14 +38,6 @@ public record MirrorsImage(
     return topics.values().stream().anyMatch(MirroredTopicImage::isReadOnly);
   }
 
-  /**
-   * Whether the topic may have batches with the producer ids of another cluster. That stays so
-   * after its promotion and the removal of its mirror.
-   */
-  public boolean hasForeignProducers(UUID topicId) {
-    return topics.containsKey(topicId);
-  }
-
   public MirrorsImage with(MirrorImage mirror) {
     return new MirrorsImage(byName.plus(mirror.name(), mirror), topics);
   }

@@ -1,6 +1,5 @@
 package io.gofka.node.metrics;
 
-import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.broker.network.MeasureTraffic;
 import io.gofka.broker.network.MeasureTraffic.Errors;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
@@ -25,6 +24,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.RaftReport;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.mirror.api.MirrorAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.quota.QuotaAddresses;

@@ -13,6 +13,7 @@ import io.gofka.coordinator.transaction.TransactionDescription;
 import io.gofka.coordinator.transaction.TransactionState;
 import io.gofka.log.message.LogDirs;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.mirror.api.MirrorApis;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
@@ -28,11 +29,10 @@ import org.junit.jupiter.api.TestFactory;
 /** Who may not do something: what each API asks, what it answers, and what it leaves out. */
 class AuthorizationTest extends GroupBroker {
   private ApiRegistry apis(RefusingAuthorizer authorizer) {
-    return BrokerApis.create(
-        broker.context.withAuthorizer(authorizer),
-        1,
-        LogDirs.of(directory.toString()),
-        new NoValidation());
+    var context = broker.context.withAuthorizer(authorizer);
+    return MirrorApis.addTo(
+        BrokerApis.create(context, 1, LogDirs.of(directory.toString()), new NoValidation()),
+        context);
   }
 
   // ---- every API, by the table

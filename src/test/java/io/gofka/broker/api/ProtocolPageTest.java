@@ -7,6 +7,7 @@ import io.gofka.docs.MarkdownTable;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.mirror.api.MirrorApis;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.ApiKey;
@@ -72,6 +73,7 @@ class ProtocolPageTest {
 
   private ApiRegistry brokers() {
     LogDirs directories = new LogDirs(List.of(), new TreeMap<>());
-    return BrokerApis.create(context, 1, directories, new NoValidation());
+    return MirrorApis.addTo(
+        BrokerApis.create(context, 1, directories, new NoValidation()), context);
   }
 }

@@ -15,6 +15,7 @@ import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
@@ -204,8 +205,8 @@ class MirrorDecisionsTest {
             .contains("'copying'"));
     controller.ask(request(MirrorAction.REMOVE_WITH_TOPICS, "m"));
     assertEquals(Set.of("local", "promoted"), controller.image.topicsByName().keySet());
-    assertTrue(controller.image.mirrors().hasForeignProducers(promoted));
-    assertFalse(controller.image.mirrors().hasForeignProducers(copying));
+    assertTrue(TopicWriters.of(controller.image, promoted).beganWithMirror());
+    assertFalse(TopicWriters.of(controller.image, copying).beganWithMirror());
     controller.ask(newMirror("m"));
     assertEquals(List.of(), controller.image.mirrors().topicsOf("m"));
   }

@@ -20,10 +20,10 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeletedFolder;
-import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.TierRecords;
@@ -304,8 +304,7 @@ class TierDecisionsTest {
     assertEquals(
         List.of(-1L, next - 1, next + 1_000),
         ids.stream()
-            .filter(
-                id -> MirroredWrites.refusalOf(controller.image, partition("t", 1), id).isEmpty())
+            .filter(id -> TopicWriters.refusalOf(controller.image, partition("t", 1), id).isEmpty())
             .toList());
   }
 

@@ -15,6 +15,7 @@ import io.gofka.log.message.DeleteRecordsBefore.Deletion;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
@@ -69,7 +70,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
           partAnswer.errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
         } else if (internal) {
           partAnswer.errorCode(ErrorCode.INVALID_TOPIC_EXCEPTION.code());
-        } else if (image.mirrors().isReadOnly(partition.get().topicId())) {
+        } else if (!TopicWriters.of(image, partition.get().topicId()).areClients()) {
           partAnswer.errorCode(ErrorCode.POLICY_VIOLATION.code());
         } else {
           deletions.add(new Deletion(partition.get(), asked.offset()));

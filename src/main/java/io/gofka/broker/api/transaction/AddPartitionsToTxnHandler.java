@@ -16,8 +16,8 @@ import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
@@ -131,7 +131,7 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
   }
 
   private boolean isRefused(ClusterImage image, TopicIdPartition partition, long producerId) {
-    Optional<String> refusal = MirroredWrites.refusalOf(image, partition, producerId);
+    Optional<String> refusal = TopicWriters.refusalOf(image, partition, producerId);
     refusal.ifPresent(
         reason ->
             refusals.info(

@@ -6,8 +6,8 @@ import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
@@ -47,9 +47,7 @@ final class DeadLetterTopics {
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "topic %s doesn't exist; create it with %s=true"
                             .formatted(topic, ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name())));
-    if (image.mirrors().isReadOnly(found.id())) {
-      throw new ApiException(ErrorCode.POLICY_VIOLATION, MirroredWrites.readOnly(topic));
-    }
+    TopicWriters.of(image, found.id()).check(TopicWriters.CLIENTS, topic);
     if (!config(topic, image, broker).get(TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE)) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION,

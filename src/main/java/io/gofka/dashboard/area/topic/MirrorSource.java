@@ -1,11 +1,11 @@
 package io.gofka.dashboard.area.topic;
 
-import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.report.ReportedMirroredTopic;
+import io.gofka.mirror.api.MirrorAddresses;
 import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.mirror.status.TopicState;
 import io.gofka.mirror.status.TopicStatus;

@@ -1,4 +1,4 @@
-package io.gofka.broker.api.cluster;
+package io.gofka.mirror.api;
 
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
@@ -17,10 +17,10 @@ import io.vertx.core.Future;
  * AlterMirror, Gofka's own key 20000, version 0: create, change or remove a mirror. For an empty
  * cluster id this broker asks the source, which shows that address and login work from here.
  */
-public final class AlterMirrorHandler implements ApiHandler<AlterMirrorRequest> {
+final class AlterMirrorHandler implements ApiHandler<AlterMirrorRequest> {
   private final BrokerContext broker;
 
-  public AlterMirrorHandler(BrokerContext broker) {
+  AlterMirrorHandler(BrokerContext broker) {
     this.broker = broker;
   }
 

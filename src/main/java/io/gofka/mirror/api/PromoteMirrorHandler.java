@@ -1,4 +1,4 @@
-package io.gofka.broker.api.cluster;
+package io.gofka.mirror.api;
 
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** PromoteMirror, Gofka's own key 20002, version 0: one {@link PromotionStep}. */
-public final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorRequest> {
+final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorRequest> {
   /** Short, because the command is repeated for so long even if the client has gone. */
   private static final int CONTROLLER_TIMEOUT_MS = 5_000;
 
@@ -35,7 +35,7 @@ public final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorReque
 
   private final BrokerContext broker;
 
-  public PromoteMirrorHandler(BrokerContext broker) {
+  PromoteMirrorHandler(BrokerContext broker) {
     this.broker = broker;
   }
 

@@ -1,4 +1,4 @@
-package io.gofka.broker.api.cluster;
+package io.gofka.mirror.api;
 
 import io.gofka.platform.bus.Address;
 import io.gofka.protocol.message.AlterMirrorRequest;

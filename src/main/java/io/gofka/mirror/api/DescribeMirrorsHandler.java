@@ -1,4 +1,4 @@
-package io.gofka.broker.api.cluster;
+package io.gofka.mirror.api;
 
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
@@ -19,10 +19,10 @@ import io.vertx.core.Future;
  * this broker's metadata has them, with this broker's part of the progress. The client properties
  * are secret, and are left out.
  */
-public final class DescribeMirrorsHandler implements ApiHandler<DescribeMirrorsRequest> {
+final class DescribeMirrorsHandler implements ApiHandler<DescribeMirrorsRequest> {
   private final BrokerContext broker;
 
-  public DescribeMirrorsHandler(BrokerContext broker) {
+  DescribeMirrorsHandler(BrokerContext broker) {
     this.broker = broker;
   }
 

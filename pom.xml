@@ -1354,10 +1354,7 @@
                     rewrites slashes and backslashes, so no regular expression has one.
                   -->
                   <excludes>
-                    <exclude>io/gofka/client/balance/**</exclude>
                     <exclude>io/gofka/client/facade/NeedsSharedVertx.class</exclude>
-                    <exclude>io/gofka/client/inspect/**</exclude>
-                    <exclude>io/gofka/schema/manage/**</exclude>
                     <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
                     <exclude>**/package-info.class</exclude>
                     <exclude>%regex[io.gofka.client.fetch.(RawBatches|RawFetcher|SessionFetcher)[.$].*]</exclude>

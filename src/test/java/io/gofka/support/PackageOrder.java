@@ -18,6 +18,7 @@ public final class PackageOrder {
           "cluster",
           "client",
           "streams",
+          "tools",
           "mirror",
           "dashboard",
           "chaos",

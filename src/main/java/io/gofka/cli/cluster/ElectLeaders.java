@@ -2,8 +2,8 @@ package io.gofka.cli.cluster;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
-import io.gofka.client.balance.BalanceRun.Settings;
-import io.gofka.client.balance.Goal;
+import io.gofka.tools.balance.BalanceRun.Settings;
+import io.gofka.tools.balance.Goal;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

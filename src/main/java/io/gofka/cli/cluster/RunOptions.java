@@ -1,7 +1,7 @@
 package io.gofka.cli.cluster;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.client.balance.BalanceRun.Settings;
+import io.gofka.tools.balance.BalanceRun.Settings;
 import picocli.CommandLine.Option;
 
 /** The options of commands that copy replicas. */

@@ -1,9 +1,9 @@
 package io.gofka.cli.cluster;
 
 import io.gofka.cli.text.Bytes;
-import io.gofka.client.balance.BalancePlan.Move;
-import io.gofka.client.balance.BalanceRun;
 import io.gofka.common.Clock;
+import io.gofka.tools.balance.BalancePlan.Move;
+import io.gofka.tools.balance.BalanceRun;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

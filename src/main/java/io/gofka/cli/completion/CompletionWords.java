@@ -1,10 +1,10 @@
 package io.gofka.cli.completion;
 
-import io.gofka.client.inspect.DataFormat;
 import io.gofka.protocol.record.compression.Codec;
 import io.gofka.schema.Compatibility;
 import io.gofka.schema.Mode;
 import io.gofka.schema.SchemaType;
+import io.gofka.tools.inspect.DataFormat;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.gofka.cli.consume;
 
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.DecodedRecord;
-import io.gofka.client.inspect.Field;
-import io.gofka.client.inspect.FieldValue;
-import io.gofka.client.inspect.RecordDecoder;
-import io.gofka.client.inspect.RecordPrinter;
+import io.gofka.tools.inspect.DecodedRecord;
+import io.gofka.tools.inspect.Field;
+import io.gofka.tools.inspect.FieldValue;
+import io.gofka.tools.inspect.RecordDecoder;
+import io.gofka.tools.inspect.RecordPrinter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

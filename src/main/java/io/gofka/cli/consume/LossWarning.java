@@ -1,10 +1,10 @@
 package io.gofka.cli.consume;
 
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.DataFormat;
-import io.gofka.client.inspect.RecordDecoder;
-import io.gofka.client.inspect.RecordPrinter;
-import io.gofka.client.inspect.SchemaText;
+import io.gofka.tools.inspect.DataFormat;
+import io.gofka.tools.inspect.RecordDecoder;
+import io.gofka.tools.inspect.RecordPrinter;
+import io.gofka.tools.inspect.SchemaText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.gofka.client.Delivery;
 import io.gofka.client.Gofka;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.RecordPrinter;
+import io.gofka.tools.inspect.RecordPrinter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.gofka.cli.record;
 
-import io.gofka.client.inspect.DataFormat;
+import io.gofka.tools.inspect.DataFormat;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 

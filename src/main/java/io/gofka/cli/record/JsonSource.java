@@ -3,7 +3,7 @@ package io.gofka.cli.record;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gofka.client.inspect.DataFormat;
+import io.gofka.tools.inspect.DataFormat;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.gofka.cli.record;
 
 import io.gofka.client.Header;
-import io.gofka.client.inspect.BadDataException;
-import io.gofka.client.inspect.SchemaEncoder;
 import io.gofka.client.value.SchemaIdHeader;
+import io.gofka.tools.inspect.BadDataException;
+import io.gofka.tools.inspect.SchemaEncoder;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.gofka.cli.record;
 
-import io.gofka.client.inspect.DataFormat;
+import io.gofka.tools.inspect.DataFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.inspect.DataFormat;
+import io.gofka.tools.inspect.DataFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;

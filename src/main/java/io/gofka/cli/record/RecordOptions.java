@@ -5,7 +5,7 @@ import io.gofka.cli.text.Sentences;
 import io.gofka.client.Header;
 import io.gofka.client.NewRecord;
 import io.gofka.client.TopicDescription;
-import io.gofka.client.inspect.TimeText;
+import io.gofka.tools.inspect.TimeText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;

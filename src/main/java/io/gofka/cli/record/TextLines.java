@@ -2,8 +2,8 @@ package io.gofka.cli.record;
 
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
-import io.gofka.client.inspect.BadDataException;
-import io.gofka.client.inspect.DataFormat;
+import io.gofka.tools.inspect.BadDataException;
+import io.gofka.tools.inspect.DataFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -6,7 +6,7 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.Printable;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
-import io.gofka.schema.manage.Subjects;
+import io.gofka.tools.schema.Subjects;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

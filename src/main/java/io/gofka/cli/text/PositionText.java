@@ -1,7 +1,7 @@
 package io.gofka.cli.text;
 
 import io.gofka.client.Position;
-import io.gofka.client.inspect.TimeText;
+import io.gofka.tools.inspect.TimeText;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.Call;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.ClaimBucketResponse;
 import java.util.concurrent.Callable;
@@ -49,12 +48,7 @@ final class ClaimCommand implements Callable<Integer> {
   @CanIgnoreReturnValue
   private ClaimBucketResponse ask(ClientAdmin admin, ClaimBucketRequest request) {
     int timeoutMs = (int) connection.timeout().toMillis();
-    var call =
-        new Call<>(
-            ApiKey.CLAIM_BUCKET,
-            version -> request.timeoutMs(timeoutMs),
-            ClaimBucketResponse.class,
-            timeoutMs);
+    var call = Call.of(request.timeoutMs(timeoutMs), timeoutMs);
     ClaimBucketResponse answer =
         admin.connect().chain(() -> admin.askOnce(call)).await().indefinitely();
     if (answer.errorCode() != ErrorCode.NONE.code()) {

@@ -3,7 +3,6 @@ package io.gofka.cli.tiered;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.client.connection.Call;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.DescribeTiersRequest;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import java.util.concurrent.Callable;
@@ -37,8 +36,7 @@ public final class TieredCommand implements Callable<Integer> {
    */
   static Call<DescribeTiersResponse> describing(String topic) {
     var request = new DescribeTiersRequest().topic(topic);
-    return new Call<>(
-        ApiKey.DESCRIBE_TIERS, version -> request, DescribeTiersResponse.class, CHECK_MS);
+    return Call.of(request, CHECK_MS);
   }
 
   @Override

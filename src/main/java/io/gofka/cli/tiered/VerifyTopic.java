@@ -7,7 +7,6 @@ import io.gofka.client.connection.ClientException;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.verify.VerifyVerticle;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.VerifyTierRequest;
 import io.gofka.protocol.message.VerifyTierResponse;
 import java.time.Duration;
@@ -60,12 +59,7 @@ final class VerifyTopic implements Callable<Integer> {
   }
 
   private static VerifyTierResponse ask(ClientAdmin admin, VerifyTierRequest request) {
-    var call =
-        new Call<>(
-            ApiKey.VERIFY_TIER,
-            version -> request,
-            VerifyTierResponse.class,
-            VerifyVerticle.MAX_PAGE_MS);
+    var call = Call.of(request, VerifyVerticle.MAX_PAGE_MS);
     boolean hasBegun = !request.folder().isEmpty();
     return admin
         .askOnce(call)

@@ -4,7 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.cluster.GoalRunner;
 import io.gofka.cli.cluster.RunOptions;
-import io.gofka.client.balance.Goal;
+import io.gofka.tools.balance.Goal;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

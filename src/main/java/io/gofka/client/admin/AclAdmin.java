@@ -2,13 +2,10 @@ package io.gofka.client.admin;
 
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.CreateAclsRequest;
 import io.gofka.protocol.message.CreateAclsRequest.AclCreation;
-import io.gofka.protocol.message.CreateAclsResponse;
 import io.gofka.protocol.message.DeleteAclsRequest;
 import io.gofka.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
-import io.gofka.protocol.message.DeleteAclsResponse;
 import io.gofka.protocol.message.DescribeAclsRequest;
 import io.gofka.protocol.message.DescribeAclsResponse;
 import io.vertx.core.Future;
@@ -40,9 +37,7 @@ final class AclAdmin {
             .hostFilter(null)
             .operation(ANY)
             .permissionType(ANY);
-    return cluster
-        .ask(new Call<>(ApiKey.DESCRIBE_ACLS, version -> all, DescribeAclsResponse.class))
-        .map(AclAdmin::acls);
+    return cluster.ask(Call.of(all)).map(AclAdmin::acls);
   }
 
   private static List<Acl> acls(DescribeAclsResponse answer) {
@@ -68,7 +63,7 @@ final class AclAdmin {
   Future<Void> create(List<Acl> acls) {
     var request = new CreateAclsRequest().creations(acls.stream().map(AclAdmin::creation).toList());
     return cluster
-        .ask(new Call<>(ApiKey.CREATE_ACLS, version -> request, CreateAclsResponse.class))
+        .ask(Call.of(request))
         .map(
             answer -> {
               answer
@@ -92,7 +87,7 @@ final class AclAdmin {
   Future<Void> delete(List<Acl> acls) {
     var request = new DeleteAclsRequest().filters(acls.stream().map(AclAdmin::filter).toList());
     return cluster
-        .ask(new Call<>(ApiKey.DELETE_ACLS, version -> request, DeleteAclsResponse.class))
+        .ask(Call.of(request))
         .map(
             answer -> {
               for (var result : answer.filterResults()) {

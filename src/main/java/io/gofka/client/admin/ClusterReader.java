@@ -54,8 +54,7 @@ final class ClusterReader {
         new DescribeClusterRequest()
             .unknownTaggedFields(GofkaField.of(onlyIfUsed ? GofkaField.IF_USED : ""));
     return cluster
-        .askOnce(
-            new Call<>(ApiKey.DESCRIBE_CLUSTER, version -> request, DescribeClusterResponse.class))
+        .askOnce(Call.of(request))
         .map(response -> GofkaField.in(response.unknownTaggedFields()));
   }
 
@@ -110,8 +109,7 @@ final class ClusterReader {
     topic.partitions().add(new DescribeQuorumRequest.PartitionData());
     request.topics().add(topic);
     return cluster
-        .askOnce(
-            new Call<>(ApiKey.DESCRIBE_QUORUM, version -> request, DescribeQuorumResponse.class))
+        .askOnce(Call.of(request))
         .map(
             response -> {
               AdminCalls.check(response.errorCode(), response.errorMessage());

@@ -11,7 +11,6 @@ import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.OffsetCommitRequest;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
-import io.gofka.protocol.message.OffsetCommitResponse;
 import io.gofka.protocol.message.OffsetFetchRequest;
 import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.gofka.protocol.message.OffsetFetchResponse;
@@ -212,8 +211,7 @@ final class CommittedOffsets {
     List<UUID> ids = request.topics().stream().map(OffsetCommitRequestTopic::topicId).toList();
     return groups.ask(
         group,
-        new Call<>(ApiKey.OFFSET_COMMIT, version -> request, OffsetCommitResponse.class)
-            .namingTopics(WITH_TOPIC_IDS, ids),
+        Call.of(request).namingTopics(WITH_TOPIC_IDS, ids),
         response -> {
           if (response.topics().size() != ids.size()) {
             throw new ClientException(Kind.UNREADABLE, "the node answers for other topics");

@@ -7,13 +7,10 @@ import io.gofka.client.connection.Call;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.DeleteGroupsRequest;
-import io.gofka.protocol.message.DeleteGroupsResponse;
 import io.gofka.protocol.message.OffsetDeleteRequest;
 import io.gofka.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
 import io.gofka.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestTopic;
-import io.gofka.protocol.message.OffsetDeleteResponse;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -68,10 +65,7 @@ final class GroupDeletions {
   private Future<Void> deleteGroup(String name) {
     return coordinators.ask(
         name,
-        new Call<>(
-            ApiKey.DELETE_GROUPS,
-            version -> new DeleteGroupsRequest().groupsNames(List.of(name)),
-            DeleteGroupsResponse.class),
+        Call.of(new DeleteGroupsRequest().groupsNames(List.of(name))),
         response -> {
           short code = AdminCalls.single(response.results()).errorCode();
           if (code != ErrorCode.GROUP_ID_NOT_FOUND.code()) {
@@ -134,7 +128,7 @@ final class GroupDeletions {
     String what = "the offsets of " + group + " in " + topic + " can't be deleted";
     return coordinators.ask(
         group,
-        new Call<>(ApiKey.OFFSET_DELETE, version -> request, OffsetDeleteResponse.class),
+        Call.of(request),
         response -> {
           check(group, response.errorCode(), what);
           for (var answer : AdminCalls.single(response.topics()).partitions()) {

@@ -10,16 +10,12 @@ import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ConsumerGroupDescribeRequest;
-import io.gofka.protocol.message.ConsumerGroupDescribeResponse;
 import io.gofka.protocol.message.DescribeGroupsRequest;
-import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.ListGroupsRequest;
 import io.gofka.protocol.message.ListGroupsResponse;
 import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
 import io.gofka.protocol.message.ShareGroupDescribeRequest;
-import io.gofka.protocol.message.ShareGroupDescribeResponse;
 import io.gofka.protocol.message.StreamsGroupDescribeRequest;
-import io.gofka.protocol.message.StreamsGroupDescribeResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,37 +64,25 @@ final class GroupReader {
     return switch (type) {
       case CLASSIC ->
           new Question<>(
-              new Call<>(
-                  ApiKey.DESCRIBE_GROUPS,
-                  version -> new DescribeGroupsRequest().groups(names),
-                  DescribeGroupsResponse.class),
+              Call.of(new DescribeGroupsRequest().groups(names)),
               response ->
                   response.groups().stream()
                       .map(it -> new Answer(it.groupId(), () -> GroupDescriptions.of(it))));
       case CONSUMER ->
           new Question<>(
-              new Call<>(
-                  ApiKey.CONSUMER_GROUP_DESCRIBE,
-                  version -> new ConsumerGroupDescribeRequest().groupIds(names),
-                  ConsumerGroupDescribeResponse.class),
+              Call.of(new ConsumerGroupDescribeRequest().groupIds(names)),
               response ->
                   response.groups().stream()
                       .map(it -> new Answer(it.groupId(), () -> GroupDescriptions.of(it))));
       case SHARE ->
           new Question<>(
-              new Call<>(
-                  ApiKey.SHARE_GROUP_DESCRIBE,
-                  version -> new ShareGroupDescribeRequest().groupIds(names),
-                  ShareGroupDescribeResponse.class),
+              Call.of(new ShareGroupDescribeRequest().groupIds(names)),
               response ->
                   response.groups().stream()
                       .map(it -> new Answer(it.groupId(), () -> GroupDescriptions.of(it))));
       case STREAMS ->
           new Question<>(
-              new Call<>(
-                  ApiKey.STREAMS_GROUP_DESCRIBE,
-                  version -> new StreamsGroupDescribeRequest().groupIds(names),
-                  StreamsGroupDescribeResponse.class),
+              Call.of(new StreamsGroupDescribeRequest().groupIds(names)),
               response ->
                   response.groups().stream()
                       .map(it -> new Answer(it.groupId(), () -> GroupDescriptions.of(it))));
@@ -190,8 +174,7 @@ final class GroupReader {
   }
 
   private static Call<ListGroupsResponse> listCall() {
-    return new Call<>(
-        ApiKey.LIST_GROUPS, version -> new ListGroupsRequest(), ListGroupsResponse.class);
+    return Call.of(new ListGroupsRequest());
   }
 
   private <R extends ApiMessage> Future<Optional<GroupDetails>> ask(

@@ -3,12 +3,10 @@ package io.gofka.client.admin;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.common.ErrorCode;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.DescribeAclsRequest;
 import io.gofka.protocol.message.DescribeAclsResponse;
 import io.gofka.protocol.message.DescribeAclsResponse.DescribeAclsResource;
 import io.gofka.protocol.message.DescribeTransactionsRequest;
-import io.gofka.protocol.message.DescribeTransactionsResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +47,7 @@ final class HiddenTransactions {
             .hostFilter(null)
             .operation(ANY)
             .permissionType(ANY);
-    var call = new Call<>(ApiKey.DESCRIBE_ACLS, version -> request, DescribeAclsResponse.class);
+    var call = Call.of(request);
     return calls.cluster().ask(call).compose(this::tryPatterns, HiddenTransactions::unlessNoAcls);
   }
 
@@ -83,11 +81,7 @@ final class HiddenTransactions {
     short refusal = ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code();
     return calls
         .cluster()
-        .ask(
-            new Call<>(
-                ApiKey.DESCRIBE_TRANSACTIONS,
-                version -> new DescribeTransactionsRequest().transactionalIds(ids),
-                DescribeTransactionsResponse.class))
+        .ask(Call.of(new DescribeTransactionsRequest().transactionalIds(ids)))
         .map(
             response -> {
               if (response.transactionStates().stream().anyMatch(id -> id.errorCode() == refusal)) {

@@ -4,7 +4,6 @@ import io.gofka.client.BrokerDescription.LogDirectory;
 import io.gofka.client.connection.Call;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.DescribeLogDirsRequest;
 import io.gofka.protocol.message.DescribeLogDirsRequest.DescribableLogDirTopic;
 import io.gofka.protocol.message.DescribeLogDirsResponse;
@@ -103,9 +102,7 @@ final class LogDirectories {
                                     .partitions(asked.getValue())))
                     .orElse(null));
     return calls
-        .send(
-            brokerId,
-            new Call<>(ApiKey.DESCRIBE_LOG_DIRS, version -> request, DescribeLogDirsResponse.class))
+        .send(brokerId, Call.of(request))
         .map(DescribeLogDirsResponse::results)
         .otherwise(List.of());
   }

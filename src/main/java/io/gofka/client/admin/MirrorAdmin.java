@@ -5,7 +5,6 @@ import io.gofka.client.connection.Cluster;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterMirrorRequest;
-import io.gofka.protocol.message.AlterMirrorResponse;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
@@ -34,7 +33,7 @@ final class MirrorAdmin {
   }
 
   private static Call<DescribeMirrorsResponse> call(DescribeMirrorsRequest request) {
-    return new Call<>(ApiKey.DESCRIBE_MIRRORS, version -> request, DescribeMirrorsResponse.class);
+    return Call.of(request);
   }
 
   private static List<DescribedMirror> checked(DescribeMirrorsResponse answer) {
@@ -49,7 +48,7 @@ final class MirrorAdmin {
   /** Sent once: a second attempt would report a mirror that the first has created as a mistake. */
   Future<Void> alter(AlterMirrorRequest request) {
     return cluster
-        .askOnce(new Call<>(ApiKey.ALTER_MIRROR, version -> request, AlterMirrorResponse.class))
+        .askOnce(Call.of(request))
         .map(
             answer -> {
               AdminCalls.check(answer.errorCode(), answer.errorMessage());

@@ -2,7 +2,6 @@ package io.gofka.client.admin;
 
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
@@ -19,7 +18,7 @@ final class MirrorPromotions {
 
   Future<PromoteMirrorResponse> take(PromotionStep step, PromoteMirrorRequest request) {
     request.step(step.code());
-    var call = new Call<>(ApiKey.PROMOTE_MIRROR, version -> request, PromoteMirrorResponse.class);
+    var call = Call.of(request);
     Future<PromoteMirrorResponse> asked =
         switch (step) {
           // Always the same broker, which remembers since when the source is quiet.

@@ -9,14 +9,12 @@ import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
-import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.ElectLeadersRequest.TopicPartitions;
 import io.gofka.protocol.message.ElectLeadersResponse;
 import io.gofka.protocol.message.ListPartitionReassignmentsRequest;
-import io.gofka.protocol.message.ListPartitionReassignmentsResponse;
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
 import io.vertx.core.Future;
@@ -44,13 +42,10 @@ final class PartitionAdmin {
   Future<Map<TopicPartition, List<Integer>>> addingReplicas() {
     return cluster
         .ask(
-            new Call<>(
-                ApiKey.LIST_PARTITION_REASSIGNMENTS,
-                version ->
-                    new ListPartitionReassignmentsRequest()
-                        .topics(null)
-                        .timeoutMs(cluster.settings().requestTimeoutMs()),
-                ListPartitionReassignmentsResponse.class))
+            Call.of(
+                new ListPartitionReassignmentsRequest()
+                    .topics(null)
+                    .timeoutMs(cluster.settings().requestTimeoutMs())))
         .map(
             response -> {
               AdminCalls.check(response.errorCode(), response.errorMessage());
@@ -83,11 +78,7 @@ final class PartitionAdmin {
             .timeoutMs(cluster.settings().requestTimeoutMs())
             .topics(List.copyOf(topics.values()));
     return cluster
-        .ask(
-            new Call<>(
-                ApiKey.ALTER_PARTITION_REASSIGNMENTS,
-                version -> request,
-                AlterPartitionReassignmentsResponse.class))
+        .ask(Call.of(request))
         .map(
             response -> {
               AdminCalls.check(response.errorCode(), response.errorMessage());

@@ -2,12 +2,10 @@ package io.gofka.client.admin;
 
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterClientQuotasRequest.EntityData;
 import io.gofka.protocol.message.AlterClientQuotasRequest.EntryData;
 import io.gofka.protocol.message.AlterClientQuotasRequest.OpData;
-import io.gofka.protocol.message.AlterClientQuotasResponse;
 import io.gofka.protocol.message.DescribeClientQuotasRequest;
 import io.gofka.protocol.message.DescribeClientQuotasResponse;
 import io.vertx.core.Future;
@@ -29,13 +27,7 @@ final class QuotaAdmin {
   }
 
   Future<List<Quota>> list() {
-    return cluster
-        .ask(
-            new Call<>(
-                ApiKey.DESCRIBE_CLIENT_QUOTAS,
-                version -> new DescribeClientQuotasRequest(),
-                DescribeClientQuotasResponse.class))
-        .map(QuotaAdmin::quotas);
+    return cluster.ask(Call.of(new DescribeClientQuotasRequest())).map(QuotaAdmin::quotas);
   }
 
   private static List<Quota> quotas(DescribeClientQuotasResponse answer) {
@@ -74,9 +66,7 @@ final class QuotaAdmin {
     var request =
         new AlterClientQuotasRequest().entries(List.of(new EntryData().entity(parts).ops(changes)));
     return cluster
-        .ask(
-            new Call<>(
-                ApiKey.ALTER_CLIENT_QUOTAS, version -> request, AlterClientQuotasResponse.class))
+        .ask(Call.of(request))
         .map(
             answer -> {
               var result = AdminCalls.single(answer.entries());

@@ -16,7 +16,6 @@ import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.DeleteRecordsRequest;
 import io.gofka.protocol.message.DeleteRecordsRequest.DeleteRecordsPartition;
 import io.gofka.protocol.message.DeleteRecordsRequest.DeleteRecordsTopic;
-import io.gofka.protocol.message.DeleteRecordsResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,13 +145,7 @@ final class RecordDeletion {
                                             .offset(open.get(each)))
                                 .toList())));
     return calls
-        .send(
-            leader,
-            new Call<>(
-                ApiKey.DELETE_RECORDS,
-                version -> request,
-                DeleteRecordsResponse.class,
-                calls.timeoutMs()))
+        .send(leader, Call.of(request, calls.timeoutMs()))
         .map(
             response -> {
               short failed = ErrorCode.NONE.code();

@@ -5,7 +5,6 @@ import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -107,11 +106,7 @@ final class ReplicationThrottle {
   private Future<Void> alterBroker(int id, AlterConfigsResource resource, Set<Integer> unreached) {
     return check(
             calls.send(
-                id,
-                new Call<>(
-                    ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                    version -> new IncrementalAlterConfigsRequest().resources(List.of(resource)),
-                    IncrementalAlterConfigsResponse.class)))
+                id, Call.of(new IncrementalAlterConfigsRequest().resources(List.of(resource)))))
         .onSuccess(altered -> unreached.remove(id))
         .recover(
             cause ->
@@ -144,13 +139,7 @@ final class ReplicationThrottle {
     return topics.isEmpty()
         ? Future.succeededFuture()
         : check(
-            calls
-                .cluster()
-                .ask(
-                    new Call<>(
-                        ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                        version -> new IncrementalAlterConfigsRequest().resources(topics),
-                        IncrementalAlterConfigsResponse.class)));
+            calls.cluster().ask(Call.of(new IncrementalAlterConfigsRequest().resources(topics))));
   }
 
   /** A topic or a broker that was removed meanwhile needs no throttle. */

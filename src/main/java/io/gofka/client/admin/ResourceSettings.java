@@ -18,7 +18,6 @@ import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
-import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Collections;
@@ -93,7 +92,7 @@ final class ResourceSettings {
             .resources(names.stream().map(name -> allOf(topic(name))).toList());
     return calls
         .cluster()
-        .ask(new Call<>(ApiKey.DESCRIBE_CONFIGS, version -> request, DescribeConfigsResponse.class))
+        .ask(Call.of(request))
         .map(response -> response.results().stream().map(ResourceSettings::ofTopic).toList())
         .recover(
             cause ->
@@ -181,12 +180,7 @@ final class ResourceSettings {
     return calls.repeat(
         ApiKey.INCREMENTAL_ALTER_CONFIGS,
         () ->
-            ask(
-                    resource,
-                    new Call<>(
-                        ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                        version -> request,
-                        IncrementalAlterConfigsResponse.class))
+            ask(resource, Call.of(request))
                 .map(
                     response -> {
                       var answer = AdminCalls.single(response.responses());

@@ -3,14 +3,11 @@ package io.gofka.client.admin;
 import io.gofka.client.connection.Call;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterShareGroupOffsetsRequest;
 import io.gofka.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
 import io.gofka.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
-import io.gofka.protocol.message.AlterShareGroupOffsetsResponse;
 import io.gofka.protocol.message.DeleteShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DeleteShareGroupOffsetsRequest.DeleteShareGroupOffsetsRequestTopic;
-import io.gofka.protocol.message.DeleteShareGroupOffsetsResponse;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsResponse;
@@ -54,10 +51,7 @@ final class ShareOffsets {
         batch.stream()
             .map(group -> new DescribeShareGroupOffsetsRequestGroup().groupId(group).topics(null))
             .toList();
-    return new Call<>(
-        ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
-        version -> new DescribeShareGroupOffsetsRequest().groups(all),
-        DescribeShareGroupOffsetsResponse.class);
+    return Call.of(new DescribeShareGroupOffsetsRequest().groups(all));
   }
 
   private static GroupProgress progress(DescribeShareGroupOffsetsResponseGroup answer) {
@@ -97,10 +91,7 @@ final class ShareOffsets {
     String what = "group " + group + " can't get offsets in " + topic;
     return groups.ask(
         group,
-        new Call<>(
-            ApiKey.ALTER_SHARE_GROUP_OFFSETS,
-            version -> new AlterShareGroupOffsetsRequest().groupId(group).topics(List.of(changed)),
-            AlterShareGroupOffsetsResponse.class),
+        Call.of(new AlterShareGroupOffsetsRequest().groupId(group).topics(List.of(changed))),
         response -> {
           check(group, response.errorCode(), what, response.errorMessage());
           for (var answer : AdminCalls.single(response.responses()).partitions()) {
@@ -116,10 +107,7 @@ final class ShareOffsets {
     String what = "the offsets of " + group + " in " + topic + " can't be deleted";
     return groups.ask(
         group,
-        new Call<>(
-            ApiKey.DELETE_SHARE_GROUP_OFFSETS,
-            version -> new DeleteShareGroupOffsetsRequest().groupId(group).topics(List.of(deleted)),
-            DeleteShareGroupOffsetsResponse.class),
+        Call.of(new DeleteShareGroupOffsetsRequest().groupId(group).topics(List.of(deleted))),
         response -> {
           check(group, response.errorCode(), what, response.errorMessage());
           for (var answer : response.responses()) {

@@ -214,12 +214,7 @@ final class TopicCreation {
         () ->
             calls
                 .cluster()
-                .askController(
-                    new Call<>(
-                        ApiKey.CREATE_PARTITIONS,
-                        version -> request,
-                        CreatePartitionsResponse.class,
-                        calls.timeoutMs()))
+                .askController(Call.of(request, calls.timeoutMs()))
                 .compose(response -> onAdded(topic, partitions, response)));
   }
 

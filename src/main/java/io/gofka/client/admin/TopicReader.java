@@ -9,7 +9,6 @@ import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.MetadataRequest;
 import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.gofka.protocol.message.MetadataResponse;
@@ -68,10 +67,7 @@ final class TopicReader {
    * @param topics null for all
    */
   private static Call<MetadataResponse> metadata(List<MetadataRequestTopic> topics) {
-    return new Call<>(
-        ApiKey.METADATA,
-        version -> new MetadataRequest().allowAutoTopicCreation(false).topics(topics),
-        MetadataResponse.class);
+    return Call.of(new MetadataRequest().allowAutoTopicCreation(false).topics(topics));
   }
 
   Future<TopicDescription> topic(String name) {

@@ -19,18 +19,13 @@ import io.gofka.protocol.message.DescribeProducersRequest;
 import io.gofka.protocol.message.DescribeProducersRequest.TopicRequest;
 import io.gofka.protocol.message.DescribeProducersResponse;
 import io.gofka.protocol.message.DescribeTransactionsRequest;
-import io.gofka.protocol.message.DescribeTransactionsResponse;
 import io.gofka.protocol.message.DescribeTransactionsResponse.TransactionState;
 import io.gofka.protocol.message.FindCoordinatorRequest;
-import io.gofka.protocol.message.FindCoordinatorResponse;
 import io.gofka.protocol.message.InitProducerIdRequest;
-import io.gofka.protocol.message.InitProducerIdResponse;
 import io.gofka.protocol.message.ListTransactionsRequest;
-import io.gofka.protocol.message.ListTransactionsResponse;
 import io.gofka.protocol.message.WriteTxnMarkersRequest;
 import io.gofka.protocol.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import io.gofka.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
-import io.gofka.protocol.message.WriteTxnMarkersResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -145,8 +140,7 @@ final class TransactionRequests implements TransactionCalls {
     }
     var request = new DescribeProducersRequest().topics(List.copyOf(topics.values()));
     request.unknownTaggedFields(GofkaField.question());
-    return new Call<>(
-        ApiKey.DESCRIBE_PRODUCERS, version -> request, DescribeProducersResponse.class);
+    return Call.of(request);
   }
 
   private static List<InPartition> open(DescribeProducersResponse response) {
@@ -199,11 +193,7 @@ final class TransactionRequests implements TransactionCalls {
             .transactionResult(false)
             .coordinatorEpoch(Math.max(0, open.coordinatorEpoch()))
             .topics(List.of(topic));
-    var call =
-        new Call<>(
-            ApiKey.WRITE_TXN_MARKERS,
-            version -> new WriteTxnMarkersRequest().markers(List.of(marker)),
-            WriteTxnMarkersResponse.class);
+    var call = Call.of(new WriteTxnMarkersRequest().markers(List.of(marker)));
     return calls
         .topic(partition.topic())
         .compose(layout -> calls.send(leader(layout, partition.partition()), call))
@@ -258,10 +248,7 @@ final class TransactionRequests implements TransactionCalls {
 
   private Future<List<AtCoordinator>> listed(int brokerId, ListTransactionsRequest request) {
     return calls
-        .send(
-            brokerId,
-            new Call<>(
-                ApiKey.LIST_TRANSACTIONS, version -> request, ListTransactionsResponse.class))
+        .send(brokerId, Call.of(request))
         .compose(
             response -> {
               AdminCalls.check(response.errorCode(), "the transactions can't be listed", null);
@@ -279,12 +266,7 @@ final class TransactionRequests implements TransactionCalls {
       return Future.succeededFuture(List.of());
     }
     return calls
-        .send(
-            brokerId,
-            new Call<>(
-                ApiKey.DESCRIBE_TRANSACTIONS,
-                version -> new DescribeTransactionsRequest().transactionalIds(ids),
-                DescribeTransactionsResponse.class))
+        .send(brokerId, Call.of(new DescribeTransactionsRequest().transactionalIds(ids)))
         .map(
             response ->
                 response.transactionStates().stream()
@@ -352,8 +334,7 @@ final class TransactionRequests implements TransactionCalls {
         new InitProducerIdRequest()
             .transactionalId(id.transactionalId())
             .transactionTimeoutMs(Math.min(id.timeoutMs(), calls.timeoutMs()));
-    var call =
-        new Call<>(ApiKey.INIT_PRODUCER_ID, version -> request, InitProducerIdResponse.class);
+    var call = Call.of(request);
     String what = "the producer of " + id.transactionalId() + " can't be fenced";
     return calls.repeat(
         ApiKey.INIT_PRODUCER_ID,
@@ -374,7 +355,7 @@ final class TransactionRequests implements TransactionCalls {
             .coordinatorKeys(List.of(transactionalId));
     return calls
         .cluster()
-        .ask(new Call<>(ApiKey.FIND_COORDINATOR, version -> request, FindCoordinatorResponse.class))
+        .ask(Call.of(request))
         .map(
             response -> {
               var found = AdminCalls.single(response.coordinators());

@@ -7,11 +7,9 @@ import io.gofka.client.connection.Cluster;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
-import io.gofka.protocol.message.AlterUserScramCredentialsResponse;
 import io.gofka.protocol.message.DescribeUserScramCredentialsRequest;
 import io.gofka.protocol.message.DescribeUserScramCredentialsResponse;
 import io.netty.buffer.Unpooled;
@@ -36,11 +34,7 @@ final class UserAdmin {
 
   Future<SortedMap<String, Map<Scram, Integer>>> list() {
     return cluster
-        .ask(
-            new Call<>(
-                ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS,
-                version -> new DescribeUserScramCredentialsRequest().users(null),
-                DescribeUserScramCredentialsResponse.class))
+        .ask(Call.of(new DescribeUserScramCredentialsRequest().users(null)))
         .map(UserAdmin::users);
   }
 
@@ -106,11 +100,7 @@ final class UserAdmin {
 
   private Future<Void> alter(String user, AlterUserScramCredentialsRequest request) {
     return cluster
-        .askController(
-            new Call<>(
-                ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
-                version -> request,
-                AlterUserScramCredentialsResponse.class))
+        .askController(Call.of(request))
         .map(
             answer -> {
               var result = AdminCalls.single(answer.results());

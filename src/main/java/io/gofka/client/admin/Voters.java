@@ -6,11 +6,8 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AddRaftVoterRequest;
-import io.gofka.protocol.message.AddRaftVoterResponse;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
-import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.vertx.core.Future;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,12 +44,7 @@ final class Voters {
                               () ->
                                   directoryOf(
                                       found, id, "follows the metadata log; start it first")));
-              return cluster.askOnce(
-                  new Call<>(
-                      ApiKey.ADD_RAFT_VOTER,
-                      version -> request,
-                      AddRaftVoterResponse.class,
-                      ANSWER_MARGIN_MS));
+              return cluster.askOnce(Call.of(request, ANSWER_MARGIN_MS));
             })
         .map(
             response -> {
@@ -73,9 +65,7 @@ final class Voters {
                       .voterDirectoryId(
                           directoryId.orElseGet(
                               () -> voterOf(found, id, "is known to the cluster")));
-              return cluster.askOnce(
-                  new Call<>(
-                      ApiKey.REMOVE_RAFT_VOTER, version -> request, RemoveRaftVoterResponse.class));
+              return cluster.askOnce(Call.of(request));
             })
         .map(
             response -> {

@@ -7,7 +7,6 @@ import io.gofka.client.connection.ScramClient.Salting;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Scram;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.SaslAuthenticateRequest;
 import io.gofka.protocol.message.SaslAuthenticateResponse;
@@ -82,11 +81,7 @@ final class Authenticator {
 
   private Future<Long> logIn(Channel channel, String with, String secret) {
     return channel
-        .exchange(
-            new Call<>(
-                ApiKey.SASL_HANDSHAKE,
-                version -> new SaslHandshakeRequest().mechanism(with),
-                SaslHandshakeResponse.class))
+        .exchange(Call.of(new SaslHandshakeRequest().mechanism(with)))
         .compose(answer -> new Attempt(channel, with, secret, answer.mechanisms()).after(answer))
         .map(SaslAuthenticateResponse::sessionLifetimeMs)
         .recover(cause -> Future.failedFuture(typed(channel, cause)));
@@ -209,12 +204,9 @@ final class Authenticator {
     private Future<SaslAuthenticateResponse> send(String message) {
       return channel
           .exchange(
-              new Call<>(
-                  ApiKey.SASL_AUTHENTICATE,
-                  version ->
-                      new SaslAuthenticateRequest()
-                          .authBytes(Unpooled.wrappedBuffer(message.getBytes(UTF_8))),
-                  SaslAuthenticateResponse.class))
+              Call.of(
+                  new SaslAuthenticateRequest()
+                      .authBytes(Unpooled.wrappedBuffer(message.getBytes(UTF_8)))))
           .map(this::accepted);
     }
 

@@ -3,12 +3,13 @@ package io.gofka.client.connection;
 import io.gofka.common.Uuids;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.ApiRequest;
 import java.util.Collection;
 import java.util.UUID;
 import java.util.function.IntFunction;
 
 /**
- * A request to a node.
+ * A request to a node. Use {@link #of}, or a constructor if the request depends on the version.
  *
  * <p>Record batches in it belong on the heap, in buffers that need no release: a request that fails
  * before it is sent doesn't release them. The same is true for those in the response.
@@ -33,6 +34,17 @@ public record Call<R extends ApiMessage>(
   /** A request that the node answers at once. */
   public Call(ApiKey key, IntFunction<? extends ApiMessage> request, Class<R> response) {
     this(key, request, response, 0);
+  }
+
+  /** A request that is the same in all versions, and that the node answers at once. */
+  public static <R extends ApiMessage> Call<R> of(ApiRequest<R> request) {
+    return of(request, 0);
+  }
+
+  /** A request that is the same in all versions, and whose answer the node may delay. */
+  public static <R extends ApiMessage> Call<R> of(ApiRequest<R> request, int waitMs) {
+    ApiKey key = ApiKey.of(request.apiKey()).orElseThrow();
+    return new Call<>(key, version -> request, request.responseType(), waitMs);
   }
 
   /**

@@ -9,7 +9,6 @@ import io.gofka.client.fetch.FetchPlan.Part;
 import io.gofka.client.fetch.FetchSession.Wanted;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.FetchResponse;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
 import io.gofka.protocol.message.OffsetForLeaderEpochRequest;
@@ -77,12 +76,7 @@ final class TruncationCheck {
 
   private Future<Map<TopicPartition, PartitionData>> ask(int node, List<Wanted> doubtful) {
     return connections
-        .send(
-            node,
-            new Call<>(
-                ApiKey.OFFSET_FOR_LEADER_EPOCH,
-                version -> request(doubtful),
-                OffsetForLeaderEpochResponse.class))
+        .send(node, Call.of(request(doubtful)))
         .map(response -> answers(doubtful, response))
         .recover(
             cause -> {

@@ -14,11 +14,9 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ConsumerGroupDescribeRequest;
 import io.gofka.protocol.message.ConsumerGroupDescribeResponse;
 import io.gofka.protocol.message.DescribeGroupsRequest;
-import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashMap;
@@ -114,11 +112,7 @@ record BeginningRequests(
 
   private Future<Members> ofClassicGroup() {
     return coordinator
-        .send(
-            new Call<>(
-                ApiKey.DESCRIBE_GROUPS,
-                version -> new DescribeGroupsRequest().groups(List.of(membership.group())),
-                DescribeGroupsResponse.class))
+        .send(Call.of(new DescribeGroupsRequest().groups(List.of(membership.group()))))
         .map(
             response ->
                 response.groups().stream()
@@ -130,11 +124,7 @@ record BeginningRequests(
 
   private Future<Members> ofConsumerGroup() {
     return coordinator
-        .send(
-            new Call<>(
-                ApiKey.CONSUMER_GROUP_DESCRIBE,
-                version -> new ConsumerGroupDescribeRequest().groupIds(List.of(membership.group())),
-                ConsumerGroupDescribeResponse.class))
+        .send(Call.of(new ConsumerGroupDescribeRequest().groupIds(List.of(membership.group()))))
         .map(
             response ->
                 response.groups().stream()

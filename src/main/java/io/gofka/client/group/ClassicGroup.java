@@ -7,7 +7,6 @@ import io.gofka.client.group.assign.Assignor;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.DescribeGroupsRequest;
 import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.DescribeGroupsResponse.DescribedGroup;
@@ -87,10 +86,7 @@ final class ClassicGroup {
   }
 
   private Call<DescribeGroupsResponse> describe() {
-    return new Call<>(
-        ApiKey.DESCRIBE_GROUPS,
-        version -> new DescribeGroupsRequest().groups(List.of(membership.group())),
-        DescribeGroupsResponse.class);
+    return Call.of(new DescribeGroupsRequest().groups(List.of(membership.group())));
   }
 
   /** Groups of other types are described as missing. A refusal is left to the join to explain. */

@@ -9,7 +9,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ConsumerGroupDescribeRequest;
 import io.gofka.protocol.message.ConsumerGroupDescribeResponse;
 import io.gofka.protocol.message.ConsumerGroupHeartbeatRequest;
@@ -104,8 +103,7 @@ final class EpochCalls {
   }
 
   private static Call<ConsumerGroupHeartbeatResponse> call(ConsumerGroupHeartbeatRequest request) {
-    return new Call<>(
-        ApiKey.CONSUMER_GROUP_HEARTBEAT, version -> request, ConsumerGroupHeartbeatResponse.class);
+    return Call.of(request);
   }
 
   private List<TopicPartitions> withIds(Set<TopicPartition> owned) {
@@ -181,11 +179,7 @@ final class EpochCalls {
   /** Empty also when the group can't be described: then the member waits for the session to end. */
   private Future<Optional<String>> holderOfInstanceId() {
     return coordinator
-        .send(
-            new Call<>(
-                ApiKey.CONSUMER_GROUP_DESCRIBE,
-                version -> new ConsumerGroupDescribeRequest().groupIds(List.of(membership.group())),
-                ConsumerGroupDescribeResponse.class))
+        .send(Call.of(new ConsumerGroupDescribeRequest().groupIds(List.of(membership.group()))))
         .map(
             response ->
                 response.groups().stream()

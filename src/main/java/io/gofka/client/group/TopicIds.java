@@ -6,10 +6,8 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.MetadataRequest;
 import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
-import io.gofka.protocol.message.MetadataResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +61,7 @@ final class TopicIds {
                     .map(name -> new MetadataRequestTopic().name(name))
                     .toList());
     return coordinator
-        .send(new Call<>(ApiKey.METADATA, version -> request, MetadataResponse.class))
+        .send(Call.of(request))
         .map(
             response -> {
               Map<String, UUID> ids = new TreeMap<>(known);

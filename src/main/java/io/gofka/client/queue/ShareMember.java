@@ -11,7 +11,6 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ShareGroupHeartbeatRequest;
 import io.gofka.protocol.message.ShareGroupHeartbeatResponse;
 import io.vertx.core.Future;
@@ -109,12 +108,7 @@ final class ShareMember {
 
   private Future<ShareGroupHeartbeatResponse> send(ShareGroupHeartbeatRequest request) {
     return coordinator
-        .sendWithin(
-            settings.heartbeatTimeoutMs(),
-            new Call<>(
-                ApiKey.SHARE_GROUP_HEARTBEAT,
-                version -> request,
-                ShareGroupHeartbeatResponse.class))
+        .sendWithin(settings.heartbeatTimeoutMs(), Call.of(request))
         .map(
             response -> {
               ErrorCode error = ErrorCode.of(response.errorCode());

@@ -7,7 +7,6 @@ import io.gofka.client.send.Effect.LookUp;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.InitProducerIdRequest;
 import io.gofka.protocol.message.InitProducerIdResponse;
 import io.vertx.core.Future;
@@ -43,13 +42,10 @@ final class ClusterQuestions {
   void askProducerId() {
     cluster
         .ask(
-            new Call<>(
-                ApiKey.INIT_PRODUCER_ID,
-                version ->
-                    new InitProducerIdRequest()
-                        .transactionalId(null)
-                        .transactionTimeoutMs(Integer.MAX_VALUE),
-                InitProducerIdResponse.class))
+            Call.of(
+                new InitProducerIdRequest()
+                    .transactionalId(null)
+                    .transactionTimeoutMs(Integer.MAX_VALUE)))
         .map(ClusterQuestions::producerId)
         .onSuccess(core::onProducerId)
         .onFailure(cause -> core.onNoProducerId(cause, nowMs()))

@@ -21,12 +21,9 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AddOffsetsToTxnRequest;
-import io.gofka.protocol.message.AddOffsetsToTxnResponse;
 import io.gofka.protocol.message.AddPartitionsToTxnRequest;
 import io.gofka.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
-import io.gofka.protocol.message.AddPartitionsToTxnResponse;
 import io.gofka.protocol.message.EndTxnRequest;
-import io.gofka.protocol.message.EndTxnResponse;
 import io.gofka.protocol.message.InitProducerIdRequest;
 import io.gofka.protocol.message.InitProducerIdResponse;
 import io.gofka.protocol.message.TxnOffsetCommitRequest;
@@ -143,12 +140,7 @@ final class CoordinatorRequests {
             .v3AndBelowTopics(List.copyOf(topics.values()));
     return send(
         coordinator,
-        new Call<>(
-            ApiKey.ADD_PARTITIONS_TO_TXN,
-            version -> request,
-            AddPartitionsToTxnResponse.class,
-            0,
-            LAST_ADD_PARTITIONS),
+        Call.of(request).upTo(LAST_ADD_PARTITIONS),
         response -> {
           Map<TopicPartition, Short> codes = new HashMap<>();
           for (var topic : response.resultsByTopicV3AndBelow()) {
@@ -171,7 +163,7 @@ final class CoordinatorRequests {
             .groupId(group);
     return send(
         coordinator,
-        new Call<>(ApiKey.ADD_OFFSETS_TO_TXN, version -> request, AddOffsetsToTxnResponse.class),
+        Call.of(request),
         response -> answer(ApiKey.ADD_OFFSETS_TO_TXN, response.errorCode()));
   }
 
@@ -240,12 +232,7 @@ final class CoordinatorRequests {
             .committed(commit);
     return send(
         coordinator,
-        new Call<>(
-            ApiKey.END_TXN,
-            version -> request,
-            EndTxnResponse.class,
-            0,
-            highestVersion(ApiKey.END_TXN, own)),
+        Call.of(request).upTo(highestVersion(ApiKey.END_TXN, own)),
         response ->
             response.errorCode() == ErrorCode.NONE.code() && response.producerId() >= 0
                 ? Answer.of(own.next(response.producerId(), response.producerEpoch()))

@@ -29,11 +29,7 @@ final class VersionLookup {
 
   private static Future<TransactionVersion> ask(Cluster cluster, long deadlineMs) {
     return cluster
-        .ask(
-            new Call<>(
-                ApiKey.API_VERSIONS,
-                version -> KafkaConnection.versionsRequest(),
-                ApiVersionsResponse.class))
+        .ask(Call.of(KafkaConnection.versionsRequest()))
         .compose(
             response -> {
               if (response.apiKeys().stream()

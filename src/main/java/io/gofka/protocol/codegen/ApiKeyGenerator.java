@@ -23,7 +23,7 @@ final class ApiKeyGenerator {
   ApiKeyGenerator(List<MessageSpec> messages) {
     requests =
         messages.stream()
-            .filter(message -> message.type().equals("request"))
+            .filter(MessageSpec::isRequest)
             .sorted(Comparator.comparingInt(MessageSpec::apiKey))
             .toList();
     for (MessageSpec message : messages) {

@@ -16,6 +16,7 @@ final class MessageGenerator {
               "io.gofka.common.Payload",
               "io.gofka.common.Uuids",
               "io.gofka.protocol.ApiMessage",
+              "io.gofka.protocol.ApiRequest",
               "io.gofka.protocol.RawTaggedField",
               "io.gofka.protocol.ThrottledResponse",
               "io.gofka.protocol.WireOutput",
@@ -46,6 +47,9 @@ final class MessageGenerator {
     out.blank();
     struct(root, false);
     messageMethods(root.name());
+    if (message.isRequest()) {
+      responseType();
+    }
     for (StructSpec struct : message.nested()) {
       out.blank();
       out.line("public static final class " + struct.name() + " {");
@@ -70,6 +74,9 @@ final class MessageGenerator {
     if (message.isMetadataRecord()) {
       return MetadataRecordGenerator.NAME;
     }
+    if (message.isRequest()) {
+      return "ApiRequest<" + message.responseName() + ">";
+    }
     return root.fields().stream().anyMatch(field -> field.name().equals("throttleTimeMs"))
         ? "ThrottledResponse"
         : "ApiMessage";
@@ -82,6 +89,14 @@ final class MessageGenerator {
     out.blank();
     new WriterGenerator(struct, out).put();
     new StructMembers(struct, out).methods(comparedWithDefault);
+  }
+
+  private void responseType() {
+    out.blank();
+    out.line("@Override");
+    out.line("public Class<" + message.responseName() + "> responseType() {");
+    out.line("return " + message.responseName() + ".class;");
+    out.line("}");
   }
 
   private void messageMethods(String name) {

@@ -26,6 +26,15 @@ record MessageSpec(
     return root.name();
   }
 
+  boolean isRequest() {
+    return type.equals("request");
+  }
+
+  /** The name of the response to this request. */
+  String responseName() {
+    return name().replaceFirst("Request$", "Response");
+  }
+
   boolean isMetadataRecord() {
     return type.equals("metadata");
   }

@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.record.JsonLines.MissingValue;
-import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.tools.inspect.DataFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

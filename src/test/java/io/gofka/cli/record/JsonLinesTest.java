@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.DataFormat;
-import io.gofka.client.inspect.JsonPrinter;
-import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.tools.inspect.DataFormat;
+import io.gofka.tools.inspect.JsonPrinter;
+import io.gofka.tools.inspect.RecordDecoder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.client.inspect.DataFormat;
+import io.gofka.tools.inspect.DataFormat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

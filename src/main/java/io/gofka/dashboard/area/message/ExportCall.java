@@ -1,9 +1,6 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.CsvPrinter;
-import io.gofka.client.inspect.JsonPrinter;
-import io.gofka.client.inspect.RecordPrinter;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -11,6 +8,9 @@ import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.inspect.CsvPrinter;
+import io.gofka.tools.inspect.JsonPrinter;
+import io.gofka.tools.inspect.RecordPrinter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;

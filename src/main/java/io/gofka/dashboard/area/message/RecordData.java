@@ -2,9 +2,9 @@ package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.DecodedRecord;
-import io.gofka.client.inspect.Field;
-import io.gofka.client.inspect.SchemaText;
+import io.gofka.tools.inspect.DecodedRecord;
+import io.gofka.tools.inspect.Field;
+import io.gofka.tools.inspect.SchemaText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;

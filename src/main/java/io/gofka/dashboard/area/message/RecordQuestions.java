@@ -1,9 +1,6 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.DecodedRecord;
-import io.gofka.client.inspect.RecordDecoder;
-import io.gofka.client.inspect.SchemaText;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.gofka.dashboard.call.Access;
@@ -14,6 +11,9 @@ import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.inspect.DecodedRecord;
+import io.gofka.tools.inspect.RecordDecoder;
+import io.gofka.tools.inspect.SchemaText;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,11 +1,11 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.DecodedRecord;
-import io.gofka.client.inspect.RecordFilter;
 import io.gofka.coordinator.group.GroupRecordText;
 import io.gofka.coordinator.share.state.ShareRecordText;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.tools.inspect.DecodedRecord;
+import io.gofka.tools.inspect.RecordFilter;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

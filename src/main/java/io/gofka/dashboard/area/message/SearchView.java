@@ -1,12 +1,12 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.inspect.Field;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
+import io.gofka.tools.inspect.Field;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;

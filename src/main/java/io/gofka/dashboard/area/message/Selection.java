@@ -2,12 +2,12 @@ package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.Position;
-import io.gofka.client.inspect.DataFormat;
-import io.gofka.client.inspect.DecodedRecord;
-import io.gofka.client.inspect.Field;
-import io.gofka.client.inspect.RecordDecoder;
-import io.gofka.client.inspect.RecordFilter;
 import io.gofka.dashboard.feed.Query;
+import io.gofka.tools.inspect.DataFormat;
+import io.gofka.tools.inspect.DecodedRecord;
+import io.gofka.tools.inspect.Field;
+import io.gofka.tools.inspect.RecordDecoder;
+import io.gofka.tools.inspect.RecordFilter;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;

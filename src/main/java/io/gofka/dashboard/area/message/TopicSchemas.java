@@ -1,8 +1,5 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.client.inspect.RecordDecoder;
-import io.gofka.client.inspect.RecordSchemas;
-import io.gofka.client.inspect.SchemaEncoder;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
@@ -19,6 +16,9 @@ import io.gofka.platform.security.Operation;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.Version;
+import io.gofka.tools.inspect.RecordDecoder;
+import io.gofka.tools.inspect.RecordSchemas;
+import io.gofka.tools.inspect.SchemaEncoder;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.DecodedRecord;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.gofka.dashboard.area.message.Search.Part;
+import io.gofka.tools.inspect.DecodedRecord;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,10 +1,10 @@
 package io.gofka.dashboard.area.move;
 
-import io.gofka.client.balance.Goal;
 import io.gofka.common.Counts;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.tools.balance.Goal;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

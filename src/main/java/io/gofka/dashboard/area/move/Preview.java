@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.move;
 
-import io.gofka.client.balance.BalancePlan;
-import io.gofka.client.balance.BalancePlan.Share;
-import io.gofka.client.balance.Proposal;
+import io.gofka.tools.balance.BalancePlan;
+import io.gofka.tools.balance.BalancePlan.Share;
+import io.gofka.tools.balance.Proposal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

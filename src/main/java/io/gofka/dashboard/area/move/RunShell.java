@@ -2,11 +2,11 @@ package io.gofka.dashboard.area.move;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.balance.BalancePlan;
-import io.gofka.client.balance.BalancePlan.Move;
-import io.gofka.client.balance.BalanceRun;
 import io.gofka.client.connection.Failures;
 import io.gofka.common.Loggers;
+import io.gofka.tools.balance.BalancePlan;
+import io.gofka.tools.balance.BalancePlan.Move;
+import io.gofka.tools.balance.BalanceRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.dashboard.feed.Query;
+import io.gofka.tools.inspect.RecordDecoder;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 

@@ -1,2 +1,0 @@
-/** What the page Schemas and {@code gofka schemas} share, above any registry. */
-package io.gofka.schema.manage;

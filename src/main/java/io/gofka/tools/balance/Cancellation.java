@@ -1,0 +1,62 @@
+package io.gofka.tools.balance;
+
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicPartition;
+import io.smallrye.mutiny.Uni;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The result of cancelling all moves of a cluster.
+ *
+ * @param moves number of partitions that were being moved
+ * @param unreached brokers that didn't answer, and so keep their throttle rate if they have one
+ */
+public record Cancellation(int moves, Set<Integer> unreached) {
+  /** Also removes all throttles, because a run that was killed may have left some without moves. */
+  public static Uni<Cancellation> ofAll(ClientAdmin admin) {
+    return admin
+        .moving()
+        .call(
+            moving ->
+                moving.isEmpty()
+                    ? Uni.createFrom().voidItem()
+                    : cancel(admin, moving).invoke(all -> all.forEach(Cancellation::requireEnded)))
+        .chain(moving -> removeThrottles(admin).map(left -> new Cancellation(moving.size(), left)));
+  }
+
+  /** Completes with the moves that the cluster has not cancelled, and the reasons. */
+  static Uni<Map<TopicPartition, ApiException>> cancel(
+      ClientAdmin admin, Set<TopicPartition> moving) {
+    Map<TopicPartition, Optional<List<Integer>>> none = new HashMap<>();
+    moving.forEach(partition -> none.put(partition, Optional.empty()));
+    return admin.reassign(none);
+  }
+
+  private static void requireEnded(TopicPartition partition, ApiException refusal) {
+    if (refusal.errorCode() != ErrorCode.NO_REASSIGNMENT_IN_PROGRESS) {
+      throw new ApiException(refusal.errorCode(), partition + ": " + refusal.getMessage());
+    }
+  }
+
+  private static Uni<Set<Integer>> removeThrottles(ClientAdmin admin) {
+    return admin
+        .cluster()
+        .chain(
+            cluster ->
+                admin
+                    .partitions()
+                    .map(all -> all.stream().map(it -> it.partition().topic()))
+                    .chain(
+                        topics ->
+                            admin.removeThrottle(
+                                topics.collect(Collectors.toSet()),
+                                Survey.brokers(cluster).keySet())));
+  }
+}

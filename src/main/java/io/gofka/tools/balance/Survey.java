@@ -1,0 +1,105 @@
+package io.gofka.tools.balance;
+
+import io.gofka.client.ConfigResource;
+import io.gofka.client.Setting;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.ClusterDescription;
+import io.gofka.client.admin.ClusterDescription.Broker;
+import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.common.TopicPartition;
+import io.gofka.tools.balance.ClusterLoad.Member;
+import io.gofka.tools.balance.ClusterLoad.Participation;
+import io.gofka.tools.balance.ClusterLoad.Placement;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The state of a cluster that a plan starts from.
+ *
+ * @param brokers by id, also fenced ones
+ * @param sizes bytes of the largest replica; missing if unknown
+ * @param moving partitions that are being reassigned
+ * @param topic present if the goal is about one topic
+ */
+public record Survey(
+    SortedMap<Integer, Broker> brokers,
+    List<PartitionLayout> partitions,
+    Map<TopicPartition, Long> sizes,
+    Set<TopicPartition> moving,
+    Optional<TopicFacts> topic) {
+  /** What limits the replication factor of a topic. */
+  public record TopicFacts(boolean internal, int minIsr) {}
+
+  /** Reads what a plan for this goal needs. Fails if the goal names a topic that doesn't exist. */
+  public static Uni<Survey> of(ClientAdmin admin, Goal goal) {
+    return admin
+        .cluster()
+        .chain(
+            cluster ->
+                Uni.combine()
+                    .all()
+                    .unis(
+                        admin.partitions(),
+                        admin.partitionSizes(),
+                        admin.moving(),
+                        facts(admin, goal))
+                    .with(
+                        (partitions, sizes, moving, topic) ->
+                            new Survey(brokers(cluster), partitions, sizes, moving, topic)));
+  }
+
+  private static Uni<Optional<TopicFacts>> facts(ClientAdmin admin, Goal goal) {
+    if (goal instanceof Goal.Replicas wanted) {
+      return admin
+          .topic(wanted.topic())
+          .chain(
+              topic ->
+                  admin
+                      .settings(ConfigResource.topic(topic.name()))
+                      .map(all -> Optional.of(new TopicFacts(topic.internal(), minIsr(all)))));
+    }
+    return goal instanceof Goal.PreferredLeaders wanted && wanted.topic().isPresent()
+        ? admin.topic(wanted.topic().get()).replaceWith(Optional.empty())
+        : Uni.createFrom().item(Optional.empty());
+  }
+
+  private static int minIsr(Map<String, Setting> settings) {
+    return Optional.ofNullable(settings.get("min.insync.replicas"))
+        .flatMap(Setting::value)
+        .map(Integer::parseInt)
+        .orElse(1);
+  }
+
+  static SortedMap<Integer, Broker> brokers(ClusterDescription cluster) {
+    SortedMap<Integer, Broker> brokers = new TreeMap<>();
+    cluster.nodes().forEach(node -> node.broker().ifPresent(it -> brokers.put(node.id(), it)));
+    return brokers;
+  }
+
+  /** Brokers and partitions for a planner; the partitions keep their order. */
+  ClusterLoad load(Set<Integer> drained) {
+    return new ClusterLoad(
+        brokers.entrySet().stream()
+            .map(each -> member(each.getKey(), each.getValue(), drained))
+            .toList(),
+        partitions.stream()
+            .map(
+                state ->
+                    new Placement(
+                        state.partition(),
+                        state.replicas(),
+                        sizes.getOrDefault(state.partition(), 0L),
+                        moving.contains(state.partition()) || !state.hasLeader()))
+            .toList());
+  }
+
+  private static Member member(int id, Broker broker, Set<Integer> drained) {
+    Participation state = broker.fenced() ? Participation.FENCED : Participation.BALANCED;
+    return new Member(id, broker.rack(), drained.contains(id) ? Participation.DRAINED : state);
+  }
+}

@@ -1,0 +1,79 @@
+package io.gofka.tools.inspect;
+
+import io.gofka.client.KafkaRecord;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes CSV (RFC 4180) for spreadsheets. A byte order mark tells Excel that it is UTF-8. What
+ * would run as a formula gets an apostrophe in front. What would become another number or a date,
+ * such as 007, is written as {@code ="007"}.
+ *
+ * @param columns none for all parts of a record
+ */
+public record CsvPrinter(RecordDecoder decoder, List<Field> columns) implements RecordPrinter {
+  private static final List<Field> ALL =
+      Field.list("topic, partition, offset, time, key, value, headers");
+
+  /** A spreadsheet shows longer numbers rounded. */
+  private static final Pattern SAFE_NUMBER =
+      Pattern.compile("(?!.{17})-?(?:0|[1-9]\\d{0,10})(?:\\.\\d*[1-9])?");
+
+  private static final Pattern SAFE_JSON_NUMBER =
+      Pattern.compile("(?!.{17})-?(?:0|[1-9]\\d{0,10})\\.\\d+");
+
+  /** A text in a formula can have 255 characters. */
+  private static final Pattern NUMBER_OR_DATE =
+      Pattern.compile(
+          "(?i)(?=.{1,255}$)(?=\\D*\\d)(?:[-+\\d.,:/e%$€£() ]|[ap]m"
+              + "|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6})++");
+
+  private static final Pattern FORMULA = Pattern.compile("(?U)[\\t\\r]|\\s*+[-+=@＝＋－＠]");
+  private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]|^ | $");
+
+  public CsvPrinter {
+    columns = columns.isEmpty() ? ALL : List.copyOf(columns);
+  }
+
+  @Override
+  public void begin(OutputStream out) throws IOException {
+    out.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
+    writeRow(columns.stream().map(Field::name), out);
+  }
+
+  @Override
+  public void print(KafkaRecord<byte[], byte[]> record, OutputStream out) throws IOException {
+    DecodedRecord decoded = decoder.decode(record);
+    writeRow(
+        columns.stream().map(column -> column.cell(decoded).map(CsvPrinter::cell).orElse("")), out);
+  }
+
+  private static String cell(FieldValue value) {
+    String text = value.text();
+    if (value.equals(FieldValue.NULL)) {
+      return "";
+    }
+    if (SAFE_NUMBER.matcher(text).matches()
+        || (value.isJson() && SAFE_JSON_NUMBER.matcher(text).matches())) {
+      return text;
+    }
+    if (NUMBER_OR_DATE.matcher(text).matches()) {
+      return "=\"" + text + "\"";
+    }
+    return FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+  }
+
+  private static void writeRow(Stream<String> cells, OutputStream out) throws IOException {
+    String row = cells.map(CsvPrinter::quoted).collect(Collectors.joining(",", "", "\r\n"));
+    out.write(row.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String quoted(String cell) {
+    return NEEDS_QUOTES.matcher(cell).find() ? '"' + cell.replace("\"", "\"\"") + '"' : cell;
+  }
+}

@@ -40,11 +40,14 @@ final class LocalProgress {
 
   private final BrokerContext broker;
   private final ClusterImage image;
-  private final long nowMs = Clock.SYSTEM.nowMs();
+  private final long nowMs;
+  private final long timestampMs;
   private final List<DescribedMirror> mirrors = new ArrayList<>();
   private final Map<FindOffsets.Query, DescribedMirrorPartition> led = new LinkedHashMap<>();
 
-  LocalProgress(BrokerContext broker) {
+  LocalProgress(BrokerContext broker, Clock clock) {
+    this.nowMs = clock.nowMs();
+    this.timestampMs = clock.timestampMs();
     this.broker = broker;
     this.image = broker.image().get();
   }
@@ -106,7 +109,7 @@ final class LocalProgress {
             .unsure(topic.unsure())
             .skipped(
                 topic.skips().values().stream().mapToLong(MirroredTopicImage.Skip::count).sum())
-            .storedCompleteAgeMs(Math.max(0, Clock.SYSTEM.timestampMs() - topic.completeAtMs()));
+            .storedCompleteAgeMs(Math.max(0, timestampMs - topic.completeAtMs()));
     for (int index = 0; index < local.partitions().size(); index++) {
       CopyLag lag = lags.get(local.partition(index));
       if (lag != null) {

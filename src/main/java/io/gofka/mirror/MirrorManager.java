@@ -1,12 +1,12 @@
 package io.gofka.mirror;
 
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.mirror.MirrorRound.Purpose;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
 import io.gofka.mirror.plan.MirrorPlan.Problem;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.BrokerGroupKeys;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +34,7 @@ final class MirrorManager {
   private static final long NO_TIMER = -1;
 
   private final BrokerContext broker;
+  private final Loop loop;
   private final MirrorRound round;
 
   /** The version of the mirror that this broker manages. */
@@ -49,6 +50,7 @@ final class MirrorManager {
 
   MirrorManager(MirrorRound round) {
     this.broker = round.broker();
+    this.loop = round.loop();
     this.round = round;
   }
 
@@ -74,7 +76,7 @@ final class MirrorManager {
   private void manage(long next) {
     if (next != version) {
       version = next;
-      broker.vertx().cancelTimer(timer);
+      loop.cancel(timer);
       maybeBeginRound();
     }
   }
@@ -85,7 +87,7 @@ final class MirrorManager {
     }
     isInRound = true;
     long begunWith = version;
-    long begunMs = Clock.SYSTEM.nowMs();
+    long begunMs = loop.nowMs();
     Purpose purpose = begunMs >= renewalDueMs ? Purpose.RENEW_OFFSETS : Purpose.COPY;
     round
         .run(broker.image().get(), purpose)
@@ -96,7 +98,7 @@ final class MirrorManager {
                 maybeBeginRound();
                 return;
               }
-              timer = broker.vertx().setTimer(INTERVAL_MS, id -> maybeBeginRound());
+              timer = loop.after(INTERVAL_MS, this::maybeBeginRound);
               if (done.succeeded()) {
                 onResult(done.result(), purpose, begunMs);
               } else {
@@ -131,7 +133,6 @@ final class MirrorManager {
       LOG.warn("Mirror {} has {} more problems", round.name(), begun.size() - MAX_LOGGED_PROBLEMS);
     }
     lastRound =
-        Optional.of(
-            new LastRound(version, Clock.SYSTEM.nowMs(), problems, offsetsCopiedAtMs, groups));
+        Optional.of(new LastRound(version, loop.nowMs(), problems, offsetsCopiedAtMs, groups));
   }
 }

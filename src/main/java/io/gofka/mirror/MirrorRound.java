@@ -1,9 +1,6 @@
 package io.gofka.mirror;
 
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.connection.ClientLoop;
-import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -11,8 +8,9 @@ import io.gofka.mirror.plan.GroupView;
 import io.gofka.mirror.plan.Listing;
 import io.gofka.mirror.plan.LocalView;
 import io.gofka.mirror.plan.MirrorPlan;
-import io.gofka.mirror.plan.SourceReader;
 import io.gofka.mirror.plan.SourceView;
+import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
@@ -22,15 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 
 /**
  * Reads both clusters of one mirror, compares them, and carries out the plan. Any broker may do
- * that, also while another one does. Confined to the event loop of the clients.
- *
- * @param own the client of this cluster, under the mirror's identity
+ * that, also while another broker does. Confined to its event loop.
  */
-record MirrorRound(
-    String name, BrokerContext broker, ClientLoop loop, ClientAdmin source, ClientAdmin own) {
+record MirrorRound(String name, BrokerContext broker, Loop loop, MirrorLinks links) {
+  private static final Pool COMPARISONS = Pool.background("gofka-mirror-plans", 1);
+
   enum Purpose {
     COPY,
     /** Also commits the offsets that are equal, so that they don't expire here. */
@@ -61,16 +59,20 @@ record MirrorRound(
    * @param image has the mirror, and is older than everything that was read from the source
    */
   Future<Result> run(ClusterImage image, Purpose purpose) {
-    return loop.call(
-        () -> {
-          SourceReader reader = new SourceReader(source, mirror(image));
-          // In this order, as LocalView requires.
-          return future(reader.localGroups(own))
-              .compose(
-                  groups ->
-                      future(reader.read(image, purpose == Purpose.PROMOTE))
-                          .compose(there -> finish(image, groups, there, purpose)));
-        });
+    // In this order, as LocalView requires.
+    return Future.succeededFuture()
+        .compose(begun -> future(links.localGroups(mirror(image))))
+        .compose(
+            groups ->
+                future(links.readSource(mirror(image), image, purpose == Purpose.PROMOTE))
+                    .compose(there -> finish(image, groups, there, purpose)));
+  }
+
+  /** A comparison of large clusters would block the event loop. */
+  <T> Future<T> onWorker(Callable<T> comparison) {
+    Promise<T> done = Promise.promise();
+    loop.work(COMPARISONS, comparison, done::complete, done::fail);
+    return done.future();
   }
 
   private MirrorImage mirror(ClusterImage image) {
@@ -82,8 +84,8 @@ record MirrorRound(
       Listing<Map<String, GroupView>> groups,
       Listing<SourceView> there,
       Purpose purpose) {
-    long timestampMs = Clock.SYSTEM.timestampMs();
-    return future(own.mirrorProgress(name))
+    long timestampMs = loop.timestampMs();
+    return future(links.localProgress(name))
         .map(it -> new LocalView(image, broker.config().get(), progress(it, timestampMs), groups))
         .compose(local -> compare(there, local, timestampMs, purpose));
   }
@@ -91,14 +93,14 @@ record MirrorRound(
   private Future<Result> compare(
       Listing<SourceView> there, LocalView local, long timestampMs, Purpose purpose) {
     MirrorImage mirror = mirror(local.image());
-    return loop.offload(
+    return onWorker(
             () ->
                 purpose == Purpose.RENEW_OFFSETS
                     ? MirrorPlan.renewing(mirror, there, local, timestampMs)
                     : MirrorPlan.of(mirror, there, local, timestampMs))
         .compose(
             plan -> {
-              PlanSteps steps = new PlanSteps(name, broker, own, plan);
+              PlanSteps steps = new PlanSteps(name, broker, loop, links, plan);
               return steps
                   .carryOut(timestampMs)
                   .map(

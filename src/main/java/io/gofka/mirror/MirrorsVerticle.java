@@ -1,9 +1,9 @@
 package io.gofka.mirror;
 
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.client.connection.ClientLoop;
 import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
@@ -11,11 +11,13 @@ import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.mirror.api.MirrorAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.Optional;
@@ -26,12 +28,18 @@ import java.util.function.UnaryOperator;
  * loads no other class of the mirrors, and none of the client.
  */
 public final class MirrorsVerticle extends VerticleBase {
+  /** How mirrors reach both clusters. Opened with the first mirror. */
+  public interface Network {
+    MirrorLinks.Connector open(Context context, BrokerContext broker);
+  }
+
   private final Bus bus;
   private final int brokerId;
   private final LogShards shards;
   private final EffectiveConfigs configs;
-  private final UnaryOperator<String> references;
-  private final Optional<RpcSettings> otherNodes;
+  private final Clock clock;
+  private final Network network;
+  private VertxLoop loop;
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean isStopped;
 
@@ -42,15 +50,20 @@ public final class MirrorsVerticle extends VerticleBase {
    * @param references see {@link SourceClients}
    * @param otherNodes for connections to them; empty when this node has none
    */
+  public static Network clients(
+      UnaryOperator<String> references, Optional<RpcSettings> otherNodes) {
+    return (context, broker) ->
+        new ClientConnector(
+            context,
+            new SourceClients("broker " + broker.brokerId(), references),
+            broker,
+            otherNodes);
+  }
+
   public MirrorsVerticle(
-      Bus bus,
-      int brokerId,
-      LogShards shards,
-      BrokerConfig config,
-      UnaryOperator<String> references,
-      Optional<RpcSettings> otherNodes) {
-    this.otherNodes = otherNodes;
-    this.references = references;
+      Bus bus, int brokerId, LogShards shards, BrokerConfig config, Clock clock, Network network) {
+    this.clock = clock;
+    this.network = network;
     this.bus = bus;
     this.brokerId = brokerId;
     this.shards = shards;
@@ -59,6 +72,7 @@ public final class MirrorsVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    loop = new VertxLoop(context, bus, clock);
     return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
         .compose(
             listening ->
@@ -69,8 +83,7 @@ public final class MirrorsVerticle extends VerticleBase {
         .compose(
             served ->
                 bus.serve(
-                    MirrorAddresses.MIRROR_SOURCE_ID,
-                    request -> sources().clusterId(request, new ClientLoop(vertx, context))));
+                    MirrorAddresses.MIRROR_SOURCE_ID, request -> running().sourceId(request)));
   }
 
   private Future<PromoteMirrorResponse> check(PromoteMirrorRequest request) {
@@ -83,8 +96,13 @@ public final class MirrorsVerticle extends VerticleBase {
         .answer(request);
   }
 
-  private SourceClients sources() {
-    return new SourceClients("broker " + brokerId, references);
+  private RunningMirrors running() {
+    if (running == null) {
+      var broker =
+          new BrokerContext(vertx, bus, brokerId, shards, () -> image, () -> configs.broker(image));
+      running = new RunningMirrors(broker, loop, network.open(context, broker));
+    }
+    return running;
   }
 
   private Future<DescribeMirrorsResponse> progress(DescribeMirrorsRequest request) {
@@ -100,23 +118,14 @@ public final class MirrorsVerticle extends VerticleBase {
       return;
     }
     image = next;
-    if (running == null && !image.mirrors().byName().isEmpty()) {
-      running =
-          new RunningMirrors(
-              context,
-              sources(),
-              new BrokerContext(
-                  vertx, bus, brokerId, shards, () -> image, () -> configs.broker(image)),
-              otherNodes);
-    }
-    if (running != null) {
-      running.onImage(image);
+    if (running != null || !image.mirrors().byName().isEmpty()) {
+      running().onImage(image);
     }
   }
 
   @Override
   public Future<?> stop() {
     isStopped = true;
-    return running == null ? Future.succeededFuture() : running.close();
+    return running == null ? Future.succeededFuture() : running.close().eventually(loop::close);
   }
 }

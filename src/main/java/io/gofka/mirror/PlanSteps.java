@@ -2,7 +2,6 @@ package io.gofka.mirror;
 
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.client.GofkaException;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
@@ -11,7 +10,6 @@ import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.mirror.plan.MirrorPlan;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
 import io.gofka.mirror.plan.MirrorPlan.Problem;
-import io.gofka.mirror.plan.SourceReader;
 import io.gofka.mirror.plan.Step;
 import io.gofka.mirror.plan.TopicUpdates;
 import io.gofka.platform.security.acl.Acl;
@@ -37,15 +35,17 @@ final class PlanSteps {
 
   private final String mirror;
   private final BrokerContext broker;
-  private final ClientAdmin own;
+  private final Clock clock;
+  private final MirrorLinks links;
   private final MirrorPlan plan;
   private final List<Problem> failures = new ArrayList<>();
   private int committed;
 
-  PlanSteps(String mirror, BrokerContext broker, ClientAdmin own, MirrorPlan plan) {
+  PlanSteps(String mirror, BrokerContext broker, Clock clock, MirrorLinks links, MirrorPlan plan) {
     this.mirror = mirror;
     this.broker = broker;
-    this.own = own;
+    this.clock = clock;
+    this.links = links;
     this.plan = plan;
   }
 
@@ -97,18 +97,17 @@ final class PlanSteps {
   }
 
   private Uni<Void> change(Step.ChangeAcls acls) {
-    return inBatches(acls.created(), own::createAcls)
-        .chain(() -> inBatches(acls.deleted(), own::deleteAcls))
+    return inBatches(acls.created(), links::createAcls)
+        .chain(() -> inBatches(acls.deleted(), links::deleteAcls))
         .onFailure()
         .invoke(cause -> fail("", "ACLs", cause.getMessage()))
         .onFailure()
         .recoverWithNull();
   }
 
-  private Uni<Void> inBatches(
-      List<Acl> acls, Function<List<io.gofka.client.admin.Acl>, Uni<Void>> request) {
+  private Uni<Void> inBatches(List<Acl> acls, Function<List<Acl>, Uni<Void>> request) {
     return Multi.createFrom()
-        .items(acls.stream().map(SourceReader::forClient))
+        .iterable(acls)
         .group()
         .intoLists()
         .of(MAX_ACLS_PER_REQUEST)
@@ -119,13 +118,14 @@ final class PlanSteps {
   }
 
   private Uni<Void> commitAll() {
-    long deadlineMs = Clock.SYSTEM.nowMs() + MAX_COMMITTING_MS;
+    long deadlineMs = clock.nowMs() + MAX_COMMITTING_MS;
     return steps(Step.CommitOffsets.class)
-        .filter(step -> Clock.SYSTEM.nowMs() < deadlineMs && !isOutdated())
+        .filter(step -> clock.nowMs() < deadlineMs && !isOutdated())
         .onItem()
         .transformToUni(
             step ->
-                own.commitOffsets(step.request())
+                links
+                    .commit(step)
                     .invoke(() -> committed++)
                     .onFailure()
                     .invoke(cause -> onRefused(step, cause))

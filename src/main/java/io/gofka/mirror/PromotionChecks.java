@@ -1,7 +1,6 @@
 package io.gofka.mirror;
 
 import io.gofka.common.ApiException;
-import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.ClusterImage;
@@ -12,17 +11,15 @@ import io.gofka.mirror.plan.MetricsTopics;
 import io.gofka.mirror.plan.MirrorPlan;
 import io.gofka.mirror.plan.PlannedPromotion;
 import io.gofka.mirror.plan.PlannedPromotion.Ends;
-import io.gofka.mirror.plan.SourceReader;
 import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.protocol.message.PromoteMirrorResponse.CheckedTopic;
 import io.gofka.protocol.message.PromoteMirrorResponse.DifferentOffset;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -59,19 +56,17 @@ final class PromotionChecks {
     if (answer.isComplete()) {
       running = request;
       boolean isCheck = request.step() == PromotionStep.CHECK.code();
-      answer = round.loop().call(() -> isCheck ? check(request) : recheck(request));
+      answer =
+          Future.succeededFuture().compose(begun -> isCheck ? check(request) : recheck(request));
     }
     if (!request.equals(running)) {
       return waiting(List.of("Another promotion of this mirror is being checked."));
     }
-    return answer
-        .timeout(MAX_ANSWER_MS, TimeUnit.MILLISECONDS)
-        .recover(
-            cause ->
-                cause instanceof TimeoutException
-                    ? Future.succeededFuture(
-                        new PromoteMirrorResponse().waiting(List.of(UNFINISHED)))
-                    : Future.failedFuture(cause));
+    Promise<PromoteMirrorResponse> inTime = Promise.promise();
+    var unfinished = new PromoteMirrorResponse().waiting(List.of(UNFINISHED));
+    long timer = round.loop().after(MAX_ANSWER_MS, () -> inTime.tryComplete(unfinished));
+    answer.onComplete(inTime::tryComplete, inTime::tryFail);
+    return inTime.future().onComplete(answered -> round.loop().cancel(timer));
   }
 
   private Future<PromoteMirrorResponse> check(PromoteMirrorRequest request) {
@@ -100,8 +95,7 @@ final class PromotionChecks {
   private Future<PromoteMirrorResponse> judge(
       List<TopicImage> topics, Ends ends, MirrorRound.Result found) {
     return round
-        .loop()
-        .offload(
+        .onWorker(
             () ->
                 rules.onViews(
                     found.mirror(), ends, found.source(), found.local(), found.timestampMs()))
@@ -146,8 +140,7 @@ final class PromotionChecks {
   private Future<Ends> ends(ClusterImage image, List<TopicImage> topics) {
     MirrorImage mirror = image.mirrors().mirror(round.name()).orElseThrow();
     var partitions = topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
-    return MirrorRound.future(
-        new SourceReader(round.source(), mirror).ends(partitions, Clock.SYSTEM));
+    return MirrorRound.future(round.links().sourceEnds(mirror, partitions, round.loop()));
   }
 
   private static List<TopicPartition> partitions(TopicImage topic) {
@@ -176,9 +169,10 @@ final class PromotionChecks {
   }
 
   private Future<PromoteMirrorResponse> waiting(List<String> reasons) {
-    return round
-        .loop()
-        .pause(PAUSE_MS)
+    Promise<Void> paused = Promise.promise();
+    round.loop().after(PAUSE_MS, paused::complete);
+    return paused
+        .future()
         .map(
             new PromoteMirrorResponse().waiting(reasons.stream().map(LocalProgress::cut).toList()));
   }

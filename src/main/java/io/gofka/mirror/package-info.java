@@ -9,9 +9,10 @@
  * request handlers.
  *
  * <p>Every broker has a {@link io.gofka.mirror.MirrorsVerticle}. With the first mirror it starts
- * {@code RunningMirrors}, which keeps a client, a fetcher and a {@code MirrorManager} for each. The
- * manager works only on the active broker with the lowest id. In each {@code MirrorRound}, it reads
- * both clusters, and {@code PlanSteps} carries out the plan, with a client from {@code OwnCluster}.
- * {@code PromotionChecks} runs further rounds while a user waits to promote topics.
+ * {@code RunningMirrors}, which keeps {@link io.gofka.mirror.MirrorLinks} to both clusters, a
+ * fetcher and a {@code MirrorManager} for each. The manager works only on the active broker with
+ * the lowest id. In each {@code MirrorRound}, it reads both clusters, and {@code PlanSteps} carries
+ * out the plan, with a client from {@code OwnCluster}. {@code PromotionChecks} runs further rounds
+ * while a user waits to promote topics.
  */
 package io.gofka.mirror;

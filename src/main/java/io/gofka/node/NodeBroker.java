@@ -6,6 +6,7 @@ import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
 import io.gofka.broker.validation.ValidationVerticle;
+import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.GroupCoordinatorVerticle;
 import io.gofka.coordinator.group.table.GroupSettings;
@@ -251,8 +252,8 @@ final class NodeBroker {
                             brokerId,
                             shards,
                             kafka,
-                            config.mirrorReferences(),
-                            others.links())))
+                            Clock.SYSTEM,
+                            MirrorsVerticle.clients(config.mirrorReferences(), others.links()))))
         .compose(next -> startRegistry(brokerId))
         .compose(this::startValidation)
         .compose(validation -> clients.listenForTools(brokerId).map(validation))

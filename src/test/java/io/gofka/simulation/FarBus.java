@@ -12,7 +12,7 @@ import java.util.function.Function;
  * The bus of a simulated process for verticles on another event loop than the one that all others
  * share: what they ask, and what they are told, takes its time, in order.
  */
-final class FarBus extends Bus {
+class FarBus extends Bus {
   /** Mean time from one loop to the other. */
   private static final long HOP_MICROS = 50;
 

@@ -2,21 +2,22 @@ package io.gofka.simulation;
 
 import static io.gofka.simulation.MirrorWorkload.MIRROR;
 
+import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
-import io.gofka.mirror.plan.PlannedPromotion;
-import io.gofka.mirror.plan.PlannedPromotion.Ends;
-import io.gofka.mirror.plan.PlannedPromotion.Ready;
-import io.gofka.mirror.plan.PlannedPromotion.Refused;
+import io.gofka.mirror.api.MirrorAddresses;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCompletion;
 import io.gofka.simulation.MirrorWorkload.Situation;
@@ -47,7 +48,10 @@ final class MirrorOperator {
   /** The topics that were ready for a planned promotion, and the source's changes until then. */
   private final Map<UUID, Long> planned = new HashMap<>();
 
-  private PlannedPromotion promotion = new PlannedPromotion(topic -> true);
+  /** The source's changes when a broker's last check began. */
+  private final Map<SimulatedBroker, Long> checked = new HashMap<>();
+
+  private SimulatedBroker checker;
   private boolean isForcing;
   private boolean isPlanning;
   private long nextRequestMicros;
@@ -98,7 +102,9 @@ final class MirrorOperator {
     } else if (!workload.isHealed() && world.chance(0.02)) {
       admin.command(
           Commands.ALTER_MIRROR,
-          request.action(MirrorAction.SET.code()).throttleBytesPerSecond(world.between(1, 1_000)));
+          request
+              .action(MirrorAction.SET.code())
+              .throttleBytesPerSecond(world.between(200, 5_000)));
     } else {
       if (workload.copiesUnsynced()) {
         workload.mirrored().stream()
@@ -118,7 +124,9 @@ final class MirrorOperator {
         admin.command(Commands.UPDATE_MIRROR, update().endings(ids).force(true));
       }
       if (isPlanning && !ids.isEmpty() && world.nowMicros() >= nextRequestMicros) {
-        check(workload.anyBroker());
+        // Each broker has to see for itself that the source is quiet.
+        checker = checker == null || world.chance(0.1) ? workload.anyBroker() : checker;
+        check(checker);
       }
     }
   }
@@ -193,36 +201,34 @@ final class MirrorOperator {
       return;
     }
     nextRequestMicros = world.nowMicros() + 4 * workload.sessionTimeoutMs() * World.MILLIS;
-    long askedMs = workload.mirrorMs();
-    long changes = source.changes();
-    SimulatedManager.listing(source.ask(broker, source::ends))
-        .map(offsets -> new Ends(offsets, askedMs, workload.mirrorMs()))
-        .compose(
-            ends ->
-                new SimulatedManager(workload, broker)
-                    .round(image)
-                    .map(
-                        views ->
-                            promotion.onViews(
-                                views.mirror(),
-                                ends,
-                                views.source(),
-                                views.local(),
-                                views.timestampMs())))
+    var request =
+        new PromoteMirrorRequest().name(MIRROR).step(PromotionStep.CHECK.code()).topics(".*");
+    broker
+        .services()
+        .bus()
+        .request(MirrorAddresses.CHECK_PROMOTION, request)
+        .onComplete(any -> nextRequestMicros = 0)
+        .onSuccess(answer -> onChecked(broker, answer))
         .onFailure(
-            bug -> {
-              throw new Violation("core doesn't throw", bug.toString(), bug);
-            })
-        .onSuccess(
-            verdict -> {
-              broker.trace("promotion: %s", verdict);
-              nextRequestMicros = 0;
-              if (verdict instanceof Ready ready) {
-                ready.topicIds().forEach(id -> planned.put(id, changes));
-                admin.command(Commands.UPDATE_MIRROR, update().endings(ready.topicIds()));
-              } else if (verdict instanceof Refused) {
-                promotion = new PlannedPromotion(topic -> true);
+            cause -> {
+              if (!(cause instanceof ApiException)) {
+                throw new Violation("core doesn't throw", cause.toString(), cause);
               }
             });
+  }
+
+  void onCheckBegun(SimulatedBroker broker) {
+    checked.put(broker, source.changes());
+  }
+
+  private void onChecked(SimulatedBroker broker, PromoteMirrorResponse answer) {
+    broker.trace("promotion: %s", answer);
+    if (answer.waiting().isEmpty()) {
+      List<UUID> ready = answer.topics().stream().map(topic -> topic.topicId()).toList();
+      ready.forEach(id -> planned.put(id, checked.get(broker)));
+      admin.command(Commands.UPDATE_MIRROR, update().endings(ready));
+    } else if (answer.waiting().get(0).contains("still being read")) {
+      check(broker); // At once, or the round's result would reach nobody.
+    }
   }
 }

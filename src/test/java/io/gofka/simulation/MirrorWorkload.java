@@ -4,32 +4,34 @@ import static io.gofka.metadata.image.TopicImage.CONSUMER_OFFSETS;
 import static io.gofka.simulation.MirrorSource.EVENTS;
 import static io.gofka.simulation.MirrorSource.TABLE;
 
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.message.FetchOffsets;
 import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.log.message.LogShards;
 import io.gofka.log.shard.SimulatedShard;
-import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirrorsImage;
 import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.metadata.raft.LogEntry;
+import io.gofka.mirror.MirrorsVerticle;
 import io.gofka.mirror.plan.GroupView.Offset;
-import io.gofka.mirror.plan.LocalView.Progress;
 import io.gofka.platform.bus.Address;
-import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.support.Requests;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 
 /**
  * The brokers of {@link ReplicationWorkload} with a mirror of a {@link MirrorSource}, from its
@@ -38,6 +40,11 @@ import java.util.TreeMap;
  */
 final class MirrorWorkload extends ReplicationWorkload {
   static final String MIRROR = "old";
+
+  /** The timers of mirrors run fast like their clock, but ticks must not fill the run. */
+  private static final int TIMER_SPEED = 16;
+
+  private static final long MIN_TIMER_MS = 50;
 
   /** What a run may get into. */
   enum Situation {
@@ -63,9 +70,6 @@ final class MirrorWorkload extends ReplicationWorkload {
     PLANNED_AND_COMPARED
   }
 
-  /** What a leader tells the manager. */
-  record Report(TopicIdPartition id, int epoch, Progress progress) {}
-
   private final World world;
   private final int clockSpeed;
   private final boolean syncs;
@@ -77,7 +81,6 @@ final class MirrorWorkload extends ReplicationWorkload {
   private final MirrorOperator operator;
   private final DataAdmin admin;
   private final List<MirrorProducer> producers = new ArrayList<>();
-  private final Map<SimulatedBroker, SimulatedFetcher> fetchers = new HashMap<>();
   private final Map<Situation, Integer> situations = new EnumMap<>(Situation.class);
   private int blackouts;
 
@@ -183,9 +186,42 @@ final class MirrorWorkload extends ReplicationWorkload {
   @Override
   void onLogsOpened(SimulatedBroker broker) {
     broker.services().loop().start(new ProducerIdVerticle(broker.services().bus(), idOf(broker)));
-    fetchers.put(broker, new SimulatedFetcher(this, broker));
-    fetchers.get(broker).start();
-    new SimulatedManager(this, broker).start();
+    var loop = new SimulatedLoop(broker, 0);
+    loop.convertDelaysBy(delayMs -> Math.max(MIN_TIMER_MS, delayMs / TIMER_SPEED));
+    loop.runPoolsBy((pool, work) -> compare(broker, work));
+    var links = new SimulatedMirrorLinks(this, broker);
+    loop.start(
+        new MirrorsVerticle(
+            new MirrorBus(this, broker),
+            idOf(broker),
+            new LogShards(1),
+            BrokerConfig.DEFAULTS,
+            new MirrorClock(),
+            (context, self) -> links));
+  }
+
+  /** A bug in a comparison must not pass for a failed round. */
+  private Future<Object> compare(SimulatedBroker broker, Callable<Object> comparison) {
+    Promise<Object> done = Promise.promise();
+    broker.afterwards(world.about(World.MILLIS), () -> SimulatedLoop.run(comparison, done));
+    return done.future()
+        .onFailure(
+            bug -> {
+              throw new Violation("core doesn't throw", bug.toString(), bug);
+            });
+  }
+
+  private final class MirrorClock implements Clock {
+    /** Has another origin than the wall clock, so that mixing the two shows. */
+    @Override
+    public long nowMs() {
+      return mirrorMs() - 1_000_000_000;
+    }
+
+    @Override
+    public long timestampMs() {
+      return mirrorMs();
+    }
   }
 
   /** Until the clients stop. */
@@ -222,41 +258,6 @@ final class MirrorWorkload extends ReplicationWorkload {
       SimulatedProcess from, SimulatedBroker to, Address<Q, R> address, Q message) {
     return calls()
         .ask(from, to, () -> to.services().bus().request(address, message), sessionTimeoutMs());
-  }
-
-  /** Fails if anything is refused. */
-  Future<Void> update(SimulatedBroker from, UpdateMirrorCommand command) {
-    return from.services()
-        .ask(Commands.UPDATE_MIRROR, command, patienceMs())
-        .compose(
-            result ->
-                result.reply().refusals().isEmpty()
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(result.reply().toString()));
-  }
-
-  List<Report> reports(SimulatedBroker leader) {
-    List<Report> reports = new ArrayList<>();
-    replicas(leader)
-        .ifPresent(
-            here ->
-                fetchers
-                    .get(leader)
-                    .lags()
-                    .forEach(
-                        (id, lag) ->
-                            here.shard()
-                                .standing(id)
-                                .filter(it -> it.leadsInEpoch() >= 0)
-                                .ifPresent(
-                                    it ->
-                                        reports.add(
-                                            new Report(
-                                                id,
-                                                it.leadsInEpoch(),
-                                                new Progress(
-                                                    it.highWatermark(), lag.completeAtMs()))))));
-    return reports;
   }
 
   /** What the coordinator has of the source's group in the mirrored topics of an image. */

@@ -21,6 +21,7 @@ public final class MutationProof {
           "io.gofka.metadata",
           "io.gofka.log",
           "io.gofka.coordinator",
+          "io.gofka.broker",
           "io.gofka.mirror",
           "io.gofka.simulation");
 

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The event loop of one life of a simulated process, for verticles as they are: what they ask of
@@ -30,6 +31,7 @@ final class SimulatedLoop {
   private final Vertx vertx = proxy(Vertx.class, this::onVertx);
   private final ContextInternal context = proxy(ContextInternal.class, this::onContext);
   private long nextTimer;
+  private LongUnaryOperator delays = LongUnaryOperator.identity();
   private Workers pools = (pool, work) -> executeBlocking(work);
   private Consumer<Runnable> turns = Runnable::run;
 
@@ -60,6 +62,11 @@ final class SimulatedLoop {
   /** The runner gets each timer and each later turn when it is due. */
   void runTurnsBy(Consumer<Runnable> runner) {
     turns = runner;
+  }
+
+  /** For verticles whose clock runs fast: converts the delays of their timers, in ms. */
+  void convertDelaysBy(LongUnaryOperator conversion) {
+    delays = conversion;
   }
 
   /** Starts a verticle. A bug in what it does at once breaks the run. */
@@ -131,7 +138,7 @@ final class SimulatedLoop {
     long id = nextTimer++;
     timers.add(id);
     process.afterMs(
-        delayMs,
+        delays.applyAsLong(delayMs),
         () -> {
           if (timers.remove(id)) {
             turns.accept(() -> handler.handle(id));

@@ -1,7 +1,6 @@
 package io.gofka.mirror.copy;
 
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
@@ -18,6 +17,7 @@ import io.gofka.mirror.copy.CopyStep.Append;
 import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.message.DescribeMirrorsResponse.AbortedMirrorTransaction;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
@@ -51,9 +51,11 @@ final class LocalSteps {
   final Map<UUID, List<AbortedMirrorTransaction>> abortedByTopic = new HashMap<>();
 
   private final BrokerContext broker;
+  private final Loop loop;
   private final Runnable onAnswered;
 
-  LocalSteps(BrokerContext broker, Runnable onAnswered) {
+  LocalSteps(BrokerContext broker, Loop loop, Runnable onAnswered) {
+    this.loop = loop;
     this.broker = broker;
     this.onAnswered = onAnswered;
   }
@@ -107,20 +109,19 @@ final class LocalSteps {
     PendingStep.groups(steps, pending -> broker.shards().of(pending.id()))
         .forEach(
             (shard, some) ->
-                broker
-                    .bus()
-                    .request(address.at(shard), message.apply(some.stream().map(question).toList()))
-                    .onComplete(
-                        result -> {
-                          for (int i = 0; i < some.size(); i++) {
-                            if (result.succeeded()) {
-                              onAnswer.accept(some.get(i), result.result().get(i));
-                            } else {
-                              some.get(i).fail(result.cause());
-                            }
-                          }
-                          onAnswered.run();
-                        }));
+                loop.ask(
+                    address.at(shard),
+                    message.apply(some.stream().map(question).toList()),
+                    answers -> {
+                      for (int i = 0; i < some.size(); i++) {
+                        onAnswer.accept(some.get(i), answers.get(i));
+                      }
+                      onAnswered.run();
+                    },
+                    cause -> {
+                      some.forEach(pending -> pending.fail(cause));
+                      onAnswered.run();
+                    }));
   }
 
   private static AppendMirrored.Batches batches(PendingStep pending) {
@@ -185,7 +186,7 @@ final class LocalSteps {
         one.detail(stop.detail()).partition(index).leaderEpoch(pending.leaderEpoch());
         command.stops().add(one);
       } else if (pending.step() instanceof CopyStep.ReportUnsure) {
-        command.unsureAtMs(Clock.SYSTEM.timestampMs()).unsure().add(topicId);
+        command.unsureAtMs(loop.timestampMs()).unsure().add(topicId);
       } else if (pending.step() instanceof MoveStart move) {
         var one = new MirroredSkip().topicId(topicId).partition(index);
         one.startOffset(move.logEndOffset()).endOffset(move.logStartOffset());
@@ -205,7 +206,7 @@ final class LocalSteps {
         .onComplete(result -> onAnswered.run());
   }
 
-  /** Returns the others. */
+  /** Returns the steps that the controller has accepted. */
   private static List<PendingStep> failRefused(List<PendingStep> steps, UpdateMirrorReply reply) {
     List<PendingStep> accepted = new ArrayList<>();
     for (PendingStep pending : steps) {

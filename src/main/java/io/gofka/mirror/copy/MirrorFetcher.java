@@ -1,8 +1,6 @@
 package io.gofka.mirror.copy;
 
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.client.connection.Cluster;
-import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -10,6 +8,7 @@ import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
@@ -23,8 +22,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Copies the partitions of one mirror that this broker leads. It owns the timer and hands out the
- * steps; {@link MirroredPartition} decides. Confined to the event loop of the source's client.
+ * Fetches and appends the partitions of one mirror that this broker leads. It owns the timer and
+ * hands out the steps; {@link MirroredPartition} decides. Confined to its event loop.
  */
 public final class MirrorFetcher {
   static final int TICK_MS = 50;
@@ -36,10 +35,10 @@ public final class MirrorFetcher {
 
   private final String name;
   private final BrokerContext broker;
-  private final Cluster source;
+  private final Loop loop;
   private final SourceSteps atSource;
   private final LocalSteps here;
-  private final long timer;
+  private long timer;
   private Map<TopicIdPartition, Led> led = Map.of();
 
   /** Not null while a partition is led. */
@@ -48,15 +47,20 @@ public final class MirrorFetcher {
   private boolean isScheduled;
 
   /**
-   * @param source is closed by the owner; another address or login needs another fetcher
+   * @param source is closed with the fetcher; another address or login needs another fetcher
    */
-  public MirrorFetcher(String name, BrokerContext broker, Cluster source) {
+  public MirrorFetcher(String name, BrokerContext broker, Loop loop, SourceLogs source) {
     this.name = name;
     this.broker = broker;
-    this.source = source;
-    this.atSource = new SourceSteps(source, this::schedule);
-    this.here = new LocalSteps(broker, this::schedule);
-    this.timer = broker.vertx().setPeriodic(TICK_MS, id -> proceed(true));
+    this.loop = loop;
+    this.atSource = new SourceSteps(source, loop, this::schedule);
+    this.here = new LocalSteps(broker, loop, this::schedule);
+    this.timer = loop.after(TICK_MS, this::tick);
+  }
+
+  private void tick() {
+    timer = loop.after(TICK_MS, this::tick);
+    proceed(true);
   }
 
   /** Follows the leaderships, states and settings of the mirror's topics. */
@@ -80,8 +84,7 @@ public final class MirrorFetcher {
       Map<TopicIdPartition, Led> next) {
     TopicConfig config =
         TopicConfig.of(broker.config().get(), image.overrides(ConfigResource.topic(topic.name())));
-    long accountedUntilMs =
-        Clock.SYSTEM.nowMs() - (Clock.SYSTEM.timestampMs() - mirrored.accountedUntilMs());
+    long accountedUntilMs = loop.nowMs() - (loop.timestampMs() - mirrored.accountedUntilMs());
     int minIsr = config.get(TopicConfigs.MIN_INSYNC_REPLICAS);
     for (int index = 0; index < topic.partitions().size(); index++) {
       PartitionImage partition = topic.partitions().get(index);
@@ -116,14 +119,11 @@ public final class MirrorFetcher {
   private void schedule() {
     if (!isScheduled) {
       isScheduled = true;
-      source
-          .loop()
-          .context()
-          .runOnContext(
-              v -> {
-                isScheduled = false;
-                proceed(false);
-              });
+      loop.soon(
+          () -> {
+            isScheduled = false;
+            proceed(false);
+          });
     }
   }
 
@@ -131,14 +131,15 @@ public final class MirrorFetcher {
     if (led.isEmpty()) {
       return;
     }
-    long nowMs = Clock.SYSTEM.nowMs();
+    long nowMs = loop.nowMs();
     List<PendingStep> steps = new ArrayList<>();
     led.forEach(
         (id, one) ->
             one.rules
                 .next(nowMs)
                 .ifPresent(
-                    step -> steps.add(new PendingStep(id, one.leaderEpoch, one.rules, step))));
+                    step ->
+                        steps.add(new PendingStep(id, one.leaderEpoch, one.rules, step, loop))));
     here.carryOut(steps, mirror);
     atSource.carryOut(steps, mirror);
     if (led.values().stream().mapToLong(one -> one.rules.appendingBytes()).sum()
@@ -161,7 +162,7 @@ public final class MirrorFetcher {
 
   /** Appends that are in flight may still be written. */
   public Future<Void> close() {
-    broker.vertx().cancelTimer(timer);
+    loop.cancel(timer);
     replace(Map.of());
     return atSource.close();
   }

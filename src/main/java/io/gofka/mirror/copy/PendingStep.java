@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
  * @param id in this cluster
  * @param leaderEpoch in this cluster
  */
-record PendingStep(TopicIdPartition id, int leaderEpoch, MirroredPartition rules, CopyStep step) {
+record PendingStep(
+    TopicIdPartition id, int leaderEpoch, MirroredPartition rules, CopyStep step, Clock clock) {
   static List<PendingStep> ofKind(Class<? extends CopyStep> kind, List<PendingStep> steps) {
     return steps.stream().filter(pending -> kind.isInstance(pending.step)).toList();
   }
@@ -30,7 +31,7 @@ record PendingStep(TopicIdPartition id, int leaderEpoch, MirroredPartition rules
   }
 
   void fail(String cause) {
-    rules.onFailed(step, cause, Clock.SYSTEM.nowMs());
+    rules.onFailed(step, cause, clock.nowMs());
   }
 
   void fail(Throwable cause) {

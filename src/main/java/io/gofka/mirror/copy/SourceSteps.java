@@ -1,11 +1,7 @@
 package io.gofka.mirror.copy;
 
-import io.gofka.client.connection.Call;
-import io.gofka.client.connection.Cluster;
-import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
-import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.fetch.RawFetcher;
 import io.gofka.client.fetch.SessionFetcher;
 import io.gofka.common.ApiException;
@@ -16,10 +12,8 @@ import io.gofka.metadata.image.MirrorImage;
 import io.gofka.mirror.copy.CopyStep.Fetch;
 import io.gofka.mirror.copy.CopyStep.FindRange;
 import io.gofka.mirror.copy.CopyStep.SourceLeader;
-import io.gofka.protocol.ApiKey;
+import io.gofka.mirror.copy.SourceLogs.Purpose;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
-import io.gofka.protocol.message.MetadataRequest;
-import io.gofka.protocol.message.MetadataResponse;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -27,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Carries out steps at the source, with one fetch in flight for each of its brokers. Gaps are
@@ -45,8 +38,8 @@ final class SourceSteps {
 
   /** One broker of the source. */
   private final class Node {
-    private final SessionFetcher fetcher;
-    private final SessionFetcher gapFetcher;
+    private final SourceLogs.Session fetcher;
+    private final SourceLogs.Session gapFetcher;
     private final OversizedBatches oversized;
 
     /** Partitions that got records come back last, so a full answer starves no other. */
@@ -61,9 +54,9 @@ final class SourceSteps {
     private long writingSinceMs;
 
     Node(int nodeId) {
-      fetcher = new SessionFetcher(fetchConnections, nodeId);
-      gapFetcher = new SessionFetcher(gapConnections, nodeId);
-      var searcher = new SessionFetcher(searchConnections, nodeId);
+      fetcher = source.openSession(nodeId, Purpose.RECORDS);
+      gapFetcher = source.openSession(nodeId, Purpose.GAP_CONFIRMATION);
+      var searcher = source.openSession(nodeId, Purpose.OVERSIZED_SEARCH);
       oversized =
           new OversizedBatches(
               steps ->
@@ -84,22 +77,16 @@ final class SourceSteps {
     }
   }
 
-  private final Cluster source;
-  private final NodeConnections fetchConnections;
-  private final NodeConnections otherConnections;
-  private final NodeConnections searchConnections;
-  private final NodeConnections gapConnections;
+  private final SourceLogs source;
+  private final Clock clock;
   private final Runnable onAnswered;
   private final Map<Integer, Node> nodes = new HashMap<>();
   private long throttleBytesPerSecond = MirrorImage.NO_THROTTLE;
   private double throttledUntilMs = Double.NEGATIVE_INFINITY;
 
-  SourceSteps(Cluster source, Runnable onAnswered) {
+  SourceSteps(SourceLogs source, Clock clock, Runnable onAnswered) {
     this.source = source;
-    this.fetchConnections = source.connections();
-    this.otherConnections = source.connections();
-    this.searchConnections = source.connections();
-    this.gapConnections = source.connections();
+    this.clock = clock;
     this.onAnswered = onAnswered;
   }
 
@@ -121,69 +108,61 @@ final class SourceSteps {
     if (steps.isEmpty()) {
       return;
     }
-    var noTopics = new MetadataRequest().topics(List.of());
-    Future<MetadataResponse> checked =
-        source
-            .ask(new Call<>(ApiKey.METADATA, version -> noTopics, MetadataResponse.class))
-            .map(metadata -> requireSource(metadata, mirror.sourceClusterId()));
+    Future<String> checked =
+        source.clusterId().map(found -> requireSource(found, mirror.sourceClusterId()));
     PendingStep.groups(steps, pending -> pending.id().topic())
         .forEach(
             (topic, some) ->
                 checked
-                    .compose(same -> source.refresh(topic))
+                    .compose(same -> source.layout(topic))
                     .onSuccess(layout -> some.forEach(pending -> onLayout(pending, layout)))
                     .onFailure(cause -> some.forEach(pending -> onNoLayout(pending, cause)))
                     .onComplete(result -> onAnswered.run()));
   }
 
-  /** Another cluster at the source's address pauses the mirror; its topics must stop none. */
-  private static MetadataResponse requireSource(MetadataResponse metadata, String clusterId) {
-    if (!clusterId.equals(metadata.clusterId())) {
+  /** Another cluster at the source's address pauses the mirror; it must not stop any topic. */
+  private static String requireSource(String found, String clusterId) {
+    if (!clusterId.equals(found)) {
       throw new ApiException(
           ErrorCode.INCONSISTENT_CLUSTER_ID,
-          "The source's address leads to cluster "
-              + metadata.clusterId()
-              + ", not "
-              + clusterId
-              + ".");
+          "The source's address leads to cluster " + found + ", not " + clusterId + ".");
     }
-    return metadata;
+    return found;
   }
 
-  private static void onLayout(PendingStep pending, TopicLayout topic) {
+  private void onLayout(PendingStep pending, TopicLayout topic) {
     if (pending.id().partition() >= topic.partitions().size()) {
-      pending.rules().onTopicMissing(Clock.SYSTEM.nowMs());
+      pending.rules().onTopicMissing(clock.nowMs());
       return;
     }
     PartitionLayout layout = topic.partitions().get(pending.id().partition());
     if (layout.hasLeader()) {
       var leader = new SourceLeader(layout.leaderId(), layout.leaderEpoch(), topic.id());
-      pending.rules().onLeader(leader, Clock.SYSTEM.nowMs());
+      pending.rules().onLeader(leader, clock.nowMs());
     } else {
       pending.fail(pending.atSource() + " has no leader at the source.");
     }
   }
 
-  private static void onNoLayout(PendingStep pending, Throwable cause) {
+  private void onNoLayout(PendingStep pending, Throwable cause) {
     if (cause instanceof ApiException refused
         && refused.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-      pending.rules().onTopicMissing(Clock.SYSTEM.nowMs());
+      pending.rules().onTopicMissing(clock.nowMs());
     } else {
       pending.fail(cause);
     }
   }
 
   private void findRanges(List<PendingStep> steps) {
-    OffsetLookup lookup = new OffsetLookup(source, false, Optional.of(otherConnections));
     List<TopicPartition> partitions = steps.stream().map(PendingStep::atSource).toList();
-    Future<Map<TopicPartition, Long>> starts = lookup.earliest(partitions);
+    Future<Map<TopicPartition, Long>> starts = source.earliest(partitions);
     starts
-        .compose(found -> lookup.latest(partitions))
+        .compose(found -> source.latest(partitions))
         .onSuccess(
             ends -> {
               for (PendingStep pending : steps) {
                 long start = starts.result().get(pending.atSource());
-                pending.rules().onRange(start, ends.get(pending.atSource()), Clock.SYSTEM.nowMs());
+                pending.rules().onRange(start, ends.get(pending.atSource()), clock.nowMs());
               }
             })
         .onFailure(cause -> steps.forEach(pending -> pending.fail(cause)))
@@ -192,8 +171,8 @@ final class SourceSteps {
 
   /**
    * A fetch that waits at the source would hold up partitions whose records are still being
-   * appended. So it is sent without them only on a tick after they have taken a whole one, and then
-   * waits only until the next.
+   * appended. So it waits for these appends. If they last a whole tick, the fetch is sent without
+   * their partitions, and waits only one tick at the source.
    */
   void maybeFetch(MirrorImage mirror, boolean isTick) {
     if (mirror.throttleBytesPerSecond() != throttleBytesPerSecond) {
@@ -203,15 +182,15 @@ final class SourceSteps {
     // A broker that has left the source must not keep its share of the bytes in flight.
     nodes.entrySet().removeIf(node -> !source.knows(node.getKey()) && node.getValue().isIdle());
     for (Node node : nodes.values()) {
-      node.oversized.maybeFetch(Clock.SYSTEM.nowMs());
+      node.oversized.maybeFetch(clock.nowMs());
       maybeConfirmGaps(node);
       node.waiting.removeIf(pending -> !pending.rules().awaits(pending.step()));
-      if (node.isFetching || node.waiting.isEmpty() || Clock.SYSTEM.nowMs() < throttledUntilMs) {
+      if (node.isFetching || node.waiting.isEmpty() || clock.nowMs() < throttledUntilMs) {
         continue;
       }
       if (node.answered.stream().noneMatch(MirroredPartition::isWriting)) {
         fetch(node, LONG_WAIT_MS);
-      } else if (isTick && Clock.SYSTEM.nowMs() - node.writingSinceMs >= MirrorFetcher.TICK_MS) {
+      } else if (isTick && clock.nowMs() - node.writingSinceMs >= MirrorFetcher.TICK_MS) {
         fetch(node, MirrorFetcher.TICK_MS);
       }
     }
@@ -224,7 +203,7 @@ final class SourceSteps {
     node.fetcher
         .fetch(steps.stream().map(SourceSteps::from).toList(), maxWaitMs, maxBytesPerFetch())
         .onSuccess(answers -> onAnswers(node, steps, answers))
-        .onFailure(cause -> node.oversized.onFailed(steps, cause, Clock.SYSTEM.nowMs()))
+        .onFailure(cause -> node.oversized.onFailed(steps, cause, clock.nowMs()))
         .onComplete(
             result -> {
               node.isFetching = false;
@@ -243,9 +222,7 @@ final class SourceSteps {
 
   private void maybeConfirmGaps(Node node) {
     node.waitingGaps.removeIf(pending -> !pending.rules().awaits(pending.step()));
-    if (node.isConfirmingGaps
-        || node.waitingGaps.isEmpty()
-        || Clock.SYSTEM.nowMs() < throttledUntilMs) {
+    if (node.isConfirmingGaps || node.waitingGaps.isEmpty() || clock.nowMs() < throttledUntilMs) {
       return;
     }
     List<PendingStep> steps = List.copyOf(node.waitingGaps);
@@ -258,7 +235,7 @@ final class SourceSteps {
             maxBytesPerFetch())
         .compose(answers -> withoutDoubtfulGaps(steps, answers))
         .onSuccess(answers -> onAnswers(node, steps, answers))
-        .onFailure(cause -> node.oversized.onFailed(steps, cause, Clock.SYSTEM.nowMs()))
+        .onFailure(cause -> node.oversized.onFailed(steps, cause, clock.nowMs()))
         .onComplete(
             result -> {
               node.isConfirmingGaps = false;
@@ -275,7 +252,7 @@ final class SourceSteps {
     if (!kept.isEmpty() || answers.isEmpty()) {
       return Future.succeededFuture(kept); // Records, an error or a quota have ended the wait.
     }
-    return new OffsetLookup(source, false, Optional.of(gapConnections))
+    return source
         .earliestLocal(steps.stream().map(PendingStep::atSource).toList())
         .map(
             localStarts -> {
@@ -301,7 +278,7 @@ final class SourceSteps {
 
   private void onAnswers(
       Node node, List<PendingStep> steps, Map<TopicPartition, PartitionData> answers) {
-    long nowMs = Clock.SYSTEM.nowMs();
+    long nowMs = clock.nowMs();
     node.answered.removeIf(rules -> !rules.isWriting());
     if (node.answered.isEmpty()) {
       node.writingSinceMs = nowMs;
@@ -335,11 +312,6 @@ final class SourceSteps {
   }
 
   Future<Void> close() {
-    return Future.join(
-            fetchConnections.close(),
-            otherConnections.close(),
-            searchConnections.close(),
-            gapConnections.close())
-        .mapEmpty();
+    return source.close();
   }
 }

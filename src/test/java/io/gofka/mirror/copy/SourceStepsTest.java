@@ -236,7 +236,7 @@ class SourceStepsTest {
       partitions.add(new MirroredPartition(i, nodes.topicId("t")));
       partitions.get(i).onTopic(State.COPYING, isCompacted);
     }
-    var steps = new SourceSteps(source, () -> {});
+    var steps = new SourceSteps(new ClientSourceLogs(source), Clock.SYSTEM, () -> {});
     source.loop().context().runOnContext(v -> vertx.setPeriodic(10, id -> proceed(steps)));
   }
 
@@ -258,7 +258,7 @@ class SourceStepsTest {
         rules.onDone();
       } else if (step != null) {
         var id = new TopicIdPartition(nodes.topicId("t"), "t", i);
-        steps.carryOut(List.of(new PendingStep(id, 0, rules, step)), mirror);
+        steps.carryOut(List.of(new PendingStep(id, 0, rules, step, Clock.SYSTEM)), mirror);
       }
     }
     steps.maybeFetch(mirror, true);

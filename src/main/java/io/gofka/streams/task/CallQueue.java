@@ -146,6 +146,11 @@ final class CallQueue {
       this.key = record.key() == null ? null : new Bytes(record.key().bytes());
     }
 
+    /** May be {@code null}. */
+    Datum<?> key() {
+      return record.key();
+    }
+
     private void start() {
       startedAtMs = task.now().nowMs();
       task.effects.add(new TaskEffect.Call(stage.node, this));

@@ -6,6 +6,7 @@ import io.gofka.streams.operator.Times;
 import io.gofka.streams.topology.JoinPlan;
 import io.gofka.streams.topology.Node;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Chooses the next record of a task by the {@link JoinPlan}: the earliest record that no lane holds
@@ -217,14 +219,10 @@ final class JoinOrder {
 
   private Step choose(Lane lane) {
     Step step = lane.choose();
-    if (step == null) {
+    if (step == null
+        || (!lane.calls.isEmpty()
+            && hasOpenCalls(lane.calls, calls -> calls.mayHave(lane.key())))) {
       return null;
-    }
-    for (JoinPlan.Calls before : lane.calls) {
-      CallQueue calls = stages.get(before.node()).calls;
-      if (!calls.isEmpty() && (before.ofAnyKey() || calls.mayHave(lane.key()))) {
-        return null;
-      }
     }
     if (lane.next.orderMs() != Times.NONE) {
       lane.reachedMs = lane.next.orderMs();
@@ -232,6 +230,29 @@ final class JoinOrder {
     task.chosen = step;
     task.chosenPlace = lane.next;
     return step;
+  }
+
+  /** Whether a call's result or a due entry would reach a join before earlier records do. */
+  boolean wouldOvertakeCalls(Step step) {
+    Set<JoinPlan.Calls> bypassed = plan.callsBypassedBy(step.stage().node);
+    return !bypassed.isEmpty()
+        && task.setup.hasPauses()
+        && hasOpenCalls(
+            bypassed,
+            calls -> !(step instanceof CallQueue.Entry result) || calls.mayHave(result.key()));
+  }
+
+  private boolean hasOpenCalls(
+      Collection<JoinPlan.Calls> callers, Predicate<CallQueue> mayHaveKey) {
+    for (JoinPlan.Calls caller : callers) {
+      Stage stage = stages.get(caller.node());
+      if (stage != null
+          && !stage.calls.isEmpty()
+          && (caller.ofAnyKey() || mayHaveKey.test(stage.calls))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   void onBacklog(Backlog.Snapshot backlog) {

@@ -218,7 +218,7 @@ public final class Task {
         Step own = drains && !isBehindCalls(stage) ? null : stage.advance();
         isAnyDue |= own != null;
         if (own != null && (due == null || due.stage().reaches.get(stage.node.id()))) {
-          due = isBlocked(stage) ? null : own;
+          due = isBlocked(stage) || joins.wouldOvertakeCalls(own) ? null : own;
         }
       }
       Step step = due == null ? nextAnswer() : due;
@@ -261,7 +261,7 @@ public final class Task {
   private Step nextAnswer() {
     for (int i = calling.size() - 1; i >= 0; i--) {
       Step answer = calling.get(i).calls.firstIfEnded();
-      if (answer != null && !isBlocked(calling.get(i))) {
+      if (answer != null && !isBlocked(calling.get(i)) && !joins.wouldOvertakeCalls(answer)) {
         return answer;
       }
     }

@@ -83,6 +83,7 @@ public final class JoinPlan {
   private final Set<Delayed> withoutCodec = new LinkedHashSet<>();
   private final Map<Lane, Set<Lane>> waits = new LinkedHashMap<>();
   private final Map<Lane, Set<Calls>> calls = new HashMap<>();
+  private final Map<Node, Set<Calls>> bypassedCalls = new HashMap<>();
   private final Set<Lane> awaited = new LinkedHashSet<>();
   private final Set<Lane> streams = new HashSet<>();
   private final Set<Lane> tables = new HashSet<>();
@@ -97,7 +98,7 @@ public final class JoinPlan {
 
   /** Returns an input that has to be delayed, after which the planning begins again. */
   private Optional<Delayed> plan() {
-    List.of(waits, calls).forEach(Map::clear);
+    List.of(waits, calls, bypassedCalls).forEach(Map::clear);
     List.of(awaited, streams, tables, wanted, withoutCodec).forEach(Set::clear);
     topology.nodes().forEach(this::wantJoins);
     Set<Wait> decided = new HashSet<>();
@@ -177,6 +178,11 @@ public final class JoinPlan {
     at.inputs().forEach(input -> addWithAncestors(input.node(), before));
     before.removeIf(node -> node.concurrency() == 0);
     for (Node caller : before) {
+      for (Node fork : nodesThatBypass(caller, at)) {
+        bypassedCalls
+            .computeIfAbsent(fork, any -> new LinkedHashSet<>())
+            .add(new Calls(caller, ofAnyKey));
+      }
       for (int port = 0; port < at.inputs().size(); port++) {
         for (Lane lane : lanesInto(at, port, caller)) {
           if (!isLookup(lane)) {
@@ -187,6 +193,17 @@ public final class JoinPlan {
         }
       }
     }
+  }
+
+  /** The nodes whose records reach a node both through a {@code mapAsync} and past it. */
+  private static Set<Node> nodesThatBypass(Node caller, Node at) {
+    Set<Node> through = new HashSet<>();
+    addWithAncestors(caller, through);
+    Set<Node> past = new HashSet<>(Set.of(caller)); // The search ends at nodes that it has found.
+    at.inputs().forEach(input -> addWithAncestors(input.node(), past));
+    past.remove(caller);
+    past.retainAll(through);
+    return past;
   }
 
   private static void addWithAncestors(Node node, Set<Node> found) {
@@ -240,7 +257,10 @@ public final class JoinPlan {
     return Optional.empty();
   }
 
-  /** The awaited lane may depend on the waiting lane, or on a stream that is merged with it. */
+  /**
+   * The awaited lane may depend on the waiting lane, or on a stream that is merged with it. The
+   * stream leads to the join itself, or else into its table.
+   */
   private Optional<Delayed> streamToDelay(Wait wait, Predicate<Delayed> canBeStored) {
     Set<Node> feeding = new HashSet<>();
     for (Lane lane : withOrigins(wait.awaited())) {
@@ -251,7 +271,15 @@ public final class JoinPlan {
     return Stream.concat(Stream.of(wait.lane()), lanesBefore(wait.at()).stream())
         .filter(lane -> !isLookup(lane) && dependsOnResults(wait.awaited(), lane))
         .flatMap(lane -> streamToDelay(wait.at(), lane, feeding, canBeStored).stream())
-        .findFirst();
+        .findFirst()
+        .or(
+            () ->
+                wait.at().inputs().stream()
+                    .filter(Node.Input::isLookup)
+                    .flatMap(
+                        table ->
+                            streamToDelay(table.node(), wait.lane(), feeding, canBeStored).stream())
+                    .findFirst());
   }
 
   /**
@@ -351,6 +379,11 @@ public final class JoinPlan {
 
   public Set<Calls> callsBefore(Lane lane) {
     return calls.getOrDefault(lane, Set.of());
+  }
+
+  /** The calls further down that the results of a node's calls, windows and timers wait for. */
+  public Set<Calls> callsBypassedBy(Node node) {
+    return bypassedCalls.getOrDefault(node, Set.of());
   }
 
   /** Of records with equal timestamps, the record with the lowest rank goes first. */

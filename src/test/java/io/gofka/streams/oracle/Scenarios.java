@@ -74,6 +74,34 @@ final class Scenarios {
     return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
   }
 
+  /** A stream forks, and its branches meet again in a join behind any number of calls. */
+  static Scenario ofForks(long seed) {
+    Scenarios drawn = new Scenarios(~Long.reverse(seed));
+    drawn.addForkWithCalls();
+    return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
+  }
+
+  private void addForkWithCalls() {
+    int fork = addChain(addSource(Shape.STREAM), Kind.SORTED, Kind.TIMERS, Kind.TUMBLING);
+    int stream = addChain(fork, Kind.FILTER);
+    int rows = addChain(fork, Kind.FILTER, Kind.KEY_BY);
+    if (oneIn(3)) {
+      rows = addChain(add(Kind.MERGE, List.of(rows, addChain(fork, Kind.FILTER))), Kind.KEY_BY);
+      stream = oneIn(2) ? addSource(Shape.STREAM) : stream;
+    }
+    int table = add(pick(List.of(Kind.LAST, Kind.SUM, Kind.EXPIRING_SUM)), List.of(rows));
+    add(oneIn(5) ? Kind.JOIN_IN_PROCESS : Kind.JOIN_TABLE, List.of(stream, table));
+  }
+
+  /** Adds up to two operators, most of them {@code mapAsync}. Returns the last step. */
+  private int addChain(int input, Kind... others) {
+    int last = input;
+    for (int left = random.nextInt(3); left > 0; left--) {
+      last = add(oneIn(3) ? pick(List.of(others)) : Kind.MAP_ASYNC, List.of(last));
+    }
+    return last;
+  }
+
   private void addJoinWithOwnResults() {
     List<Kind> between =
         List.of(

@@ -30,6 +30,16 @@ class StreamsOracleTest {
   }
 
   @Test
+  void randomForksWithCallsAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.ofForks(seed)));
+  }
+
+  @Test
+  void tableOfAStreamAndItsMovedCopyDoesNotRunAheadOfAJoin() {
+    check(Scenarios.ofForks(46));
+  }
+
+  @Test
   void formerOwnerThatRestoresNewerStateDoesNotStop() {
     check(Scenarios.ofOwnResults(200_440));
   }

@@ -23,6 +23,7 @@ import io.gofka.streams.task.TaskEffect.Call;
 import io.gofka.support.Seeds;
 import io.smallrye.mutiny.Uni;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,34 @@ class CallQueueTest {
       assertEquals(list(round), called);
     }
     assertEquals(list("a=1@1 a=2@2 b=3@3 a=4@4"), task.output());
+  }
+
+  @Test
+  void resultOfACallSeesTheRowsOfEarlierResultsThatWaitInAnotherCall() {
+    assertEquals(
+        list("a=1+null@1 a=2+1@2 a=3+2@3"),
+        joinedWithOwnCount(app.stream(IN).mapAsync(4, this::call)));
+  }
+
+  @Test
+  void sortedRecordSeesTheRowsOfEarlierRecordsThatWaitInACall() {
+    assertEquals(
+        list("a=1+null@1 a=2+1@2 a=3+2@3"),
+        joinedWithOwnCount(app.stream(IN).grace(Duration.ofSeconds(1)).sorted("sorted")));
+  }
+
+  /** Answers all open calls before each turn, so that results are ready at the same time. */
+  private List<String> joinedWithOwnCount(KeyedStream<String, String> stream) {
+    var counts = stream.mapAsync(4, this::call).aggregate("n", Aggregate.count());
+    stream.leftJoin(counts, (value, count) -> value + "+" + count).to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("in", "a=1@1", "a=2@2", "a=3@3", "b=4@900000");
+    task.run();
+    for (List<Call> open = calls(task); !open.isEmpty(); open = calls(task)) {
+      open.forEach(task::answer);
+    }
+    task.runWithCalls(Task.Mode.ALL);
+    return task.output().stream().filter(record -> record.startsWith("a=")).toList();
   }
 
   @Test

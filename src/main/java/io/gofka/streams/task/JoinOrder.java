@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -67,13 +66,22 @@ final class JoinOrder {
                 inputs.put(partition, lane);
                 lanes.put(new JoinPlan.Read(reader), lane);
               });
-      plan.delayed().stream().filter(way -> stages.containsKey(way.node())).forEach(this::delay);
+      plan.delayed().stream()
+          .filter(way -> stages.containsKey(way.input().node()))
+          .forEach(this::delay);
       lanes.forEach(this::connect);
       stages.values().forEach(this::addStamper);
       stages.values().stream().filter(stage -> stage.paged().isPresent()).forEach(this::watchPages);
       stages.values().forEach(this::addExpiryLane);
     }
     maybeWarnOfMissingCodecs();
+    plan.unordered()
+        .forEach(
+            node ->
+                warnOfDisorder(
+                    "The inputs of "
+                        + node
+                        + " depend on each other: compute one of them in another application"));
     this.isUsed =
         !delayed.isEmpty()
             || inputs.values().stream()
@@ -87,17 +95,29 @@ final class JoinOrder {
             .map(way -> "between %s and %s".formatted(way.input().node(), way.node()))
             .toList();
     if (!places.isEmpty()) {
-      task.warn(
-          TaskEffect.Subject.CANNOT_WAIT,
-          null,
-          () ->
-              "A join can miss rows or see rows of another time, above all while the application catches up. Its records have to wait in state, and have no codec: add .withCodec(…) "
-                  + String.join(", and ", places));
+      warnOfDisorder(
+          "Its records have to wait in state, and have no codec: add .withCodec(…) "
+              + String.join(", and ", places));
     }
+  }
+
+  private void warnOfDisorder(String causeAndRemedy) {
+    task.warn(
+        TaskEffect.Subject.CANNOT_WAIT,
+        null,
+        () ->
+            "A join can miss rows or see rows of another time, above all while the application catches up. "
+                + causeAndRemedy);
   }
 
   private void delay(JoinPlan.Delayed way) {
     Node keeper = plan.keeperOf(way.node()).orElseThrow();
+    if (!stages.containsKey(keeper)) {
+      warnOfDisorder(
+          "Records before %s have to wait in the state of %s, which has too few partitions: give it a new name and as many partitions as its input"
+              .formatted(way.node(), keeper));
+      return;
+    }
     DelayedLane lane =
         way.table() == null
             ? new DelayedStream<>(
@@ -143,8 +163,17 @@ final class JoinOrder {
     }
   }
 
+  /** Where a task can't delay a lane, the lane's origins take its place. */
   private List<Lane> inTask(Set<JoinPlan.Lane> planned) {
-    return planned.stream().map(lanes::get).filter(Objects::nonNull).toList();
+    List<Lane> found = new ArrayList<>();
+    for (JoinPlan.Lane lane : planned) {
+      if (lanes.containsKey(lane)) {
+        found.add(lanes.get(lane));
+      } else if (lane instanceof JoinPlan.Delayed) {
+        found.addAll(inTask(plan.origins(lane)));
+      }
+    }
+    return found;
   }
 
   /** False where the earliest fetched record is always the right choice. */

@@ -81,6 +81,7 @@ public final class JoinPlan {
   private final Topology topology;
   private final Set<Delayed> delayed = new LinkedHashSet<>();
   private final Set<Delayed> withoutCodec = new LinkedHashSet<>();
+  private final Set<Node> unordered = new LinkedHashSet<>();
   private final Map<Lane, Set<Lane>> waits = new LinkedHashMap<>();
   private final Map<Lane, Set<Calls>> calls = new HashMap<>();
   private final Map<Node, Set<Calls>> bypassedCalls = new HashMap<>();
@@ -99,7 +100,8 @@ public final class JoinPlan {
   /** Returns an input that has to be delayed, after which the planning begins again. */
   private Optional<Delayed> plan() {
     List.of(waits, calls, bypassedCalls).forEach(Map::clear);
-    List.of(awaited, streams, tables, wanted, withoutCodec).forEach(Set::clear);
+    List.of(awaited, streams, tables, wanted, withoutCodec, unordered).forEach(Set::clear);
+
     topology.nodes().forEach(this::wantJoins);
     Set<Wait> decided = new HashSet<>();
     while (decided.size() < wanted.size()) {
@@ -113,18 +115,37 @@ public final class JoinPlan {
         waits.computeIfAbsent(wait.lane(), any -> new LinkedHashSet<>()).add(wait.awaited());
         await(wait.awaited());
       } else {
-        Optional<Delayed> table =
-            wait.reason() == Reason.ORDER ? tableToDelay(wait.at(), wait) : Optional.empty();
         Optional<Delayed> way =
-            table.or(() -> streamToDelay(wait, each -> each.codecs().isPresent()));
+            toDelay(wait)
+                .or(() -> toDelayInCycle(wait))
+                .or(() -> tableToDelay(wait.at().inputs().get(0).node(), wait));
         if (way.isPresent()) {
           return way;
         }
         streamToDelay(wait, each -> each.node().streams.containsKey(each.port()))
-            .ifPresent(withoutCodec::add);
+            .ifPresentOrElse(withoutCodec::add, () -> unordered.add(wait.at()));
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<Delayed> toDelay(Wait wait) {
+    Optional<Delayed> table =
+        wait.reason() == Reason.ORDER ? tableToDelay(wait.at(), wait) : Optional.empty();
+    return table.or(() -> streamToDelay(wait, each -> each.codecs().isPresent()));
+  }
+
+  /** The awaited results may come from another lane, which waits for the waiting lane. */
+  private Optional<Delayed> toDelayInCycle(Wait impossible) {
+    return wanted.stream()
+        .filter(wait -> awaitedBy(wait.lane()).contains(wait.awaited()))
+        .filter(wait -> dependsOnResults(impossible.awaited(), wait.lane()))
+        .filter(wait -> reached(Stream.of(wait.awaited()), this::needs).contains(impossible.lane()))
+        .flatMap(
+            wait ->
+                toDelay(new Wait(wait.lane(), impossible.awaited(), wait.at(), Reason.ORDER))
+                    .stream())
+        .findFirst();
   }
 
   private void wantJoins(Node node) {
@@ -216,11 +237,14 @@ public final class JoinPlan {
 
   /** Whether a lane can go on only with results of another lane, or of a lane that waits for it. */
   private boolean dependsOnResults(Lane lane, Lane other) {
-    Function<Lane, Stream<Lane>> needs =
-        each -> Stream.concat(awaitedBy(each).stream(), origins(each).stream());
     return reached(
-            reached(Stream.of(lane), needs).stream().flatMap(each -> origins(each).stream()), needs)
+            reached(Stream.of(lane), this::needs).stream().flatMap(each -> origins(each).stream()),
+            this::needs)
         .contains(other);
+  }
+
+  private Stream<Lane> needs(Lane lane) {
+    return Stream.concat(awaitedBy(lane).stream(), origins(lane).stream());
   }
 
   private static Set<Lane> reached(Stream<Lane> from, Function<Lane, Stream<Lane>> next) {
@@ -435,6 +459,11 @@ public final class JoinPlan {
     return List.copyOf(withoutCodec);
   }
 
+  /** The nodes whose inputs can't wait for each other, whatever is delayed. */
+  public List<Node> unordered() {
+    return List.copyOf(unordered);
+  }
+
   public List<Delayed> delayed() {
     return List.copyOf(delayed);
   }
@@ -477,7 +506,8 @@ public final class JoinPlan {
 
   /** The reader of a repartition topic in whose state the delayed changes for a node wait. */
   public Optional<Node> keeperOf(Node node) {
-    return topology.copartitioned(topology.sourcesBefore(node).get(0)).stream()
+    List<Source<?, ?>> sources = topology.sourcesBefore(node);
+    return Stream.concat(topology.copartitioned(sources.get(0)).stream(), sources.stream())
         .filter(Source::isInternal)
         .findFirst()
         .map(topology::reader);

@@ -45,6 +45,20 @@ final class Scenarios {
                   Kind.JOIN_TABLE))
           .toList();
 
+  private static final List<Kind> ON_SHARED_INPUTS =
+      List.of(
+          Kind.KEY_BY,
+          Kind.KEY_BY,
+          Kind.MERGE,
+          Kind.MAP_ASYNC,
+          Kind.SUM,
+          Kind.LAST,
+          Kind.CHANGES,
+          Kind.AGGREGATE_BY,
+          Kind.JOIN_TABLE,
+          Kind.JOIN_TABLES,
+          Kind.JOIN_FOREIGN_KEY);
+
   private final SplittableRandom random;
   private final List<Step> steps = new ArrayList<>();
   private final Set<String> misfits = new TreeSet<>();
@@ -79,6 +93,30 @@ final class Scenarios {
     Scenarios drawn = new Scenarios(~Long.reverse(seed));
     drawn.addForkWithCalls();
     return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
+  }
+
+  /** Operators draw their inputs from all earlier steps, so that most results meet their origin. */
+  static Scenario ofSharedInputs(long seed) {
+    Scenarios drawn = new Scenarios(Long.rotateLeft(~seed, 32));
+    drawn.add(Kind.STREAM, List.of());
+    drawn.add(Kind.TABLE, List.of());
+    for (int left = drawn.random.nextInt(2, 8); left > 0; left--) {
+      drawn.addOnEarlierSteps(drawn.pick(ON_SHARED_INPUTS));
+    }
+    drawn.addOnEarlierSteps(Kind.JOIN_TABLE);
+    return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
+  }
+
+  private void addOnEarlierSteps(Kind kind) {
+    List<Integer> inputs = new ArrayList<>();
+    for (Shape shape : kind.inputs) {
+      List<Step> usable = steps.stream().filter(step -> step.kind().output == shape).toList();
+      inputs.add(
+          oneIn(10)
+              ? add(usable.get(0).kind(), List.of())
+              : (oneIn(3) ? usable.get(usable.size() - 1) : pick(usable)).id());
+    }
+    add(kind, inputs);
   }
 
   private void addForkWithCalls() {

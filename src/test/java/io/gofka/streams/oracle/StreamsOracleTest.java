@@ -1,10 +1,17 @@
 package io.gofka.streams.oracle;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.gofka.simulation.QuietLogs;
+import io.gofka.streams.Streams;
+import io.gofka.streams.topology.Description;
 import io.gofka.support.InCi;
 import io.gofka.support.Seeds;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -37,6 +44,33 @@ class StreamsOracleTest {
   @Test
   void tableOfAStreamAndItsMovedCopyDoesNotRunAheadOfAJoin() {
     check(Scenarios.ofForks(46));
+  }
+
+  @Test
+  void randomProgramsWithSharedInputsAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.ofSharedInputs(seed)));
+  }
+
+  /** Planning is much cheaper than running, and so reaches far more programs. */
+  @Test
+  void everyJoinGetsItsInputsInOrder() {
+    for (long seed : Seeds.of(100, 4_000, 200_000)) {
+      Scenario scenario = Scenarios.ofSharedInputs(seed);
+      Streams app = Streams.named("planned");
+      new Wiring(scenario, app, Uni.createFrom()::item).describe(0);
+      assertEquals(List.of(), Description.of(app).finish().joins().unordered(), scenario::toString);
+    }
+  }
+
+  @Test
+  void changesOfJoinedTablesSeeTheRowsOfTheirTime() {
+    LongStream.of(403, 1_732, 2_418, 3_724, 29_778)
+        .forEach(seed -> check(Scenarios.ofSharedInputs(seed)));
+  }
+
+  @Test
+  void streamThatIsMergedWithItsMovedCopyStaysInOrderBehindKeyBy() {
+    LongStream.of(7_857, 9_427, 10_897).forEach(seed -> check(Scenarios.ofSharedInputs(seed)));
   }
 
   @Test

@@ -38,6 +38,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Which rows a stream sees. Keys are digits, and each value begins with a key. Maps that are
@@ -257,6 +259,20 @@ class JoinOrderTest {
                   (order, key) -> key.emit(both(order, key.row(prices))));
         },
         (order, last) -> youngPrice(order, named(order.value())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5})
+  void streamThatIsMergedWithACopyInAnotherNumberOfPartitions(int partitions) {
+    history(
+        app -> {
+          var orders = app.stream(ORDERS);
+          var copies = moved(orders.filter(order -> order.endsWith("1")), "copies");
+          app.partitions("copies", partitions);
+          var all = orders.filter(order -> !order.endsWith("1")).merge(copies);
+          return join(moved(all, "by"), app.table(PRICES));
+        },
+        (order, last) -> order.prices().get(named(order.value())));
   }
 
   @Test

@@ -1362,7 +1362,6 @@
                     <exclude>%regex[io.gofka.common.tls.(CertificateAuthority|PrincipalRules|ServerTls)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.record.(BatchThinning|BatchValidator|Filler|RawRecords|Recompressor|RefusedSequences)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.schema.rest.Rest(Api|Request)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.streams.status.(Summary|SummaryJson|TimeHolder)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|Controller|DelegationToken|QuorumEpoch|ShareGroupState|Snapshot|Telemetry).*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|DescribeTiers|DescribeTopicPartitions|Envelope|ListConfigResources|RestoreTopic|StreamsGroupHeartbeat|UpdateRaftVoter|VerifyTier|Vote)Re(quest|sponse).*]</exclude>

@@ -175,6 +175,21 @@ class ArchitectureTest {
           "io.gofka.protocol..",
           "io.gofka.common..");
 
+  /**
+   * Tools reach a cluster only through a client. They know the form of a bucket's error messages.
+   */
+  @ArchTest
+  static final ArchRule TOOLS_KNOW_NO_NODE =
+      only(
+          "io.gofka.tools..",
+          "io.gofka.tools..",
+          "io.gofka.streams..",
+          "io.gofka.client..",
+          "io.gofka.platform.bucket",
+          "io.gofka.schema..",
+          "io.gofka.protocol..",
+          "io.gofka.common..");
+
   @ArchTest
   static final ArchRule BUS_KNOWS_NO_FEATURE =
       only("io.gofka.platform.bus..", "io.gofka.platform.bus..", "io.gofka.common..");

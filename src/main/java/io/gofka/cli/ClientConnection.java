@@ -3,12 +3,12 @@ package io.gofka.cli;
 import io.gofka.cli.text.PositionText;
 import io.gofka.cli.text.Sentences;
 import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.HostPort;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.TimeoutException;
 import io.smallrye.mutiny.Uni;
 import java.util.Map;
@@ -21,28 +21,25 @@ import picocli.CommandLine.ParameterException;
 public final class ClientConnection extends ConnectionOptions {
   private static final int CONNECT_TIMEOUT_MS = 5_000;
 
-  /** What a command does with the client. It may wait. */
+  /** What a command does with a client or its tools. It may wait. */
   @FunctionalInterface
-  public interface Task {
+  public interface Task<C> {
     /** Returns the exit code. */
-    int run(Gofka kafka);
+    int run(C client) throws InterruptedException;
   }
 
-  /** The same for {@link #administer}. */
-  @FunctionalInterface
-  public interface AdminTask {
-    int run(ClientAdmin admin) throws InterruptedException;
-  }
-
-  /** Runs a command, and returns its exit code. */
-  public int use(Task task) {
+  /**
+   * Runs a command about topics, groups or records, and returns its exit code. Fails at once if no
+   * node accepts a connection. The command limits its waits with {@link #await}.
+   */
+  public int use(Task<Gofka> task) {
     return use(Map.of(), task);
   }
 
   /**
    * @param properties for the client, by their Kafka names
    */
-  public int use(Map<String, ?> properties, Task task) {
+  public int use(Map<String, ?> properties, Task<Gofka> task) {
     ClientBuilder client = client();
     return Reachability.problem(addresses(), timeout())
         .map(problem -> fail(CommandError.unanswered(Kind.UNREACHABLE, problem)))
@@ -53,9 +50,9 @@ public final class ClientConnection extends ConnectionOptions {
   private Gofka checkTls(Gofka kafka) {
     if (security().tls().isPresent()) {
       try {
-        await(ClientAdmin.of(kafka).connect());
-      } catch (ClientException failure) {
-        if (failure.kind() != Kind.DISCONNECTED && failure.kind() != Kind.TIMED_OUT) {
+        await(Tools.of(kafka).connect());
+      } catch (GofkaException.Unavailable failure) {
+        if (!failure.outcomeUnknown()) {
           throw failure;
         }
       }
@@ -65,9 +62,10 @@ public final class ClientConnection extends ConnectionOptions {
 
   /**
    * Runs a command about nodes, replicas or access. {@code --timeout} limits each of its requests,
-   * and the node is told that limit, so the command needs none of its own for an answer.
+   * and the node is told that limit, so the command needs none of its own for an answer. The
+   * command also starts while no node runs.
    */
-  public int administer(AdminTask task) {
+  public int administer(Task<Tools> task) {
     return run(
         checked(client()::checkProperties),
         Map.of(
@@ -75,22 +73,15 @@ public final class ClientConnection extends ConnectionOptions {
             CONNECT_TIMEOUT_MS,
             "request.timeout.ms",
             timeout().toMillis()),
-        kafka -> {
-          try {
-            return task.run(ClientAdmin.of(kafka));
-          } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            return ServerRunner.FAILURE;
-          }
-        });
+        kafka -> task.run(Tools.of(kafka)));
   }
 
   /** The same for a command with one question. It fails at once if no node accepts a connection. */
-  public <T> int ask(Function<ClientAdmin, Uni<T>> question, Consumer<T> onAnswer) {
+  public <T> int ask(Function<Tools, Uni<T>> question, Consumer<T> onAnswer) {
     return administer(
-        admin -> {
+        tools -> {
           onAnswer.accept(
-              admin.connect().chain(() -> question.apply(admin)).await().indefinitely());
+              tools.connect().chain(() -> question.apply(tools)).await().indefinitely());
           return 0;
         });
   }
@@ -103,9 +94,12 @@ public final class ClientConnection extends ConnectionOptions {
     return client;
   }
 
-  private int run(ClientBuilder client, Map<String, ?> properties, Task task) {
+  private int run(ClientBuilder client, Map<String, ?> properties, Task<Gofka> task) {
     try (Gofka kafka = client.properties(properties).connect()) {
       return task.run(kafka);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      return ServerRunner.FAILURE;
     } catch (ParameterException mistake) {
       throw mistake;
     } catch (IllegalArgumentException wrong) { // The client says so of names and settings.

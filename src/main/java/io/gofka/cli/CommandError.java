@@ -4,6 +4,7 @@ import io.gofka.cli.text.Sentences;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.Failures;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.schema.RegistryException;
@@ -25,7 +26,8 @@ public record CommandError(String code, String message) {
   static final String USAGE = "USAGE";
 
   /** The code and the sentence for a failure of the client. */
-  public static CommandError of(Throwable cause) {
+  public static CommandError of(Throwable thrown) {
+    Throwable cause = Failures.original(thrown);
     if (cause instanceof RegistryException refusal) {
       return ofRegistry(refusal);
     }
@@ -35,7 +37,7 @@ public record CommandError(String code, String message) {
     }
     if (cause instanceof ApiException refused) {
       String code = refused.errorCode().toString();
-      return new CommandError(code, code + ": " + refused.getMessage());
+      return new CommandError(code, withRemedy(code, code + ": " + refused.getMessage()));
     }
     return cause instanceof ClientException failure
         ? unanswered(failure.kind(), failure.getMessage())

@@ -1,6 +1,5 @@
 package io.gofka.mirror;
 
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.Cluster;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
@@ -16,6 +15,7 @@ import io.gofka.mirror.plan.SourceView;
 import io.gofka.mirror.plan.Step;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.List;
@@ -25,8 +25,8 @@ import java.util.Map;
 final class ClientLinks implements MirrorLinks {
   private final Cluster sourceCluster;
   private final Cluster ownCluster;
-  private final ClientAdmin source;
-  private final ClientAdmin own;
+  private final Tools source;
+  private final Tools own;
 
   /**
    * @param ownCluster acts under the mirror's identity
@@ -34,8 +34,8 @@ final class ClientLinks implements MirrorLinks {
   ClientLinks(Cluster sourceCluster, Cluster ownCluster) {
     this.sourceCluster = sourceCluster;
     this.ownCluster = ownCluster;
-    this.source = new ClientAdmin(sourceCluster);
-    this.own = new ClientAdmin(ownCluster);
+    this.source = Tools.of(sourceCluster);
+    this.own = Tools.of(ownCluster);
   }
 
   @Override
@@ -61,22 +61,22 @@ final class ClientLinks implements MirrorLinks {
 
   @Override
   public Uni<DescribedMirror> localProgress(String mirror) {
-    return own.mirrorProgress(mirror);
+    return own.mirrors().progress(mirror);
   }
 
   @Override
   public Uni<Void> createAcls(List<Acl> acls) {
-    return own.createAcls(acls.stream().map(SourceReader::forClient).toList());
+    return own.acls().create(acls.stream().map(SourceReader::forClient).toList());
   }
 
   @Override
   public Uni<Void> deleteAcls(List<Acl> acls) {
-    return own.deleteAcls(acls.stream().map(SourceReader::forClient).toList());
+    return own.acls().delete(acls.stream().map(SourceReader::forClient).toList());
   }
 
   @Override
   public Uni<Void> commit(Step.CommitOffsets step) {
-    return own.commitOffsets(step.request());
+    return own.groups().commitOffsets(step.request());
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.gofka.simulation;
 
 import static io.gofka.simulation.MirrorWorkload.MIRROR;
 
-import io.gofka.client.admin.MirrorParts;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.message.CommitOffsets;
@@ -23,6 +22,7 @@ import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.simulation.MirrorWorkload.Situation;
+import io.gofka.tools.admin.MirrorParts;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gofka.cli.access;
 
-import io.gofka.client.admin.Acl;
+import io.gofka.tools.admin.Acl;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

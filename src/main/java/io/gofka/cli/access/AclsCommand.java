@@ -6,9 +6,8 @@ import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.access.AclResources.Resource;
 import io.gofka.cli.text.TextTable;
-import io.gofka.client.admin.Acl;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.ErrorCode;
+import io.gofka.tools.admin.Acl;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -52,7 +51,7 @@ public final class AclsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return connection.ask(ClientAdmin::acls, acls -> print(acls, connection));
+    return connection.ask(tools -> tools.acls().list(), acls -> print(acls, connection));
   }
 
   private static void print(List<Acl> acls, ClientConnection connection) {
@@ -112,7 +111,7 @@ public final class AclsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
       return connection.ask(
-          ClientAdmin::acls,
+          tools -> tools.acls().list(),
           acls -> print(acls.stream().filter(this::applies).toList(), connection));
     }
 
@@ -156,7 +155,7 @@ public final class AclsCommand implements Callable<Integer> {
           connection.checked(
               () -> AclWords.acls(principal, host, allows(), words, resources.all()));
       return connection.ask(
-          admin -> admin.createAcls(acls),
+          tools -> tools.acls().create(acls),
           done -> {
             print(acls, connection);
             if (allows() && !connection.json() && AclWords.lacksGroup(words, resources.all())) {
@@ -218,7 +217,8 @@ public final class AclsCommand implements Callable<Integer> {
       List<Acl> found = new ArrayList<>();
       int code =
           connection.ask(
-              ClientAdmin::acls, acls -> acls.stream().filter(this::isMeant).forEach(found::add));
+              tools -> tools.acls().list(),
+              acls -> acls.stream().filter(this::isMeant).forEach(found::add));
       if (code != 0) {
         return code;
       }
@@ -233,7 +233,7 @@ public final class AclsCommand implements Callable<Integer> {
         return 0;
       }
       return connection.ask(
-          admin -> admin.deleteAcls(found),
+          tools -> tools.acls().delete(found),
           done -> connection.print("Done.", json(found).put("removed", true)));
     }
 

@@ -4,10 +4,10 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.cli.text.TextTable;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.admin.Quota;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.tools.admin.Quota;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -57,7 +57,7 @@ public final class QuotasCommand implements Callable<Integer> {
   }
 
   private static int list(ClientConnection connection) {
-    return connection.ask(ClientAdmin::quotas, quotas -> print(quotas, connection));
+    return connection.ask(tools -> tools.quotas().list(), quotas -> print(quotas, connection));
   }
 
   private static void print(List<Quota> unsorted, ClientConnection connection) {
@@ -115,7 +115,7 @@ public final class QuotasCommand implements Callable<Integer> {
       QuotaWords given = connection.checked(() -> QuotaWords.of(words));
       Quota quota = new Quota(given.entity(), connection.checked(given::values));
       return connection.ask(
-          admin -> admin.setQuota(quota), done -> print(List.of(quota), connection));
+          tools -> tools.quotas().set(quota), done -> print(List.of(quota), connection));
     }
   }
 
@@ -137,16 +137,17 @@ public final class QuotasCommand implements Callable<Integer> {
     public Integer call() {
       QuotaWords given = connection.checked(() -> QuotaWords.of(words));
       return connection.ask(
-          admin -> remove(admin, given),
+          tools -> remove(tools, given),
           removed ->
               connection.print(
                   QuotaWords.text(given.entity()) + ": removed " + String.join(", ", removed) + ".",
                   new JsonObject().put("removed", new JsonArray(removed))));
     }
 
-    private static Uni<List<String>> remove(ClientAdmin admin, QuotaWords given) {
-      return admin
+    private static Uni<List<String>> remove(Tools tools, QuotaWords given) {
+      return tools
           .quotas()
+          .list()
           .chain(
               quotas -> {
                 List<String> set =
@@ -163,7 +164,7 @@ public final class QuotasCommand implements Callable<Integer> {
                               ? " has no quota"
                               : " has only " + String.join(", ", set)));
                 }
-                return admin.removeQuota(given.entity(), meant).replaceWith(meant);
+                return tools.quotas().remove(given.entity(), meant).replaceWith(meant);
               });
     }
   }

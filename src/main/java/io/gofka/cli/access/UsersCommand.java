@@ -5,7 +5,6 @@ import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.login.Passwords;
 import io.gofka.cli.text.TextTable;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Scram;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -50,7 +49,7 @@ public final class UsersCommand implements Callable<Integer> {
   }
 
   private static int list(ClientConnection connection) {
-    return connection.ask(ClientAdmin::users, users -> print(users, connection));
+    return connection.ask(tools -> tools.users().list(), users -> print(users, connection));
   }
 
   private static void print(Map<String, Map<Scram, Integer>> users, ClientConnection connection) {
@@ -129,7 +128,7 @@ public final class UsersCommand implements Callable<Integer> {
       connection.security(); // Asks for the caller's own password first.
       String password = connection.checked(() -> Passwords.newOne(user, Optional.ofNullable(file)));
       return connection.ask(
-          admin -> admin.setPassword(user, password, iterations),
+          tools -> tools.users().setPassword(user, password, iterations),
           done ->
               connection.print(
                   "The password of user '" + user + "' is set.",
@@ -157,7 +156,7 @@ public final class UsersCommand implements Callable<Integer> {
         return 0;
       }
       return connection.ask(
-          admin -> admin.removeUser(user),
+          tools -> tools.users().remove(user),
           done -> connection.print("User '" + user + "' is removed.", json.put("removed", true)));
     }
   }

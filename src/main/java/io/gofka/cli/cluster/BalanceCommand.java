@@ -4,9 +4,9 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalanceRun;
 import io.gofka.tools.balance.Cancellation;
 import io.gofka.tools.balance.ClusterLoad.Member;
@@ -62,13 +62,13 @@ final class BalanceCommand implements Callable<Integer> {
     if (connection.json() && !dryRun) {
       throw connection.mistake("--json requires --dry-run");
     }
-    return connection.administer(admin -> cancel ? cancelAll(admin) : balance(admin, settings));
+    return connection.administer(tools -> cancel ? cancelAll(tools) : balance(tools, settings));
   }
 
-  private int balance(ClientAdmin admin, BalanceRun.Settings settings) throws InterruptedException {
-    GoalRunner runner = plan(admin);
+  private int balance(Tools tools, BalanceRun.Settings settings) throws InterruptedException {
+    GoalRunner runner = plan(tools);
     if (runner.proposal().moving() == 0 && !connection.json()) {
-      printThrottled(admin, runner.proposal());
+      printThrottled(tools, runner.proposal());
     }
     if (dryRun) {
       return runner.show();
@@ -84,9 +84,9 @@ final class BalanceCommand implements Callable<Integer> {
     return runner.carryOut(settings);
   }
 
-  private GoalRunner plan(ClientAdmin admin) {
+  private GoalRunner plan(Tools tools) {
     try {
-      return new GoalRunner(connection, admin, new Goal.Balance(drained));
+      return new GoalRunner(connection, tools, new Goal.Balance(drained));
     } catch (ApiException refused) {
       throw refused.errorCode() == ErrorCode.BROKER_ID_NOT_REGISTERED
           ? new ApiException(refused.errorCode(), "--drain: " + refused.getMessage())
@@ -95,12 +95,12 @@ final class BalanceCommand implements Callable<Integer> {
   }
 
   /** A run that was killed leaves its throttle. Brokers that don't tell are left out. */
-  private void printThrottled(ClientAdmin admin, Proposal proposal) {
+  private void printThrottled(Tools tools, Proposal proposal) {
     List<Integer> throttled =
         Multi.createFrom()
             .iterable(proposal.load().brokers())
             .map(Member::id)
-            .flatMap(id -> isThrottled(admin, id).toMulti().filter(is -> is).map(is -> id))
+            .flatMap(id -> isThrottled(tools, id).toMulti().filter(is -> is).map(is -> id))
             .collect()
             .asList()
             .await()
@@ -114,8 +114,9 @@ final class BalanceCommand implements Callable<Integer> {
     }
   }
 
-  private static Uni<Boolean> isThrottled(ClientAdmin admin, int brokerId) {
-    return admin
+  private static Uni<Boolean> isThrottled(Tools tools, int brokerId) {
+    return tools
+        .admin()
         .settings(ConfigResource.broker(brokerId))
         .map(all -> all.get("follower.replication.throttled.rate"))
         .map(rate -> rate != null && rate.source() == Setting.Source.OWN)
@@ -126,9 +127,9 @@ final class BalanceCommand implements Callable<Integer> {
         .recoverWithItem(false);
   }
 
-  private int cancelAll(ClientAdmin admin) {
+  private int cancelAll(Tools tools) {
     Cancellation done =
-        admin.connect().chain(() -> Cancellation.ofAll(admin)).await().indefinitely();
+        tools.connect().chain(() -> Cancellation.ofAll(tools)).await().indefinitely();
     connection.out().println("Cancelled the moves of " + done.moves() + " partitions.");
     for (int id : done.unreached()) {
       connection

@@ -4,14 +4,13 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.Listing;
 import io.gofka.cli.text.TextTable;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.admin.ClusterDescription;
-import io.gofka.client.admin.ClusterDescription.Broker;
-import io.gofka.client.connection.ClientException;
+import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
-import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
+import io.gofka.tools.admin.ClusterDescription;
+import io.gofka.tools.admin.ClusterDescription.Broker;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -59,12 +58,12 @@ public final class BrokersCommand implements Callable<Integer> {
   }
 
   /** Shows the last answer. While nodes restart, there may be none for a while. */
-  private int awaitInSync(ClientAdmin admin) throws InterruptedException {
+  private int awaitInSync(Tools tools) throws InterruptedException {
     long endMs = Clock.SYSTEM.nowMs() + TimeUnit.SECONDS.toMillis(waitSeconds);
     while (true) {
       boolean last = Clock.SYSTEM.nowMs() >= endMs;
       try {
-        List<Line> lines = lines(admin).await().indefinitely();
+        List<Line> lines = lines(tools).await().indefinitely();
         boolean inSync = lines.stream().allMatch(Line::isInSync);
         if (inSync || last) {
           show(lines);
@@ -74,8 +73,8 @@ public final class BrokersCommand implements Callable<Integer> {
                   new CommandError(
                       "TIMED_OUT", "Not all replicas are in sync after " + waitSeconds + " s."));
         }
-      } catch (ClientException | ApiException unanswered) {
-        if (last || Failures.isDenied(unanswered)) {
+      } catch (GofkaException unanswered) {
+        if (last || Failures.isDenied(unanswered.getCause())) {
           throw unanswered;
         }
       }
@@ -83,8 +82,11 @@ public final class BrokersCommand implements Callable<Integer> {
     }
   }
 
-  private static Uni<List<Line>> lines(ClientAdmin admin) {
-    return admin.cluster().chain(cluster -> admin.partitions().map(all -> linesOf(cluster, all)));
+  private static Uni<List<Line>> lines(Tools tools) {
+    return tools
+        .nodes()
+        .describe()
+        .chain(cluster -> tools.partitions().list().map(all -> linesOf(cluster, all)));
   }
 
   private static List<Line> linesOf(ClusterDescription cluster, List<PartitionLayout> partitions) {

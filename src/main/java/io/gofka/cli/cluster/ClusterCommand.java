@@ -3,13 +3,12 @@ package io.gofka.cli.cluster;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.text.TextTable;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.admin.ClusterDescription;
-import io.gofka.client.admin.ClusterDescription.Broker;
-import io.gofka.client.admin.ClusterDescription.Controller;
-import io.gofka.client.admin.ClusterDescription.ControllerRole;
-import io.gofka.client.admin.ClusterDescription.Node;
 import io.gofka.common.Uuids;
+import io.gofka.tools.admin.ClusterDescription;
+import io.gofka.tools.admin.ClusterDescription.Broker;
+import io.gofka.tools.admin.ClusterDescription.Controller;
+import io.gofka.tools.admin.ClusterDescription.ControllerRole;
+import io.gofka.tools.admin.ClusterDescription.Node;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -52,7 +51,7 @@ public final class ClusterCommand implements Callable<Integer> {
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     return connection.ask(
-        ClientAdmin::cluster,
+        tools -> tools.nodes().describe(),
         cluster -> {
           if (connection.json()) {
             out.println(json(cluster).encodePrettily());
@@ -259,7 +258,7 @@ public final class ClusterCommand implements Callable<Integer> {
     public Integer call() {
       Optional<UUID> directory = voter.directory();
       return connection.ask(
-          admin -> admin.addController(voter.id, directory),
+          tools -> tools.voters().add(voter.id, directory),
           done -> voter.print(true, connection.json()));
     }
   }
@@ -276,7 +275,7 @@ public final class ClusterCommand implements Callable<Integer> {
       Optional<UUID> directory = voter.directory();
       connection.nameProfile();
       return connection.ask(
-          admin -> admin.removeController(voter.id, directory),
+          tools -> tools.voters().remove(voter.id, directory),
           done -> voter.print(false, connection.json()));
     }
   }

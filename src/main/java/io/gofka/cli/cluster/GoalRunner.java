@@ -5,11 +5,11 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.CtrlC;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.ServerRunner;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.connection.ClientException;
+import io.gofka.client.GofkaException;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalanceRun;
 import io.gofka.tools.balance.Goal;
 import io.gofka.tools.balance.Proposal;
@@ -28,15 +28,15 @@ public final class GoalRunner {
   private static final long STOP_TIMEOUT_MS = 30_000;
 
   private final ClientConnection connection;
-  private final ClientAdmin admin;
+  private final Tools tools;
   private final Proposal proposal;
   private final BalanceReport report;
 
   /** Makes the plan. */
-  GoalRunner(ClientConnection connection, ClientAdmin admin, Goal goal) {
+  GoalRunner(ClientConnection connection, Tools tools, Goal goal) {
     this.connection = connection;
-    this.admin = admin;
-    this.proposal = goal.propose(Survey.of(admin, goal).await().indefinitely());
+    this.tools = tools;
+    this.proposal = goal.propose(Survey.of(tools, goal).await().indefinitely());
     this.report = new BalanceReport(goal, proposal);
   }
 
@@ -44,8 +44,8 @@ public final class GoalRunner {
   public static int ask(
       ClientConnection connection, Goal goal, PlanOptions options, BalanceRun.Settings settings) {
     return connection.administer(
-        admin -> {
-          GoalRunner runner = new GoalRunner(connection, admin, goal);
+        tools -> {
+          GoalRunner runner = new GoalRunner(connection, tools, goal);
           if (options.isDryRun() || runner.proposal.plan().moves().isEmpty()) {
             return runner.show();
           }
@@ -92,13 +92,13 @@ public final class GoalRunner {
   @SuppressWarnings("try") // The hook is only there to be run.
   int carryOut(BalanceRun.Settings settings) throws InterruptedException {
     RunPrinter printer = new RunPrinter(settings, this::tell, Clock.SYSTEM);
-    BalanceRun run = new BalanceRun(admin, settings, printer);
+    BalanceRun run = new BalanceRun(tools, settings, printer);
     CountDownLatch over = new CountDownLatch(1);
     try (CtrlC hook = new CtrlC(() -> stop(run, over))) {
       int exit;
       try {
         exit = Math.max(print(run.carryOut(proposal.plan())), failOnObstacles());
-      } catch (ApiException | ClientException failure) {
+      } catch (ApiException | GofkaException failure) {
         exit = connection.fail(connection.error(failure)); // Before Ctrl-C may end the process.
       }
       return Math.max(exit, failOnThrottles(printer.throttlesLeft()));

@@ -5,7 +5,7 @@ import io.gofka.cli.HelpCommand;
 import io.gofka.cli.text.SettingText;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
@@ -136,7 +136,7 @@ public final class ConfigsCommand implements Callable<Integer> {
   private static SettingReport report(
       ClientConnection connection, Gofka kafka, ConfigResource resource) {
     return new SettingReport(
-        resource.toString(), connection.await(ClientAdmin.of(kafka).describeSettings(resource)));
+        resource.toString(), connection.await(Tools.of(kafka).describeSettings(resource)));
   }
 
   private static void print(

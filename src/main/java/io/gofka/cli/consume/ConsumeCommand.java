@@ -7,7 +7,6 @@ import io.gofka.cli.record.FormatOptions;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
@@ -16,6 +15,7 @@ import io.gofka.client.value.TimeAsOffset;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.common.HeapShare;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.inspect.RecordDecoder;
 import io.gofka.tools.inspect.RecordFilter;
 import io.gofka.tools.inspect.RecordPrinter;
@@ -133,7 +133,7 @@ public final class ConsumeCommand implements Callable<Integer> {
           "Consume as a member of this group, until Ctrl-C. Begins at the committed offsets; a new group begins at --from. Commits the printed records.")
   private String group;
 
-  private ClientAdmin admin;
+  private Tools tools;
   private RecordPrinter printer;
   private Predicate<KafkaRecord<byte[], byte[]>> wanted;
   private final AtomicLong examined = new AtomicLong();
@@ -148,7 +148,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         new RecordDecoder(formats.key(), formats.value())
             .with(
                 new RecordSchemas(
-                    () -> registry.find(connection, admin),
+                    () -> registry.find(connection, tools),
                     Clock.SYSTEM,
                     connection.timeout().toMillis()));
     printer = connection.checked(() -> output.printer(connection, formats, decoder));
@@ -166,7 +166,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     return connection.use(
         isolationLevel == null ? Map.of() : Map.of(ISOLATION_LEVEL, isolationLevel),
         kafka -> {
-          admin = ClientAdmin.of(kafka);
+          tools = Tools.of(kafka);
           try {
             return read(kafka, start, stop);
           } catch (IOException failure) {

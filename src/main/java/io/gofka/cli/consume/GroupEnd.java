@@ -5,10 +5,10 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.Tools;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,7 +62,7 @@ final class GroupEnd {
   /** A new group has no offsets, and may not even be known yet. */
   private List<PartitionLag> committed() {
     try {
-      return connection.await(ClientAdmin.of(kafka).measuredLag(group)).lag().partitions();
+      return connection.await(Tools.of(kafka).groups().measuredLag(group)).lag().partitions();
     } catch (GofkaException.Refused noSuchGroup) {
       return List.of();
     }

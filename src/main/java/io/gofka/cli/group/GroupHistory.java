@@ -3,9 +3,9 @@ package io.gofka.cli.group;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.story.StoryStore;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonObject;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class GroupHistory implements Callable<Integer> {
   }
 
   private int show(Gofka kafka) {
-    Optional<JsonObject> history = connection.await(ClientAdmin.of(kafka).history(group));
+    Optional<JsonObject> history = connection.await(Tools.of(kafka).groups().history(group));
     if (history.isEmpty()) {
       GroupLookup.find(connection, kafka, group);
       return connection.fail(

@@ -7,7 +7,7 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.client.Gofka;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
-import io.gofka.client.admin.ClientAdmin;
+import io.gofka.tools.admin.Tools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,7 @@ public final class GroupsCommand implements Callable<Integer> {
 
     private static int printWithLag(ClientConnection connection, Gofka kafka) {
       List<GroupReport> reports =
-          connection.await(ClientAdmin.of(kafka).groupsWithLag()).stream()
+          connection.await(Tools.of(kafka).groups().listWithLag()).stream()
               .map(each -> new GroupReport(each.group(), each.measured(), Optional.empty()))
               .toList();
       return new Listing<>("groups", reports, GroupReport::jsonDetailed)
@@ -97,8 +97,8 @@ public final class GroupsCommand implements Callable<Integer> {
             groups.add(
                 new GroupReport(
                     GroupLookup.find(connection, kafka, name, commands),
-                    connection.await(ClientAdmin.of(kafka).measuredLag(name)),
-                    connection.await(ClientAdmin.of(kafka).history(name))));
+                    connection.await(Tools.of(kafka).groups().measuredLag(name)),
+                    connection.await(Tools.of(kafka).groups().history(name))));
           }
           return new Listing<>("groups", groups, GroupReport::jsonDetailed)
               .printEach(connection, GroupReport::print);

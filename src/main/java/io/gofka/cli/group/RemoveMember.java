@@ -5,9 +5,9 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.story.Who;
+import io.gofka.tools.admin.Tools;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,12 +42,13 @@ final class RemoveMember implements Callable<Integer> {
     return connection.use(
         kafka -> {
           GroupDetails details = GroupLookup.find(connection, kafka, group);
-          ClientAdmin admin = ClientAdmin.of(kafka);
+          Tools tools = Tools.of(kafka);
           List<Plan> plans =
               members.stream()
                   .map(
                       member ->
-                          connection.await(admin.planRemoveMember(group, idOf(details, member))))
+                          connection.await(
+                              tools.groups().planRemoveMember(group, idOf(details, member))))
                   .toList();
           return options.carryOut(connection, plans);
         });

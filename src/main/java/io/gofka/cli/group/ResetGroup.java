@@ -8,11 +8,11 @@ import io.gofka.cli.text.TextTable;
 import io.gofka.cli.topic.TopicLookup;
 import io.gofka.client.Position;
 import io.gofka.client.TopicPartition;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.PartitionReset;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
 import io.gofka.common.Counts;
+import io.gofka.tools.admin.Tools;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalInt;
@@ -76,14 +76,16 @@ final class ResetGroup implements Callable<Integer> {
     return connection.use(
         kafka -> {
           TopicLookup.find(connection, kafka, topic);
-          ClientAdmin admin = ClientAdmin.of(kafka);
+          Tools tools = Tools.of(kafka);
           // A preview is useful while members run, and scripts get the plan also with a refusal.
           if (!options.isDryRun() && !connection.json()) {
-            connection.await(admin.requireNoMembers(group));
+            connection.await(tools.groups().requireNoMembers(group));
           }
-          List<ResetTarget> targets = shift ? shifted(admin, Long.parseLong(to)) : moved(position);
+          List<ResetTarget> targets = shift ? shifted(tools, Long.parseLong(to)) : moved(position);
           List<PlannedReset> plans =
-              targets.stream().map(each -> connection.await(admin.planReset(group, each))).toList();
+              targets.stream()
+                  .map(each -> connection.await(tools.groups().planReset(group, each)))
+                  .toList();
           return options.carryOut(connection, plans, this::print);
         });
   }
@@ -97,10 +99,12 @@ final class ResetGroup implements Callable<Integer> {
         .toList();
   }
 
-  private List<ResetTarget> shifted(ClientAdmin admin, long records) {
+  private List<ResetTarget> shifted(Tools tools, long records) {
     List<ResetTarget> targets =
         ResetTarget.shifted(
-            connection.await(admin.measuredLag(group)).lag().partitions(), this::isChosen, records);
+            connection.await(tools.groups().measuredLag(group)).lag().partitions(),
+            this::isChosen,
+            records);
     if (targets.isEmpty()) {
       throw connection.mistake(
           "Group '%s' has no committed offsets to shift; set them first, as with --to earliest"

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.mirror.SourceOptions.Source;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.tools.admin.Tools;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -99,13 +99,13 @@ abstract class ChangeMirror implements Callable<Integer> {
     return new AlterMirrorConfig().key(key).value(Unpooled.wrappedBuffer(value.getBytes(UTF_8)));
   }
 
-  final int send(ClientAdmin admin, AlterMirrorRequest request) {
-    admin.connect().chain(() -> admin.alterMirror(request)).await().indefinitely();
-    return report(admin);
+  final int send(Tools tools, AlterMirrorRequest request) {
+    tools.connect().chain(() -> tools.mirrors().alter(request)).await().indefinitely();
+    return report(tools);
   }
 
   /** Prints the result of the change, and returns the exit code. */
-  abstract int report(ClientAdmin admin);
+  abstract int report(Tools tools);
 
   /** {@code gofka mirror create}. */
   @Command(
@@ -127,14 +127,15 @@ abstract class ChangeMirror implements Callable<Integer> {
       }
       AlterMirrorRequest request = request(MirrorAction.CREATE);
       Source given = source.read(connection, Optional.empty());
-      return connection.administer(admin -> send(admin, with(request, given)));
+      return connection.administer(tools -> send(tools, with(request, given)));
     }
 
     @Override
-    int report(ClientAdmin admin) {
+    int report(Tools tools) {
       DescribedMirror mirror =
-          admin
-              .mirrorProgress(name)
+          tools
+              .mirrors()
+              .progress(name)
               .repeat()
               .withDelay(POLL)
               .indefinitely()
@@ -178,19 +179,19 @@ abstract class ChangeMirror implements Callable<Integer> {
       AlterMirrorRequest request = request(MirrorAction.SET);
       if (source.isGiven()) {
         return connection.administer(
-            admin -> {
-              Source given = source.read(connection, Optional.of(MirrorCommand.find(admin, name)));
-              return send(admin, with(request, given));
+            tools -> {
+              Source given = source.read(connection, Optional.of(MirrorCommand.find(tools, name)));
+              return send(tools, with(request, given));
             });
       }
       if (request.equals(new AlterMirrorRequest().name(name).action(request.action()))) {
         throw connection.mistake("Give an option to change, such as --topics");
       }
-      return connection.administer(admin -> send(admin, request));
+      return connection.administer(tools -> send(tools, request));
     }
 
     @Override
-    int report(ClientAdmin admin) {
+    int report(Tools tools) {
       connection.print(
           "Mirror '" + name + "' is changed.",
           new JsonObject().put("mirror", name).put("changed", true));

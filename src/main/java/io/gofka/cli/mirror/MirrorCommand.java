@@ -3,9 +3,9 @@ package io.gofka.cli.mirror;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.tools.admin.Tools;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -56,17 +56,17 @@ public final class MirrorCommand implements Callable<Integer> {
         throw connection.mistake("--names lists all mirrors: leave out the name");
       }
       return connection.ask(
-          ClientAdmin::mirrors,
+          tools -> tools.mirrors().list(),
           all -> listing(all).printNames(connection, it -> Stream.of(it.mirror().name())));
     }
     return name == null
         ? connection.ask(
-            ClientAdmin::mirrors,
+            tools -> tools.mirrors().list(),
             all ->
                 listing(all)
                     .printTable(connection, MirrorReport::printList, "There are no mirrors."))
         : connection.ask(
-            admin -> admin.mirrorProgress(name),
+            tools -> tools.mirrors().progress(name),
             one -> listing(List.of(one)).printEach(connection, MirrorReport::print));
   }
 
@@ -75,7 +75,7 @@ public final class MirrorCommand implements Callable<Integer> {
         "mirrors", mirrors.stream().map(MirrorStatus::of).toList(), MirrorReport::json);
   }
 
-  static DescribedMirror find(ClientAdmin admin, String name) {
-    return admin.connect().chain(() -> admin.mirror(name)).await().indefinitely();
+  static DescribedMirror find(Tools tools, String name) {
+    return tools.connect().chain(() -> tools.mirrors().describe(name)).await().indefinitely();
   }
 }

@@ -7,7 +7,6 @@ import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.schema.SchemaWarnings;
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Printable;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -24,6 +23,7 @@ import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.protocol.message.PromoteMirrorResponse.CheckedTopic;
 import io.gofka.protocol.message.PromoteMirrorResponse.DifferentOffset;
 import io.gofka.schema.SchemaCache;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -78,7 +78,7 @@ final class PromoteMirror implements Callable<Integer> {
       description = "Don't wait for the source. What isn't copied is lost, so it asks first.")
   private boolean force;
 
-  private ClientAdmin admin;
+  private Tools tools;
   private final JsonObject json = new JsonObject();
 
   @Override
@@ -88,8 +88,8 @@ final class PromoteMirror implements Callable<Integer> {
     return connection.administer(this::promote);
   }
 
-  private int promote(ClientAdmin client) throws InterruptedException {
-    admin = client;
+  private int promote(Tools client) throws InterruptedException {
+    tools = client;
     Predicate<String> asked =
         force ? new NamePattern(pattern, "topics")::matches : MetricsTopics.promotedBy(pattern);
     List<DescribedMirrorTopic> topics =
@@ -142,7 +142,7 @@ final class PromoteMirror implements Callable<Integer> {
 
   private void printSchemaWarnings() {
     List<String> lines =
-        SchemaWarnings.of(new RegistryOptions().find(connection, admin).map(SchemaCache::registry));
+        SchemaWarnings.of(new RegistryOptions().find(connection, tools).map(SchemaCache::registry));
     json.put("schemaWarnings", new JsonArray(lines));
     lines.forEach(line -> say(Printable.of(line)));
   }
@@ -225,7 +225,7 @@ final class PromoteMirror implements Callable<Integer> {
   }
 
   private DescribedMirror mirror() {
-    return admin.connect().chain(() -> admin.mirrorProgress(name)).await().indefinitely();
+    return tools.connect().chain(() -> tools.mirrors().progress(name)).await().indefinitely();
   }
 
   static boolean hasEnded(DescribedMirrorTopic topic) {
@@ -391,6 +391,6 @@ final class PromoteMirror implements Callable<Integer> {
   }
 
   private PromoteMirrorResponse take(PromotionStep step, PromoteMirrorRequest request) {
-    return admin.promoteMirror(step, request).await().indefinitely();
+    return tools.mirrors().promote(step, request).await().indefinitely();
   }
 }

@@ -2,12 +2,12 @@ package io.gofka.cli.mirror;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Counts;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -39,8 +39,8 @@ final class RemoveMirror implements Callable<Integer> {
     return connection.administer(this::remove);
   }
 
-  private int remove(ClientAdmin admin) {
-    DescribedMirror mirror = MirrorCommand.find(admin, name);
+  private int remove(Tools tools) {
+    DescribedMirror mirror = MirrorCommand.find(tools, name);
     List<String> readOnly =
         mirror.topics().stream()
             .filter(topic -> topic.state() != State.PROMOTED.code())
@@ -55,8 +55,9 @@ final class RemoveMirror implements Callable<Integer> {
       return 0;
     }
     MirrorAction action = deletes ? MirrorAction.REMOVE_WITH_TOPICS : MirrorAction.REMOVE;
-    admin
-        .alterMirror(new AlterMirrorRequest().name(name).action(action.code()))
+    tools
+        .mirrors()
+        .alter(new AlterMirrorRequest().name(name).action(action.code()))
         .await()
         .indefinitely();
     int kept = mirror.topics().size() - readOnly.size();

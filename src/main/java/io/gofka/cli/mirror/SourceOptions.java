@@ -4,12 +4,11 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.login.SourceConfig;
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.connection.ClientException;
-import io.gofka.common.ApiException;
+import io.gofka.client.GofkaException;
 import io.gofka.mirror.SourceClients;
 import io.gofka.node.config.file.References;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.tools.admin.Tools;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,11 +73,11 @@ final class SourceOptions {
             .builder(mirror.name(), source.address(), source.properties().orElse(Map.of()))
             .properties(Map.of("request.timeout.ms", connection.timeout().toMillis()))
             .connect()) {
-      ClientAdmin admin = ClientAdmin.of(client);
+      Tools tools = Tools.of(client);
       String id;
       try {
-        id = admin.connect().chain(admin::clusterId).await().indefinitely();
-      } catch (ClientException | ApiException failure) {
+        id = tools.connect().chain(tools::clusterId).await().indefinitely();
+      } catch (GofkaException failure) {
         return connection.fail(
             new CommandError(
                 CommandError.of(failure).code(),

@@ -4,7 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.text.Printable;
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.GofkaException;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -14,6 +14,7 @@ import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
 import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class VerifyMirror implements Callable<Integer> {
   public Integer call() {
     return connection.use(
         here -> {
-          DescribedMirror mirror = MirrorCommand.find(ClientAdmin.of(here), name);
+          DescribedMirror mirror = MirrorCommand.find(Tools.of(here), name);
           return mirror.topics().stream().allMatch(PromoteMirror::hasEnded)
               ? connection.fail(
                   new CommandError(
@@ -60,7 +61,7 @@ final class VerifyMirror implements Callable<Integer> {
     List<Result> results = new ArrayList<>();
     try (TopicVerifier verifier = new TopicVerifier(there, here)) {
       for (DescribedMirrorTopic topic : mirror.topics()) {
-        Result result = verify(topic, verifier, ClientAdmin.of(here));
+        Result result = verify(topic, verifier, Tools.of(here));
         results.add(result);
         if (!connection.json()) {
           connection.out().println(Printable.of(result.message));
@@ -80,7 +81,7 @@ final class VerifyMirror implements Callable<Integer> {
     return equal ? 0 : 1;
   }
 
-  private Result verify(DescribedMirrorTopic topic, TopicVerifier verifier, ClientAdmin admin) {
+  private Result verify(DescribedMirrorTopic topic, TopicVerifier verifier, Tools tools) {
     if (PromoteMirror.hasEnded(topic)) {
       return new Result(
           topic.name(), PROMOTED, topic.name() + ": not compared, because it is promoted.");
@@ -102,12 +103,16 @@ final class VerifyMirror implements Callable<Integer> {
       // A topic that was deleted and copied again meanwhile has another id, and is refused.
       var request = new PromoteMirrorRequest().name(name).topicIds(List.of(topic.topicId()));
       try {
-        admin
-            .promoteMirror(PromotionStep.VERIFIED, request.ageMs(Clock.SYSTEM.nowMs() - startMs))
+        tools
+            .mirrors()
+            .promote(PromotionStep.VERIFIED, request.ageMs(Clock.SYSTEM.nowMs() - startMs))
             .await()
             .indefinitely();
         return new Result(topic.name(), EQUAL, found.sentence() + " It has missed no deletion.");
-      } catch (ApiException refused) {
+      } catch (GofkaException failure) {
+        if (!(failure.getCause() instanceof ApiException refused)) {
+          throw failure;
+        }
         obstacle = refused.getMessage();
       }
     }

@@ -10,7 +10,7 @@ import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
-import io.gofka.client.admin.ClientAdmin;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.inspect.DataFormat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -140,7 +140,7 @@ public final class ProduceCommand implements Callable<Integer> {
     TopicDescription existing = TopicLookup.find(connection, kafka, topic);
     SendReport report = new SendReport(spec.commandLine(), connection, topic);
     Consumer<String> warnings = why -> report.warn(reader.place(), why);
-    LineSchemas found = schemas.find(connection, ClientAdmin.of(kafka), topic, warnings);
+    LineSchemas found = schemas.find(connection, Tools.of(kafka), topic, warnings);
     LineFormat format = all.applyTo(format(found, warnings), connection, existing);
     skipsBlankLines = !whole && (found.encodes("key") || found.encodes("value"));
     warnOfIdleOptions(report);

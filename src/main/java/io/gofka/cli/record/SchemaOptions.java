@@ -4,8 +4,8 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.schema.Version;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.inspect.DataFormat;
 import io.gofka.tools.inspect.SchemaEncoder;
 import io.vertx.core.Future;
@@ -101,18 +101,19 @@ final class SchemaOptions {
 
   /** Waits for the registry, if a schema is asked for. */
   LineSchemas find(
-      ClientConnection connection, ClientAdmin admin, String topic, Consumer<String> warnings) {
+      ClientConnection connection, Tools tools, String topic, Consumer<String> warnings) {
     return new LineSchemas(
-        encoder(connection, admin, topic, "key"),
-        encoder(connection, admin, topic, "value"),
+        encoder(connection, tools, topic, "key"),
+        encoder(connection, tools, topic, "value"),
         () ->
-            RegistryOptions.await(hint(connection, admin, topic + "-value"))
-                .filter(hint -> !takesPlainJson(admin, topic))
+            RegistryOptions.await(hint(connection, tools, topic + "-value"))
+                .filter(hint -> !takesPlainJson(tools, topic))
                 .ifPresent(warnings));
   }
 
-  private static boolean takesPlainJson(ClientAdmin admin, String topic) {
-    return admin
+  private static boolean takesPlainJson(Tools tools, String topic) {
+    return tools
+        .admin()
         .settings(ConfigResource.topic(topic))
         .map(
             all ->
@@ -126,26 +127,25 @@ final class SchemaOptions {
   }
 
   private Optional<SchemaEncoder> encoder(
-      ClientConnection connection, ClientAdmin admin, String topic, String part) {
+      ClientConnection connection, Tools tools, String topic, String part) {
     if (!isAsked(connection, part)) {
       return Optional.empty();
     }
     return Optional.of(
         RegistryOptions.await(
             SchemaEncoder.of(
-                RegistryOptions.await(registry.find(connection, admin)),
+                RegistryOptions.await(registry.find(connection, tools)),
                 connection.option("--" + part + "-subject").orElse(topic + "-" + part),
                 version(connection, part).orElse(Version.LATEST),
                 connection.option("--" + part + "-message"))));
   }
 
-  private Future<Optional<String>> hint(
-      ClientConnection connection, ClientAdmin admin, String subject) {
+  private Future<Optional<String>> hint(ClientConnection connection, Tools tools, String subject) {
     String hint =
         "the value is sent as plain JSON, but there is a subject %s: add --value-schema to encode it, or --value-format json to send it as it is"
             .formatted(subject);
     return registry
-        .find(connection, admin, true)
+        .find(connection, tools, true)
         .compose(
             found ->
                 found

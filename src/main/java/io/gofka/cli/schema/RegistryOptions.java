@@ -5,12 +5,12 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.chaos.PageAddress;
 import io.gofka.cli.login.RegistryLogin;
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Clock;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.rest.RegistryAddress;
 import io.gofka.schema.rest.RemoteRegistry;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class RegistryOptions {
    */
   public int use(ClientConnection connection, ToIntFunction<SchemaCache> task) {
     check(connection);
-    return connection.administer(admin -> task.applyAsInt(await(find(connection, admin))));
+    return connection.administer(tools -> task.applyAsInt(await(find(connection, tools))));
   }
 
   /** Throws what the future fails with. A registry's calls have the limit of {@code --timeout}. */
@@ -45,25 +45,25 @@ public final class RegistryOptions {
     connection.check(() -> address(connection, named(connection).orElse("http://localhost")));
   }
 
-  public Future<SchemaCache> find(ClientConnection connection, ClientAdmin admin) {
-    return find(connection, admin, false).map(found -> found.orElseThrow(RegistryOptions::none));
+  public Future<SchemaCache> find(ClientConnection connection, Tools tools) {
+    return find(connection, tools, false).map(found -> found.orElseThrow(RegistryOptions::none));
   }
 
   /**
    * @param onlyIfUsed empty for the cluster's own while that has never had a schema
    */
   public Future<Optional<SchemaCache>> find(
-      ClientConnection connection, ClientAdmin admin, boolean onlyIfUsed) {
+      ClientConnection connection, Tools tools, boolean onlyIfUsed) {
     Optional<String> named = named(connection);
     Future<Optional<String>> url =
         named.isPresent()
             ? Future.succeededFuture(named)
-            : Gofka.toFuture(admin.connect().chain(() -> admin.registryUrl(onlyIfUsed)));
+            : Gofka.toFuture(tools.connect().chain(() -> tools.nodes().registryUrl(onlyIfUsed)));
     return url.map(
         found ->
             found
-                .map(at -> new RemoteRegistry(admin.vertx(), address(connection, at)))
-                .map(registry -> new SchemaCache(admin.vertx(), registry, Clock.SYSTEM)));
+                .map(at -> new RemoteRegistry(tools.vertx(), address(connection, at)))
+                .map(registry -> new SchemaCache(tools.vertx(), registry, Clock.SYSTEM)));
   }
 
   private static Optional<String> named(ClientConnection connection) {

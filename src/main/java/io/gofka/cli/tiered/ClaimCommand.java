@@ -3,12 +3,12 @@ package io.gofka.cli.tiered;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.Call;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.ClaimBucketResponse;
+import io.gofka.tools.admin.Tools;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,15 +26,15 @@ final class ClaimCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return connection.administer(
-        admin -> {
-          ClaimBucketResponse preview = ask(admin, new ClaimBucketRequest().validateOnly(true));
+        tools -> {
+          ClaimBucketResponse preview = ask(tools, new ClaimBucketRequest().validateOnly(true));
           ClaimReport report = new ClaimReport(preview);
           if (!report.isNeeded()) {
             connection.print(
                 "There is nothing to claim: no other cluster uses this cluster's folder in the bucket.",
                 report.json(false));
           } else if (plan.confirms(connection, report::print)) {
-            ask(admin, new ClaimBucketRequest());
+            ask(tools, new ClaimBucketRequest());
             connection.print(
                 "The bucket is claimed. Deletions go on in " + report.delay() + ".",
                 report.json(true));
@@ -46,11 +46,11 @@ final class ClaimCommand implements Callable<Integer> {
   }
 
   @CanIgnoreReturnValue
-  private ClaimBucketResponse ask(ClientAdmin admin, ClaimBucketRequest request) {
+  private ClaimBucketResponse ask(Tools tools, ClaimBucketRequest request) {
     int timeoutMs = (int) connection.timeout().toMillis();
     var call = Call.of(request.timeoutMs(timeoutMs), timeoutMs);
     ClaimBucketResponse answer =
-        admin.connect().chain(() -> admin.askOnce(call)).await().indefinitely();
+        tools.connect().chain(() -> tools.askOnce(call)).await().indefinitely();
     if (answer.errorCode() != ErrorCode.NONE.code()) {
       throw new ApiException(ErrorCode.of(answer.errorCode()), answer.errorMessage());
     }

@@ -85,7 +85,7 @@ final class RestoreTopic implements Callable<Integer> {
             version -> withHistory(request, version),
             RestoreTopicResponse.class,
             timeoutMs);
-    return connection.ask(admin -> admin.askOnce(call), this::print);
+    return connection.ask(tools -> tools.askOnce(call), this::print);
   }
 
   private RestoreTopicRequest withHistory(RestoreTopicRequest request, int version) {

@@ -42,7 +42,7 @@ public final class TieredCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return connection.ask(
-        admin -> admin.askBrokers(describing(topic)),
+        tools -> tools.askBrokers(describing(topic)),
         answers -> {
           TierReport report = new TierReport(answers);
           if (connection.json()) {

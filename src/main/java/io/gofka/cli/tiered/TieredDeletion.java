@@ -5,10 +5,10 @@ import io.gofka.client.ConfigResource;
 import io.gofka.client.Plan;
 import io.gofka.client.Position;
 import io.gofka.client.Setting;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Counts;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.Comparator;
@@ -29,9 +29,9 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
    * The unchanged plan unless the brokers promise a restore. Apache Kafka and release 0.2.0 don't,
    * and no broker tells a user who may not describe the cluster.
    */
-  public static Plan of(ClientAdmin admin, String topic, Plan deletion) {
-    return mayBeTiered(admin, topic)
-        .chain(may -> may ? outlook(admin, topic) : Uni.createFrom().item(Optional.<String>empty()))
+  public static Plan of(Tools tools, String topic, Plan deletion) {
+    return mayBeTiered(tools, topic)
+        .chain(may -> may ? outlook(tools, topic) : Uni.createFrom().item(Optional.<String>empty()))
         .map(
             outlook ->
                 outlook.<Plan>map(text -> new TieredDeletion(deletion, text)).orElse(deletion))
@@ -45,8 +45,9 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
   }
 
   /** Spares other topics the wait for every broker. */
-  private static Uni<Boolean> mayBeTiered(ClientAdmin admin, String topic) {
-    return admin
+  private static Uni<Boolean> mayBeTiered(Tools tools, String topic) {
+    return tools
+        .admin()
         .settings(ConfigResource.topic(topic))
         .map(
             settings ->
@@ -58,12 +59,15 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
         .recoverWithItem(true);
   }
 
-  private static Uni<Optional<String>> outlook(ClientAdmin admin, String topic) {
-    return admin
+  private static Uni<Optional<String>> outlook(Tools tools, String topic) {
+    return tools
         .askBrokers(TieredCommand.describing(topic))
         .chain(
             answers ->
-                admin.offsets(topic, Position.latest()).map(ends -> outlook(topic, answers, ends)));
+                tools
+                    .admin()
+                    .offsets(topic, Position.latest())
+                    .map(ends -> outlook(topic, answers, ends)));
   }
 
   /**

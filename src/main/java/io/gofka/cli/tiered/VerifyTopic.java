@@ -1,14 +1,15 @@
 package io.gofka.cli.tiered;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.Failures;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.verify.VerifyVerticle;
 import io.gofka.protocol.message.VerifyTierRequest;
 import io.gofka.protocol.message.VerifyTierResponse;
+import io.gofka.tools.admin.Tools;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -48,9 +49,9 @@ final class VerifyTopic implements Callable<Integer> {
   @Override
   public Integer call() {
     return connection.administer(
-        admin -> {
-          admin.connect().await().indefinitely();
-          var check = new TopicCheck(topic, content, request -> ask(admin, request));
+        tools -> {
+          tools.connect().await().indefinitely();
+          var check = new TopicCheck(topic, content, request -> ask(tools, request));
           var report = new VerifyReport(topic, content, connection.out(), connection.json());
           check.run(partitions, report::add);
           report.finish();
@@ -58,10 +59,10 @@ final class VerifyTopic implements Callable<Integer> {
         });
   }
 
-  private static VerifyTierResponse ask(ClientAdmin admin, VerifyTierRequest request) {
+  private static VerifyTierResponse ask(Tools tools, VerifyTierRequest request) {
     var call = Call.of(request, VerifyVerticle.MAX_PAGE_MS);
     boolean hasBegun = !request.folder().isEmpty();
-    return admin
+    return tools
         .askOnce(call)
         .invoke(VerifyTopic::requireNoError)
         .onFailure(cause -> hasBegun && isTemporary(cause))
@@ -84,11 +85,12 @@ final class VerifyTopic implements Callable<Integer> {
   private static boolean isTemporary(Throwable cause) {
     return cause instanceof ApiException refused
         ? refused.errorCode().retriable()
-        : cause instanceof ClientException failure && failure.kind().isTemporary();
+        : Failures.original(cause) instanceof ClientException failure
+            && failure.kind().isTemporary();
   }
 
   private static Throwable withRemedy(Throwable cause) {
-    return cause instanceof ClientException failure
+    return Failures.original(cause) instanceof ClientException failure
             && failure.kind() == ClientException.Kind.UNSUPPORTED
         ? new ClientException(
             failure.kind(),

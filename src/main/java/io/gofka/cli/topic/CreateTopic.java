@@ -6,10 +6,10 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.NewTopic;
 import io.gofka.client.TopicDescription;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.value.TopicToCreate;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,7 @@ final class CreateTopic implements Callable<Integer> {
         throw denied;
       }
       // The permission Create doesn't include Describe.
-      boolean created = connection.await(ClientAdmin.of(kafka).createTopic(topic()));
+      boolean created = connection.await(Tools.of(kafka).topics().create(topic()));
       report(created, created ? Optional.ofNullable(partitions) : Optional.empty());
       return;
     }

@@ -4,7 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.tiered.TieredDeletion;
 import io.gofka.client.Plan;
-import io.gofka.client.admin.ClientAdmin;
+import io.gofka.tools.admin.Tools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,7 +32,7 @@ final class DeleteTopics implements Callable<Integer> {
           for (String name : names) {
             TopicLookup.findToDelete(connection, kafka, name);
             Plan deletion = connection.await(kafka.admin().planDeleteTopic(name));
-            plans.add(TieredDeletion.of(ClientAdmin.of(kafka), name, deletion));
+            plans.add(TieredDeletion.of(Tools.of(kafka), name, deletion));
           }
           return options.carryOut(connection, plans);
         });

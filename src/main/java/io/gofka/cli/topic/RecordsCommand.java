@@ -5,7 +5,7 @@ import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.PositionText;
 import io.gofka.client.Position;
-import io.gofka.client.admin.ClientAdmin;
+import io.gofka.tools.admin.Tools;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -73,7 +73,7 @@ public final class RecordsCommand implements Callable<Integer> {
               throw connection.mistake("--partition takes 0 to " + (count - 1) + " for this topic");
             }
             var plan =
-                ClientAdmin.of(kafka).planDeleteRecords(topic, Set.copyOf(partitions), position);
+                Tools.of(kafka).topics().planDeleteRecords(topic, Set.copyOf(partitions), position);
             return options.carryOut(connection, List.of(connection.await(plan)));
           });
     }

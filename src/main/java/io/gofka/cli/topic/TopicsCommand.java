@@ -8,11 +8,9 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
 import io.gofka.client.TopicDescription;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.admin.PartitionHealth;
-import io.gofka.client.connection.ClientException;
-import io.gofka.common.ApiException;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.PartitionHealth;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.TimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,7 +105,7 @@ public final class TopicsCommand implements Callable<Integer> {
           .forEach(partition -> led.add(new TopicPartition(topic.name(), partition.number())));
     }
     try {
-      return ClientAdmin.of(kafka).recordCounts(led).await().atMost(RECORDS_TIMEOUT);
+      return Tools.of(kafka).topics().recordCounts(led).await().atMost(RECORDS_TIMEOUT);
     } catch (GofkaException | TimeoutException untold) {
       return Map.of();
     }
@@ -124,8 +122,8 @@ public final class TopicsCommand implements Callable<Integer> {
       return Map.of();
     }
     try {
-      return ClientAdmin.of(kafka).addingReplicas().await().atMost(MOVES_TIMEOUT);
-    } catch (ApiException | ClientException | TimeoutException untold) {
+      return Tools.of(kafka).partitions().addingReplicas().await().atMost(MOVES_TIMEOUT);
+    } catch (GofkaException | TimeoutException untold) {
       return Map.of();
     }
   }

@@ -7,7 +7,7 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.client.Admin;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.Plan;
-import io.gofka.client.admin.ClientAdmin;
+import io.gofka.tools.admin.Tools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -73,7 +73,7 @@ public final class TransactionsCommand implements Callable<Integer> {
           Admin admin = kafka.admin();
           List<OpenTransaction> chosen = choice.among(connection.await(admin.transactions()));
           List<TransactionReport.Reader> readers =
-              connection.await(ClientAdmin.of(kafka).groupsWithLag()).stream()
+              connection.await(Tools.of(kafka).groups().listWithLag()).stream()
                   .map(
                       each ->
                           new TransactionReport.Reader(each.group().name(), each.measured().lag()))

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * What all administrative requests have in common: their connections, further attempts, and errors.
  * Confined to the client's event loop.
  */
-final class AdminCalls {
+public final class AdminCalls {
   /** Time for all attempts, in time-outs of one request: one node that hangs may cost the first. */
   private static final int MAX_TIMEOUTS = 2;
 
@@ -44,7 +44,7 @@ final class AdminCalls {
     this.connections = cluster.connections();
   }
 
-  Cluster cluster() {
+  public Cluster cluster() {
     return cluster;
   }
 
@@ -54,17 +54,17 @@ final class AdminCalls {
   }
 
   /** Sends a request once, to this node. */
-  <R extends ApiMessage> Future<R> send(int nodeId, Call<R> call) {
+  public <R extends ApiMessage> Future<R> send(int nodeId, Call<R> call) {
     return connections.send(nodeId, call);
   }
 
   /** The brokers that are running. */
-  Future<List<MetadataResponseBroker>> brokers() {
+  public Future<List<MetadataResponseBroker>> brokers() {
     return metadata().map(MetadataResponse::brokers);
   }
 
   /** The answers of the running brokers, without those that are late. Fails if none answers. */
-  <R extends ApiMessage> Future<List<R>> askBrokers(Call<R> call) {
+  public <R extends ApiMessage> Future<List<R>> askBrokers(Call<R> call) {
     return brokers()
         .compose(
             brokers -> {
@@ -85,7 +85,7 @@ final class AdminCalls {
   }
 
   /** Without topics. */
-  Future<MetadataResponse> metadata() {
+  public Future<MetadataResponse> metadata() {
     return cluster.ask(
         new Call<>(
             ApiKey.METADATA,
@@ -97,7 +97,7 @@ final class AdminCalls {
    * Does something that may safely be done twice, until it succeeds, or fails with an error that
    * another attempt wouldn't cure.
    */
-  <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt) {
+  public <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt) {
     return cluster.repeat(
         attempt,
         cause -> isTemporary(api, cause),
@@ -116,7 +116,7 @@ final class AdminCalls {
    * @param explanation of the node; null when it gives none
    * @throws ApiException unless the code says that there is no error
    */
-  static void check(short code, String what, String explanation) {
+  public static void check(short code, String what, String explanation) {
     ErrorCode error = ErrorCode.of(code);
     if (error != ErrorCode.NONE) {
       throw new ApiException(error, what + ": " + reason(error, explanation));
@@ -124,19 +124,19 @@ final class AdminCalls {
   }
 
   /** The same where the command tells what is refused. */
-  static void check(short code, String explanation) {
+  public static void check(short code, String explanation) {
     ErrorCode error = ErrorCode.of(code);
     if (error != ErrorCode.NONE) {
       throw new ApiException(error, reason(error, explanation));
     }
   }
 
-  static String reason(ErrorCode error, String explanation) {
+  public static String reason(ErrorCode error, String explanation) {
     return Objects.requireNonNullElse(explanation, error.toString());
   }
 
   /** The only answer to a question about one thing. */
-  static <T> T single(List<T> answers) {
+  public static <T> T single(List<T> answers) {
     if (answers.size() != 1) {
       throw new ClientException(
           Kind.UNREADABLE, "the node gives " + answers.size() + " answers to one question");

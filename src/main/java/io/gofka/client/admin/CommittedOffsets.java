@@ -1,39 +1,30 @@
 package io.gofka.client.admin;
 
 import io.gofka.client.GofkaException;
-import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.TopicLayout;
+import io.gofka.client.group.OffsetMessages;
+import io.gofka.client.group.OffsetMessages.FetchedGroup;
+import io.gofka.client.group.OffsetMessages.FetchedOffset;
+import io.gofka.client.group.StartingPoint;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.OffsetCommitRequest;
-import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
-import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
-import io.gofka.protocol.message.OffsetFetchRequest;
-import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.gofka.protocol.message.OffsetFetchResponse;
-import io.gofka.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
 /** Reads the committed offsets of groups, and commits in their place while they have no members. */
-final class CommittedOffsets {
-  /** Since this version, one request may ask for several groups. */
-  private static final int WITH_GROUPS = 8;
-
-  /** Since this version, a request can wait for transactions that commit offsets. */
-  private static final int WITH_STABLE = 7;
-
-  /** Since this version, requests name topics by their ids only. */
-  private static final int WITH_TOPIC_IDS = 10;
+public final class CommittedOffsets {
+  private static final int NO_LEADER_EPOCH = -1;
 
   private final AdminCalls calls;
   private final GroupCalls groups;
@@ -54,12 +45,15 @@ final class CommittedOffsets {
    */
   Future<Map<TopicPartition, Long>> of(String group, boolean stable) {
     return groups
-        .ask(group, fetch(List.of(group), stable), response -> stable(group, response))
+        .ask(
+            group,
+            OffsetMessages.fetchAll(List.of(group), stable),
+            response -> stable(group, response))
         .compose(found -> topicNames(List.of(found)).map(names -> named(found, names).offsets()));
   }
 
   private static List<Found> stable(String group, OffsetFetchResponse response) {
-    List<Found> found = found(group, response);
+    List<Found> found = found(OffsetMessages.fetched(response, group).get(0));
     if (found.stream().anyMatch(each -> each.offset == GroupWithOffsets.PENDING)) {
       check(group, ErrorCode.UNSTABLE_OFFSET_COMMIT.code());
     }
@@ -73,14 +67,12 @@ final class CommittedOffsets {
    */
   Future<Map<String, GroupProgress>> of(int brokerId, List<String> batch, boolean stable) {
     return calls
-        .send(brokerId, fetch(batch, stable))
+        .send(brokerId, OffsetMessages.fetchAll(batch, stable))
         .compose(
             response -> {
               Map<String, List<Found>> found = new HashMap<>();
-              if (response.groups().isEmpty()) {
-                found.put(batch.get(0), found(batch.get(0), response));
-              }
-              response.groups().forEach(answer -> found.put(answer.groupId(), found(answer)));
+              OffsetMessages.fetched(response, batch.get(0))
+                  .forEach(answer -> found.put(answer.group(), found(answer)));
               return topicNames(found.values())
                   .map(
                       names -> {
@@ -91,49 +83,14 @@ final class CommittedOffsets {
             });
   }
 
-  private static Call<OffsetFetchResponse> fetch(List<String> batch, boolean stable) {
-    return new Call<>(
-        ApiKey.OFFSET_FETCH,
-        version -> question(batch, stable, version),
-        OffsetFetchResponse.class);
-  }
-
-  private static OffsetFetchRequest question(List<String> batch, boolean stable, int version) {
-    OffsetFetchRequest request =
-        new OffsetFetchRequest().requireStable(stable && version >= WITH_STABLE);
-    return version < WITH_GROUPS
-        ? request.groupId(batch.get(0)).topics(null)
-        : request.groups(
-            batch.stream()
-                .map(group -> new OffsetFetchRequestGroup().groupId(group).topics(null))
-                .toList());
-  }
-
-  private static List<Found> found(String group, OffsetFetchResponse response) {
-    List<Found> found = new ArrayList<>();
-    check(group, response.errorCode());
-    for (var topic : response.topics()) {
-      for (var each : topic.partitions()) {
-        long offset = offset(group, each.errorCode(), each.committedOffset());
-        found.add(new Found(topic.name(), null, each.partitionIndex(), offset, each.metadata()));
-      }
-    }
-    response.groups().forEach(answer -> found.addAll(found(answer)));
-    return found;
-  }
-
-  private static List<Found> found(OffsetFetchResponseGroup answer) {
+  private static List<Found> found(FetchedGroup answer) {
     if (answer.errorCode() != ErrorCode.GROUP_ID_NOT_FOUND.code()) {
-      check(answer.groupId(), answer.errorCode());
+      check(answer.group(), answer.errorCode());
     }
     List<Found> found = new ArrayList<>();
-    for (var topic : answer.topics()) {
-      for (var each : topic.partitions()) {
-        long offset = offset(answer.groupId(), each.errorCode(), each.committedOffset());
-        found.add(
-            new Found(
-                topic.name(), topic.topicId(), each.partitionIndex(), offset, each.metadata()));
-      }
+    for (FetchedOffset each : answer.offsets()) {
+      long offset = offset(answer.group(), each.errorCode(), each.offset());
+      found.add(new Found(each.topic(), each.topicId(), each.partition(), offset, each.metadata()));
     }
     return found;
   }
@@ -175,7 +132,7 @@ final class CommittedOffsets {
       if (name != null && exists) { // A deleted topic has no name.
         TopicPartition partition = new TopicPartition(name, each.partition);
         offsets.put(partition, each.offset);
-        if (each.metadata != null && !each.metadata.isEmpty()) {
+        if (!each.metadata.isEmpty()) {
           metadata.put(partition, each.metadata);
         }
       }
@@ -185,50 +142,39 @@ final class CommittedOffsets {
 
   /** Commits offsets of one topic. The coordinator refuses that while the group has members. */
   Future<Void> commit(String group, TopicLayout topic, Map<Integer, Long> offsets) {
-    OffsetCommitRequest request =
-        new OffsetCommitRequest()
-            .groupId(group)
-            .topics(
-                List.of(
-                    new OffsetCommitRequestTopic()
-                        .name(topic.name())
-                        .topicId(topic.id())
-                        .partitions(
-                            offsets.entrySet().stream()
-                                .map(
-                                    each ->
-                                        new OffsetCommitRequestPartition()
-                                            .partitionIndex(each.getKey())
-                                            .committedOffset(each.getValue())
-                                            .committedMetadata(""))
-                                .toList())));
-    return commit(request);
+    Map<TopicPartition, StartingPoint> points = new LinkedHashMap<>();
+    offsets.forEach(
+        (partition, offset) ->
+            points.put(
+                new TopicPartition(topic.name(), partition),
+                new StartingPoint(offset, NO_LEADER_EPOCH, topic.id())));
+    var topics = OffsetMessages.commitTopics(points, "", Map.of(topic.name(), topic.id()));
+    return commit(new OffsetCommitRequest().groupId(group).topics(topics));
   }
 
   /** The request names its topics by name and by id. */
-  Future<Void> commit(OffsetCommitRequest request) {
+  public Future<Void> commit(OffsetCommitRequest request) {
     String group = request.groupId();
-    List<UUID> ids = request.topics().stream().map(OffsetCommitRequestTopic::topicId).toList();
+    Map<String, UUID> ids = new HashMap<>();
+    request.topics().forEach(topic -> ids.put(topic.name(), topic.topicId()));
     return groups.ask(
         group,
-        Call.of(request).namingTopics(WITH_TOPIC_IDS, ids),
+        OffsetMessages.commit(version -> request, ids),
         response -> {
-          if (response.topics().size() != ids.size()) {
+          if (response.topics().size() != request.topics().size()) {
             throw new ClientException(Kind.UNREADABLE, "the node answers for other topics");
           }
-          for (int i = 0; i < ids.size(); i++) {
-            String what =
-                "group " + group + " can't get offsets in " + request.topics().get(i).name();
-            for (var answer : response.topics().get(i).partitions()) {
-              ErrorCode error = ErrorCode.of(answer.errorCode());
-              if (error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.STALE_MEMBER_EPOCH) {
-                throw hasMembers(group);
-              }
-              AdminCalls.check(answer.errorCode(), what, null);
-            }
-          }
+          OffsetMessages.commitErrors(response, ids)
+              .forEach((partition, error) -> checkCommit(group, partition.topic(), error));
           return null;
         });
+  }
+
+  private static void checkCommit(String group, String topic, ErrorCode error) {
+    if (error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.STALE_MEMBER_EPOCH) {
+      throw hasMembers(group);
+    }
+    AdminCalls.check(error.code(), "group " + group + " can't get offsets in " + topic, null);
   }
 
   static GofkaException hasMembers(String group) {

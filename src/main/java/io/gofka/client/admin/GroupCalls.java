@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /** Asks the coordinators of groups. */
-final class GroupCalls {
+public final class GroupCalls {
   private final AdminCalls calls;
 
-  GroupCalls(AdminCalls calls) {
+  public GroupCalls(AdminCalls calls) {
     this.calls = calls;
   }
 
@@ -25,7 +25,7 @@ final class GroupCalls {
    * @param read takes what is wanted out of the response; throws the error of the response as an
    *     {@link ApiException}
    */
-  <R extends ApiMessage, T> Future<T> ask(String group, Call<R> call, Function<R, T> read) {
+  public <R extends ApiMessage, T> Future<T> ask(String group, Call<R> call, Function<R, T> read) {
     CoordinatorLink coordinator =
         new CoordinatorLink(calls.cluster(), Objects.requireNonNull(group, "group"));
     return calls

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Describes groups. Each type of group has a request of its own for that. */
-final class GroupReader {
+public final class GroupReader {
   /** So many are described by one request. */
   private static final int BATCH = 500;
 
@@ -92,7 +92,7 @@ final class GroupReader {
   // ---- One group
 
   /** Fails with a {@link io.gofka.client.GofkaException.Refused} when there is no such group. */
-  Future<GroupDetails> group(String name) {
+  public Future<GroupDetails> group(String name) {
     Set<GroupDetails.Type> unsupported = EnumSet.noneOf(GroupDetails.Type.class);
     return findOfAnyType(name, unsupported)
         .compose(
@@ -109,7 +109,7 @@ final class GroupReader {
   }
 
   /** Fails with a {@link io.gofka.client.GofkaException.Refused} when the group has members. */
-  Future<Void> requireNoMembers(String name) {
+  public Future<Void> requireNoMembers(String name) {
     return find(name)
         .compose(
             found ->

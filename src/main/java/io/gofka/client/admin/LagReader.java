@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Finds out how far groups are behind, with some requests to each coordinator and leader. */
-final class LagReader {
+public final class LagReader {
   private static final MeasuredLag NONE =
       new MeasuredLag(new GroupLag(0, Duration.ZERO, List.of()), Set.of());
 
@@ -50,7 +50,7 @@ final class LagReader {
                         ApiKey.LIST_OFFSETS, () -> measured(group).map(MeasuredLag::complete)));
   }
 
-  Future<MeasuredLag> measured(String group) {
+  public Future<MeasuredLag> measured(String group) {
     return offsets
         .of(group, false)
         .compose(
@@ -61,7 +61,7 @@ final class LagReader {
   }
 
   /** Of all groups, in the order of their names. */
-  Future<List<GroupWithLag>> all() {
+  public Future<List<GroupWithLag>> all() {
     return groups
         .fromCoordinators(any -> true, offsets::of)
         .compose(

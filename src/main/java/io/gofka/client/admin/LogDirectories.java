@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * Asks the brokers what lies in their log directories. A broker that doesn't answer, or doesn't
  * allow the question, has none.
  */
-final class LogDirectories {
+public final class LogDirectories {
   private final AdminCalls calls;
 
   LogDirectories(AdminCalls calls) {
@@ -52,7 +52,7 @@ final class LogDirectories {
    *
    * @param topic with the numbers of its partitions; empty for all topics
    */
-  Future<Map<TopicPartition, Map<Integer, Long>>> sizes(
+  public Future<Map<TopicPartition, Map<Integer, Long>>> sizes(
       Optional<Map.Entry<String, List<Integer>>> topic) {
     return calls.brokers().compose(brokers -> sizes(brokers, topic));
   }

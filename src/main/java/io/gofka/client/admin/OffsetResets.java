@@ -21,7 +21,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** Plans offset resets, and carries them out. */
-final class OffsetResets {
+public final class OffsetResets {
   private final AdminCalls calls;
   private final GroupReader groups;
   private final ProgressReader progress;
@@ -43,7 +43,7 @@ final class OffsetResets {
     this.lookup = new OffsetLookup(calls.cluster(), true);
   }
 
-  Future<PlannedReset> plan(String group, ResetTarget target) {
+  public Future<PlannedReset> plan(String group, ResetTarget target) {
     String topic = target.topic();
     Place place = Place.of(target.to());
     return calls

@@ -7,11 +7,11 @@ import io.vertx.core.Future;
 import java.util.function.Supplier;
 
 /** A {@link Plan}: a sentence about what would happen, and the requests that do it. */
-final class PlannedAction implements Plan {
+public final class PlannedAction implements Plan {
   private final String sentence;
   private final Uni<Void> action;
 
-  PlannedAction(ClientLoop loop, String sentence, Supplier<Future<Void>> action) {
+  public PlannedAction(ClientLoop loop, String sentence, Supplier<Future<Void>> action) {
     this.sentence = sentence;
     this.action = loop.uni(action);
   }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Reads the offsets of groups of any type. */
-final class ProgressReader {
+public final class ProgressReader {
   /** One request asks for the offsets of so many groups. */
   private static final int BATCH = 100;
 
@@ -55,7 +55,7 @@ final class ProgressReader {
   }
 
   /** Of the groups with these names, apart from share groups, which commit no offsets. */
-  Future<List<GroupWithOffsets>> committedBy(
+  public Future<List<GroupWithOffsets>> committedBy(
       Predicate<String> names,
       boolean stable,
       BiConsumer<String, ApiException> onRefused,

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Deletes the oldest records of topics, by a plan or at once. */
-final class RecordDeletion {
+public final class RecordDeletion {
   private final AdminCalls calls;
   private final OffsetLookup lookup;
 
@@ -36,7 +36,7 @@ final class RecordDeletion {
   /**
    * @param partitions empty for all
    */
-  Future<Plan> plan(String topic, Set<Integer> partitions, Position before) {
+  public Future<Plan> plan(String topic, Set<Integer> partitions, Position before) {
     Place place = Place.of(before);
     return calls
         .topic(topic)

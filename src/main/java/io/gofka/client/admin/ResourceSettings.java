@@ -28,7 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads and alters the settings of topics, groups and brokers. */
-final class ResourceSettings {
+public final class ResourceSettings {
   private static final byte SET = 0;
   private static final byte DELETE = 1;
   private static final int WITH_DOCUMENTATION = 3;
@@ -50,7 +50,7 @@ final class ResourceSettings {
             });
   }
 
-  Future<Map<String, DescribedSetting>> describeFully(ConfigResource of) {
+  public Future<Map<String, DescribedSetting>> describeFully(ConfigResource of) {
     NamedResource resource = NamedResource.of(of);
     return calls.repeat(
         ApiKey.DESCRIBE_CONFIGS,
@@ -86,7 +86,7 @@ final class ResourceSettings {
   }
 
   /** In one request. */
-  Future<List<TopicSettings>> ofTopics(List<String> names) {
+  public Future<List<TopicSettings>> ofTopics(List<String> names) {
     var request =
         new DescribeConfigsRequest()
             .resources(names.stream().map(name -> allOf(topic(name))).toList());

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
  * Creates topics and partitions that aren't there. Each method may run several times at once, here
  * and in other programs: who is late finds what the first one has created.
  */
-final class TopicCreation {
+public final class TopicCreation {
   private static final Logger LOG = Loggers.of(TopicCreation.class);
 
   /** Since this version, brokers know what their default is. */
@@ -69,7 +69,7 @@ final class TopicCreation {
   }
 
   /** Creates a topic without describing it. Returns false if the topic exists already. */
-  Future<Boolean> create(TopicToCreate wanted) {
+  public Future<Boolean> create(TopicToCreate wanted) {
     return create(wanted, Set.of(ErrorCode.TOPIC_ALREADY_EXISTS));
   }
 

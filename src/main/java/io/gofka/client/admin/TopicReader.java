@@ -3,19 +3,13 @@ package io.gofka.client.admin;
 import io.gofka.client.Position;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.TopicDescription.Partition;
-import io.gofka.client.connection.Call;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.message.MetadataRequest;
-import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
-import io.gofka.protocol.message.MetadataResponse;
 import io.vertx.core.Future;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,31 +37,6 @@ final class TopicReader {
                   .map(topic -> description(topic, both.resultAt(1)))
                   .toList();
             });
-  }
-
-  Future<TopicListing> listing() {
-    return calls.cluster().ask(metadata(null)).map(TopicListing::of);
-  }
-
-  /** Asks each running broker once. */
-  Future<List<TopicListing>> listingOfEachBroker(Collection<String> names) {
-    Call<MetadataResponse> call =
-        metadata(names.stream().map(name -> new MetadataRequestTopic().name(name)).toList());
-    return calls
-        .brokers()
-        .map(
-            all ->
-                all.stream()
-                    .map(it -> calls.send(it.nodeId(), call).map(TopicListing::of))
-                    .toList())
-        .compose(answers -> Future.all(answers).map(all -> all.<TopicListing>list()));
-  }
-
-  /**
-   * @param topics null for all
-   */
-  private static Call<MetadataResponse> metadata(List<MetadataRequestTopic> topics) {
-    return Call.of(new MetadataRequest().allowAutoTopicCreation(false).topics(topics));
   }
 
   Future<TopicDescription> topic(String name) {
@@ -104,42 +73,6 @@ final class TopicReader {
         ofLeader != null
             ? OptionalLong.of(ofLeader)
             : sizes.values().stream().mapToLong(Long::longValue).max());
-  }
-
-  Future<List<PartitionLayout>> partitions() {
-    return calls
-        .cluster()
-        .allTopics()
-        .map(all -> all.values().stream().flatMap(topic -> topic.partitions().stream()).toList());
-  }
-
-  Future<Map<TopicPartition, Long>> sizes() {
-    return directories
-        .sizes(Optional.empty())
-        .map(
-            replicas -> {
-              Map<TopicPartition, Long> largest = new TreeMap<>();
-              replicas.forEach(
-                  (partition, sizes) -> largest.put(partition, Collections.max(sizes.values())));
-              return largest;
-            });
-  }
-
-  /** The starts are asked for first: in the other order, one could be behind its end. */
-  Future<Map<TopicPartition, Long>> recordCounts(List<TopicPartition> partitions) {
-    OffsetLookup lookup = new OffsetLookup(calls.cluster(), true);
-    return lookup
-        .earliest(partitions)
-        .compose(
-            starts ->
-                lookup
-                    .latest(partitions)
-                    .map(
-                        ends -> {
-                          Map<TopicPartition, Long> counts = new HashMap<>(ends);
-                          counts.replaceAll((each, end) -> Math.max(0, end - starts.get(each)));
-                          return counts;
-                        }));
   }
 
   Future<Map<Integer, Long>> offsets(String topic, Position position) {

@@ -1,7 +1,7 @@
 /**
- * Administrative requests. {@link io.gofka.client.admin.ClientAdmin} is the one way in, for users,
- * the command line and the dashboard. Behind it is a class for each subject; {@code AdminCalls} has
- * what they share: further attempts, errors, connections. Previews, differences and lags are
- * calculated by classes without I/O.
+ * Administrative requests. {@link io.gofka.client.admin.ClientAdmin} implements the public {@code
+ * Admin}. Behind it is a class for each subject; {@code AdminCalls} has what they share: further
+ * attempts, errors, connections. Previews, differences and lags are calculated by classes without
+ * I/O.
  */
 package io.gofka.client.admin;

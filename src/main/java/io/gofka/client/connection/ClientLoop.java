@@ -232,9 +232,12 @@ public final class ClientLoop {
     return uni(question, Failures::toUser);
   }
 
-  /** The same with the failures of the client as they are, which tell the cause more exactly. */
-  public <T> Uni<T> untranslated(Supplier<Future<T>> question) {
-    return uni(question, UnaryOperator.identity());
+  /**
+   * As {@link #uni}, and a failure has the client's internal exception as its cause. The commands
+   * about nodes, replicas, access and mirrors take their error codes from that cause.
+   */
+  public <T> Uni<T> uniWithCause(Supplier<Future<T>> question) {
+    return uni(question, Failures::toUserWithCause);
   }
 
   private <T> Uni<T> uni(Supplier<Future<T>> question, UnaryOperator<Throwable> translation) {

@@ -15,23 +15,46 @@ public final class Failures {
 
   /** Leaves what users see already as it is, and bugs, too. */
   public static Throwable toUser(Throwable cause) {
+    return toUser(cause, null);
+  }
+
+  /** As {@link #toUser}, and keeps the internal failure for {@link #original}. */
+  static Throwable toUserWithCause(Throwable cause) {
+    return toUser(cause, cause);
+  }
+
+  /** The internal failure that was kept in a translation, or else the failure itself. */
+  public static Throwable original(Throwable failure) {
+    boolean isOfCodec =
+        failure instanceof GofkaException.BadData
+            || (failure instanceof GofkaException.Unavailable unavailable
+                && unavailable.isInCodec());
+    return failure instanceof GofkaException && !isOfCodec && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
+  private static Throwable toUser(Throwable cause, Throwable keptCause) {
     if (cause instanceof ApiException refused) {
-      return toUser(refused.errorCode(), refused.getMessage());
+      return toUser(refused.errorCode(), refused.getMessage(), keptCause);
     }
     if (cause instanceof ClientException failure) {
       return switch (failure.kind()) {
-        case UNREACHABLE -> new GofkaException.Unavailable(failure.getMessage(), null, false);
+        case UNREACHABLE ->
+            new GofkaException.Unavailable(failure.getMessage(), null, false, keptCause);
         case DISCONNECTED, TIMED_OUT ->
-            new GofkaException.Unavailable(failure.getMessage(), null, true);
-        case UNSUPPORTED, UNREADABLE -> new GofkaException.Refused(failure.getMessage(), null);
-        case LOGIN_REFUSED -> toUser(ErrorCode.SASL_AUTHENTICATION_FAILED, failure.getMessage());
-        case TLS_REFUSED -> new GofkaException.AccessDenied(failure.getMessage(), null);
+            new GofkaException.Unavailable(failure.getMessage(), null, true, keptCause);
+        case UNSUPPORTED, UNREADABLE ->
+            new GofkaException.Refused(failure.getMessage(), null, keptCause);
+        case LOGIN_REFUSED ->
+            toUser(ErrorCode.SASL_AUTHENTICATION_FAILED, failure.getMessage(), keptCause);
+        case TLS_REFUSED -> new GofkaException.AccessDenied(failure.getMessage(), null, keptCause);
       };
     }
     return cause;
   }
 
-  private static GofkaException toUser(ErrorCode error, String message) {
+  private static GofkaException toUser(ErrorCode error, String message, Throwable keptCause) {
     String code = error.toString();
     return switch (error) {
       case TOPIC_AUTHORIZATION_FAILED,
@@ -40,18 +63,18 @@ public final class Failures {
           TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
           DELEGATION_TOKEN_AUTHORIZATION_FAILED,
           SASL_AUTHENTICATION_FAILED ->
-          new GofkaException.AccessDenied(message, code);
+          new GofkaException.AccessDenied(message, code, keptCause);
       case FENCED_INSTANCE_ID, PRODUCER_FENCED, INVALID_PRODUCER_EPOCH ->
-          new GofkaException.Fenced(message, code);
+          new GofkaException.Fenced(message, code, keptCause);
       case REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND, UNKNOWN_SERVER_ERROR ->
-          new GofkaException.Unavailable(message, code, true);
+          new GofkaException.Unavailable(message, code, true, keptCause);
       // Asked for again and again, and still missing.
       case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, OFFSET_OUT_OF_RANGE ->
-          new GofkaException.Refused(message, code);
+          new GofkaException.Refused(message, code, keptCause);
       default ->
           Remedy.of(error) == Remedy.GIVE_UP
-              ? new GofkaException.Refused(message, code)
-              : new GofkaException.Unavailable(message, code, false);
+              ? new GofkaException.Refused(message, code, keptCause)
+              : new GofkaException.Unavailable(message, code, false, keptCause);
     };
   }
 }

@@ -1,24 +1,22 @@
 package io.gofka.client.group;
 
+import static io.gofka.client.group.OffsetMessages.WITH_TOPIC_IDS;
+
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Remedy;
 import io.gofka.client.group.MemberEffect.Identity;
+import io.gofka.client.group.OffsetMessages.FetchedGroup;
+import io.gofka.client.group.OffsetMessages.FetchedOffset;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.OffsetCommitRequest;
-import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
-import io.gofka.protocol.message.OffsetCommitResponse;
 import io.gofka.protocol.message.OffsetFetchRequest;
-import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
-import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopic;
-import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.gofka.protocol.message.OffsetFetchResponse;
-import io.gofka.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,8 +34,6 @@ import java.util.stream.Collectors;
  * again.
  */
 final class GroupOffsets {
-  /** Requests name topics by their ids only (KIP-848). */
-  private static final int WITH_TOPIC_IDS = 10;
 
   /** The broker's retention, in versions that could ask for another one. */
   private static final long DEFAULT_RETENTION = -1;
@@ -112,9 +108,7 @@ final class GroupOffsets {
                     .send(
                         new Call<>(
                                 ApiKey.OFFSET_FETCH,
-                                version ->
-                                    fetchRequest(version, topics, ids)
-                                        .requireStable(stable && version >= 7),
+                                version -> fetchRequest(version, topics, ids, stable),
                                 OffsetFetchResponse.class)
                             .namingTopics(WITH_TOPIC_IDS, ids.values()))
                     .map(response -> committed(response, ids))
@@ -128,109 +122,35 @@ final class GroupOffsets {
 
   /** Whether the group has an offset in any topic. */
   Future<Boolean> exist() {
-    OffsetFetchRequestGroup all =
-        new OffsetFetchRequestGroup().groupId(membership.group()).topics(null);
     return coordinator
-        .send(
-            new Call<>(
-                ApiKey.OFFSET_FETCH,
-                version ->
-                    version < 8
-                        ? new OffsetFetchRequest().groupId(membership.group()).topics(null)
-                        : new OffsetFetchRequest().groups(List.of(all)),
-                OffsetFetchResponse.class,
-                0,
-                WITH_TOPIC_IDS - 1))
+        .send(OffsetMessages.fetchAll(List.of(membership.group()), false).upTo(WITH_TOPIC_IDS - 1))
         .map(response -> !committed(response, Map.of()).isEmpty());
   }
 
   private OffsetFetchRequest fetchRequest(
-      int version, Map<String, List<Integer>> topics, Map<String, UUID> ids) {
+      int version, Map<String, List<Integer>> topics, Map<String, UUID> ids, boolean stable) {
     namesTopics = version < WITH_TOPIC_IDS;
-    OffsetFetchRequest request = new OffsetFetchRequest();
-    if (version < 8) {
-      request.groupId(membership.group()).topics(new ArrayList<>());
-      topics.forEach(
-          (name, indexes) ->
-              request
-                  .topics()
-                  .add(new OffsetFetchRequestTopic().name(name).partitionIndexes(indexes)));
-      return request;
-    }
-    OffsetFetchRequestGroup group =
-        new OffsetFetchRequestGroup().groupId(membership.group()).topics(new ArrayList<>());
-    topics.forEach(
-        (name, indexes) ->
-            group
-                .topics()
-                .add(
-                    new OffsetFetchRequestTopics()
-                        .name(name)
-                        .topicId(ids.get(name))
-                        .partitionIndexes(indexes)));
-    return request.groups(List.of(group));
+    return OffsetMessages.fetchRequest(version, membership.group(), topics, ids, stable);
   }
 
-  private static Map<TopicPartition, Committed> committed(
+  private Map<TopicPartition, Committed> committed(
       OffsetFetchResponse response, Map<String, UUID> ids) {
     Map<TopicPartition, Committed> offsets = new HashMap<>();
-    requireNone(response.errorCode());
-    response
-        .topics()
-        .forEach(
-            topic ->
-                topic
-                    .partitions()
-                    .forEach(
-                        each ->
-                            put(
-                                offsets,
-                                new TopicPartition(topic.name(), each.partitionIndex()),
-                                each.errorCode(),
-                                each.committedOffset(),
-                                each.committedLeaderEpoch(),
-                                each.metadata(),
-                                ids)));
-    for (OffsetFetchResponseGroup group : response.groups()) {
+    for (FetchedGroup group : OffsetMessages.fetched(response, membership.group())) {
       requireNone(group.errorCode());
-      group
-          .topics()
-          .forEach(
-              topic ->
-                  topic
-                      .partitions()
-                      .forEach(
-                          each ->
-                              put(
-                                  offsets,
-                                  new TopicPartition(
-                                      name(topic.name(), topic.topicId(), ids),
-                                      each.partitionIndex()),
-                                  each.errorCode(),
-                                  each.committedOffset(),
-                                  each.committedLeaderEpoch(),
-                                  each.metadata(),
-                                  ids)));
+      for (FetchedOffset each : group.offsets()) {
+        String topic = OffsetMessages.topicName(each.topic(), each.topicId(), ids);
+        requireNone(each.errorCode());
+        if (each.offset() >= 0) {
+          var point =
+              new StartingPoint(
+                  each.offset(), each.leaderEpoch(), ids.getOrDefault(topic, Uuids.ZERO));
+          offsets.put(
+              new TopicPartition(topic, each.partition()), new Committed(point, each.metadata()));
+        }
+      }
     }
     return offsets;
-  }
-
-  private static void put(
-      Map<TopicPartition, Committed> offsets,
-      TopicPartition partition,
-      short errorCode,
-      long offset,
-      int leaderEpoch,
-      String metadata,
-      Map<String, UUID> ids) {
-    requireNone(errorCode);
-    if (offset >= 0) {
-      UUID topicId = ids.getOrDefault(partition.topic(), Uuids.ZERO);
-      offsets.put(
-          partition,
-          new Committed(
-              new StartingPoint(offset, leaderEpoch, topicId), metadata == null ? "" : metadata));
-    }
   }
 
   private static void requireNone(short errorCode) {
@@ -274,7 +194,7 @@ final class GroupOffsets {
                   });
               return valid.isEmpty()
                   ? Future.succeededFuture(errors)
-                  : send(committer, topics(valid, metadata, ids), ids)
+                  : send(committer, OffsetMessages.commitTopics(valid, metadata, ids), ids)
                       .map(
                           answered -> {
                             errors.putAll(answered);
@@ -287,12 +207,8 @@ final class GroupOffsets {
       Identity committer, List<OffsetCommitRequestTopic> topics, Map<String, UUID> ids) {
     return coordinator
         .send(
-            new Call<>(
-                    ApiKey.OFFSET_COMMIT,
-                    version -> commitRequest(version, committer).topics(topics),
-                    OffsetCommitResponse.class)
-                .namingTopics(WITH_TOPIC_IDS, ids.values()))
-        .map(response -> errors(response, ids))
+            OffsetMessages.commit(version -> commitRequest(version, committer).topics(topics), ids))
+        .map(response -> OffsetMessages.commitErrors(response, ids))
         .onSuccess(
             errors -> Set.copyOf(errors.values()).forEach(error -> onError(error, ids.keySet())));
   }
@@ -308,44 +224,6 @@ final class GroupOffsets {
                 ? null
                 : membership.instanceId().orElse(null))
         .retentionTimeMs(DEFAULT_RETENTION);
-  }
-
-  private static List<OffsetCommitRequestTopic> topics(
-      Map<TopicPartition, StartingPoint> offsets, String metadata, Map<String, UUID> ids) {
-    Map<String, OffsetCommitRequestTopic> topics = new TreeMap<>();
-    offsets.forEach(
-        (partition, point) ->
-            topics
-                .computeIfAbsent(
-                    partition.topic(),
-                    name -> new OffsetCommitRequestTopic().name(name).topicId(ids.get(name)))
-                .partitions()
-                .add(
-                    new OffsetCommitRequestPartition()
-                        .partitionIndex(partition.partition())
-                        .committedOffset(point.offset())
-                        .committedLeaderEpoch(point.leaderEpoch())
-                        .committedMetadata(metadata)));
-    return List.copyOf(topics.values());
-  }
-
-  private static Map<TopicPartition, ErrorCode> errors(
-      OffsetCommitResponse response, Map<String, UUID> ids) {
-    Map<TopicPartition, ErrorCode> errors = new HashMap<>();
-    response
-        .topics()
-        .forEach(
-            topic ->
-                topic
-                    .partitions()
-                    .forEach(
-                        each ->
-                            errors.put(
-                                new TopicPartition(
-                                    name(topic.name(), topic.topicId(), ids),
-                                    each.partitionIndex()),
-                                ErrorCode.of(each.errorCode()))));
-    return errors;
   }
 
   /** Finds out what the coordinator says is wrong, so that the next request can succeed. */
@@ -370,19 +248,5 @@ final class GroupOffsets {
           true;
       default -> false;
     };
-  }
-
-  private static String name(String name, UUID id, Map<String, UUID> ids) {
-    if (!name.isEmpty()) {
-      return name;
-    }
-    return ids.entrySet().stream()
-        .filter(known -> known.getValue().equals(id))
-        .findFirst()
-        .map(Map.Entry::getKey)
-        .orElseThrow(
-            () ->
-                new ApiException(
-                    ErrorCode.UNKNOWN_TOPIC_ID, "the coordinator names an unknown topic: " + id));
   }
 }

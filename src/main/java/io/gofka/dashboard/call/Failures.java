@@ -76,14 +76,17 @@ public final class Failures {
       return cause;
     }
     if (cause instanceof IllegalArgumentException) {
-      return Refused.badRequest(undone + " " + sentence(cause));
+      return new Refused(undone + " " + sentence(cause));
     }
     if (isBug(cause)) {
       return cause;
     }
     Refused refused = refusal(toUser(cause), undone);
+    // Programs rely on status 409 for what the cluster refuses; the code tells the reason.
+    boolean isConflict =
+        refused.kind() == Refused.Kind.NOT_FOUND || refused.kind() == Refused.Kind.BAD_REQUEST;
     return new Refused(
-        refused.kind(),
+        isConflict ? Refused.Kind.CONFLICT : refused.kind(),
         refused.code(),
         refused.kind() == Refused.Kind.NO_ANSWER
             ? "Nobody knows whether this was done. "

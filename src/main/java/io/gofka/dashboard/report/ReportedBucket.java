@@ -1,6 +1,7 @@
 package io.gofka.dashboard.report;
 
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.tools.tiered.ReportedTier;
 import java.util.Map;
 
 /**

@@ -7,9 +7,7 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.fetch.SessionFetcher;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.MetadataRequest;
-import io.gofka.protocol.message.MetadataResponse;
 import io.vertx.core.Future;
 import java.util.EnumMap;
 import java.util.List;
@@ -42,9 +40,7 @@ public final class ClientSourceLogs implements SourceLogs {
   @Override
   public Future<String> clusterId() {
     var noTopics = new MetadataRequest().topics(List.of());
-    return source
-        .ask(new Call<>(ApiKey.METADATA, version -> noTopics, MetadataResponse.class))
-        .map(metadata -> metadata.clusterId());
+    return source.ask(Call.of(noTopics)).map(metadata -> metadata.clusterId());
   }
 
   @Override

@@ -1,9 +1,7 @@
 package io.gofka.mirror.plan;
 
 import io.gofka.client.Setting;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.GroupWithOffsets;
-import io.gofka.client.admin.TopicListing;
 import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ApiException;
@@ -21,6 +19,8 @@ import io.gofka.mirror.plan.SourceView.Topic;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.platform.security.acl.PatternType;
 import io.gofka.platform.security.acl.Permission;
+import io.gofka.tools.admin.Tools;
+import io.gofka.tools.admin.TopicListing;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
@@ -44,11 +44,11 @@ public final class SourceReader {
 
   private static final Listing<Settings> NO_SETTINGS = Listing.failed("the broker left them out");
 
-  private final ClientAdmin source;
+  private final Tools source;
   private final MirrorImage mirror;
   private final MirrorSelection selection;
 
-  public SourceReader(ClientAdmin source, MirrorImage mirror) {
+  public SourceReader(Tools source, MirrorImage mirror) {
     this.source = source;
     this.mirror = mirror;
     this.selection = new MirrorSelection(mirror);
@@ -68,7 +68,7 @@ public final class SourceReader {
   public Uni<Listing<SourceView>> read(ClusterImage image, boolean stable) {
     Uni<Listing<List<Acl>>> acls =
         mirror.acls()
-            ? listing(source.acls().map(SourceReader::copied))
+            ? listing(source.acls().list().map(SourceReader::copied))
             : Uni.createFrom().item(Listing.failed("they were not asked for"));
     // The other calls try again for a minute before they tell that the source is gone.
     return listing(
@@ -81,7 +81,8 @@ public final class SourceReader {
   private Uni<SourceView> view(
       Listing<Map<String, GroupView>> groups, Listing<List<Acl>> acls, ClusterImage image) {
     return source
-        .topicListing()
+        .topics()
+        .listing()
         .chain(
             listed ->
                 topics(listed, image)
@@ -126,16 +127,17 @@ public final class SourceReader {
   }
 
   /** All groups of this cluster that the mirror selects, or a failure. */
-  public Uni<Listing<Map<String, GroupView>>> localGroups(ClientAdmin own) {
+  public Uni<Listing<Map<String, GroupView>>> localGroups(Tools own) {
     return groups(own, false, (broker, cause) -> false);
   }
 
   private Uni<Listing<Map<String, GroupView>>> groups(
-      ClientAdmin cluster, boolean stable, BiPredicate<Integer, Throwable> skips) {
+      Tools cluster, boolean stable, BiPredicate<Integer, Throwable> skips) {
     Map<String, GroupView> groups = new HashMap<>();
     return listing(
         cluster
-            .groupsWithOffsets(
+            .groups()
+            .listWithOffsets(
                 selection::hasGroup,
                 stable,
                 (name, refusal) ->
@@ -149,8 +151,14 @@ public final class SourceReader {
   public Uni<Ends> ends(List<TopicPartition> partitions, Clock clock) {
     Uni<Map<TopicPartition, End>> ends =
         source
+            .topics()
             .highWatermarks(partitions)
-            .chain(high -> source.lastStableOffsets(partitions).map(stable -> ends(high, stable)));
+            .chain(
+                high ->
+                    source
+                        .topics()
+                        .lastStableOffsets(partitions)
+                        .map(stable -> ends(high, stable)));
     return Uni.createFrom()
         .item(clock::nowMs)
         .chain(askedMs -> listing(ends).map(found -> new Ends(found, askedMs, clock.nowMs())));
@@ -172,7 +180,7 @@ public final class SourceReader {
 
   /** Kafka's text for a missing permission differs from request to request. */
   private static String cause(Throwable failure) {
-    return failure instanceof ApiException refusal
+    return failure.getCause() instanceof ApiException refusal
             && refusal.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED
         ? "the mirror's user needs Describe on the cluster"
         : Objects.toString(failure.getMessage(), failure.toString());
@@ -196,7 +204,8 @@ public final class SourceReader {
     List<Copied> doubted = copied.values().stream().filter(it -> it.isGoneFrom(listed)).toList();
     return settings(names)
         .call(
-            settings -> source.topicListing().invoke(later -> dropChanged(settings, listed, later)))
+            settings ->
+                source.topics().listing().invoke(later -> dropChanged(settings, listed, later)))
         .invoke(settings -> names.forEach(name -> topics.put(name, topic(name, listed, settings))))
         .call(() -> confirm(doubted, topics))
         .replaceWith(topics);
@@ -274,7 +283,7 @@ public final class SourceReader {
       return Uni.createFrom().voidItem();
     }
     List<String> names = doubted.stream().map(it -> it.here.name()).toList();
-    return listing(source.topicListingOfEachBroker(names))
+    return listing(source.topics().listingOfEachBroker(names))
         .invoke(
             answers -> {
               for (Copied topic : doubted) {
@@ -296,7 +305,7 @@ public final class SourceReader {
         .intoLists()
         .of(SETTINGS_BATCH)
         .onItem()
-        .transformToUniAndConcatenate(source::topicSettings)
+        .transformToUniAndConcatenate(source.topics()::settings)
         .onItem()
         .transformToIterable(answers -> answers)
         .collect()
@@ -338,7 +347,7 @@ public final class SourceReader {
 
   /** One that Gofka can't store fails all: without a DENY, the others would allow too much. */
   @SuppressWarnings("EnumOrdinal") // The client's constants are in the order of their codes.
-  private static List<Acl> copied(List<io.gofka.client.admin.Acl> acls) {
+  private static List<Acl> copied(List<io.gofka.tools.admin.Acl> acls) {
     return acls.stream()
         .filter(acl -> MirrorSelection.hasAclsOf((byte) acl.type().ordinal()))
         .map(
@@ -355,13 +364,13 @@ public final class SourceReader {
   }
 
   @SuppressWarnings("EnumOrdinal") // As above.
-  public static io.gofka.client.admin.Acl forClient(Acl acl) {
-    return new io.gofka.client.admin.Acl(
+  public static io.gofka.tools.admin.Acl forClient(Acl acl) {
+    return new io.gofka.tools.admin.Acl(
         acl.principal().toString(),
         acl.host(),
         acl.permission() == Permission.ALLOW,
-        io.gofka.client.admin.Acl.Operation.values()[acl.operation().code()],
-        io.gofka.client.admin.Acl.Type.values()[acl.type().code()],
+        io.gofka.tools.admin.Acl.Operation.values()[acl.operation().code()],
+        io.gofka.tools.admin.Acl.Type.values()[acl.type().code()],
         acl.name(),
         acl.pattern() == PatternType.PREFIXED);
   }

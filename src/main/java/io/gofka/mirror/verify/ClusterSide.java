@@ -3,7 +3,6 @@ package io.gofka.mirror.verify;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
@@ -18,6 +17,7 @@ import io.gofka.mirror.verify.Verification.Side;
 import io.gofka.protocol.record.LogRecord;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.Collections;
@@ -65,7 +65,7 @@ final class ClusterSide implements AutoCloseable {
 
   /** False if the cluster has no DescribeConfigs. */
   boolean isCompacted(String topic) {
-    List<TopicSettings> told = await(ClientAdmin.of(client).topicSettings(List.of(topic)));
+    List<TopicSettings> told = await(Tools.of(client).topics().settings(List.of(topic)));
     if (told.stream().anyMatch(it -> it.error() == ErrorCode.UNSUPPORTED_VERSION)) {
       return false;
     }

@@ -109,15 +109,10 @@ public final class JsonText {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try (JsonParser in = STREAMS.createParser(json, offset, json.length - offset);
         JsonGenerator out = generator(text)) {
-      do {
-        if (in.nextToken() == null) {
-          throw notOneValue();
-        } else if (in.currentToken().isNumeric()) {
-          out.writeNumber(in.getText());
-        } else {
-          out.copyCurrentEvent(in);
-        }
-      } while (!in.getParsingContext().inRoot());
+      if (in.nextToken() == null) {
+        throw notOneValue();
+      }
+      JsonTokens.copyValue(in, out);
       if (in.nextToken() != null) {
         throw notOneValue();
       }

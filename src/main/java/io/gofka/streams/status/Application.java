@@ -23,7 +23,7 @@ public record Application(
     List<String> unreadVersions,
     List<String> unreadReports) {
   /** A report this old is of an instance that has died. It isn't shown, and is deleted. */
-  static final long EXPIRES_AFTER_MS = 600_000;
+  public static final long EXPIRES_AFTER_MS = 600_000;
 
   /** False for a topic that has only the name of an application's. */
   public boolean exists() {

@@ -43,7 +43,7 @@ public record InstanceReport(
    * @param perSecond the records that it has got since the report before
    */
   public record Operator(int vertex, long records, long late, double perSecond) {
-    Operator plus(Operator other) {
+    public Operator plus(Operator other) {
       return new Operator(
           vertex, records + other.records, late + other.late, perSecond + other.perSecond);
     }

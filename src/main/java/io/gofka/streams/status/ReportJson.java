@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The value of a record {@code instance/ID}. */
-final class ReportJson {
+public final class ReportJson {
   private static final int MAX_ENTRIES = 10_000;
 
   // Together they fit into a record of the default size.
@@ -44,13 +44,13 @@ final class ReportJson {
     return array;
   }
 
-  static JsonObject of(TaskId task) {
+  public static JsonObject of(TaskId task) {
     return new JsonObject()
         .put("subtopology", task.subtopology())
         .put("partition", task.partition());
   }
 
-  static JsonObject of(InstanceReport.Task task) {
+  public static JsonObject of(InstanceReport.Task task) {
     JsonObject json =
         of(task.id())
             .put("phase", task.phase().name())

@@ -22,7 +22,7 @@ public final class Reporter {
   /** How often to ask whether a report {@link #isDue}. */
   public static final long CHECK_EVERY_MS = 1_000;
 
-  static final long REPORT_EVERY_MS = 5_000;
+  public static final long REPORT_EVERY_MS = 5_000;
 
   /** How far a restore was behind when it was first seen. */
   private record Beginning(long lag, long atMs) {}

@@ -7,9 +7,7 @@
  * io.gofka.streams.status.Application}. Any client may have written the topic: the reader bounds
  * sizes, counts and depth, and whoever shows a text of it must escape it.
  *
- * <p>{@link io.gofka.streams.status.Applications} reads the topic through a client. A {@link
- * io.gofka.streams.status.Summary} is what the command line and the dashboard show of it, with the
- * {@link io.gofka.streams.status.TimeHolder}. {@link io.gofka.streams.status.Reset} deletes what it
- * names.
+ * <p>{@link io.gofka.streams.status.Applications} reads the topic through a client. {@link
+ * io.gofka.streams.status.Reset} deletes what it names.
  */
 package io.gofka.streams.status;

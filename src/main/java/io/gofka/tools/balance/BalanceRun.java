@@ -1,11 +1,11 @@
 package io.gofka.tools.balance;
 
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.admin.MovingPartition;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.MovingPartition;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalancePlan.Move;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,15 +81,15 @@ public final class BalanceRun {
   /** A broker learns of a completed move a moment after the controller. */
   private static final int MAX_LOOKS_AT_RESULT = 6;
 
-  private final ClientAdmin admin;
+  private final Tools tools;
   private final Settings settings;
   private final Listener listener;
   private final Map<TopicPartition, String> refused = new TreeMap<>();
   private int moved;
   private volatile boolean stopped;
 
-  public BalanceRun(ClientAdmin admin, Settings settings, Listener listener) {
-    this.admin = admin;
+  public BalanceRun(Tools tools, Settings settings, Listener listener) {
+    this.tools = tools;
     this.settings = settings;
     this.listener = listener;
   }
@@ -110,7 +110,7 @@ public final class BalanceRun {
 
   private Map<TopicPartition, PartitionLayout> partitions() {
     Map<TopicPartition, PartitionLayout> states = new HashMap<>();
-    admin.partitions().await().indefinitely().forEach(it -> states.put(it.partition(), it));
+    tools.partitions().list().await().indefinitely().forEach(it -> states.put(it.partition(), it));
     return states;
   }
 
@@ -150,7 +150,7 @@ public final class BalanceRun {
     }
     Set<Integer> unthrottled = Set.of();
     try {
-      unthrottled = admin.throttle(copying, settings.bytesPerSecond()).await().indefinitely();
+      unthrottled = tools.throttle().set(copying, settings.bytesPerSecond()).await().indefinitely();
       move(batch);
     } finally {
       release(copying, unthrottled);
@@ -168,7 +168,7 @@ public final class BalanceRun {
     }
     try {
       Set<Integer> left =
-          new TreeSet<>(admin.removeThrottle(topics, brokers).await().indefinitely());
+          new TreeSet<>(tools.throttle().remove(topics, brokers).await().indefinitely());
       left.removeAll(unthrottled);
       left.forEach(id -> listener.onThrottleLeft("broker " + id + " doesn't answer"));
     } catch (RuntimeException failure) {
@@ -189,7 +189,8 @@ public final class BalanceRun {
       }
     }
     if (!targets.isEmpty()) {
-      Map<TopicPartition, ApiException> refusals = admin.reassign(targets).await().indefinitely();
+      Map<TopicPartition, ApiException> refusals =
+          tools.partitions().reassign(targets).await().indefinitely();
       refusals.forEach(this::note);
       underWay.keySet().removeAll(refusals.keySet());
       awaitMoves(underWay);
@@ -203,7 +204,8 @@ public final class BalanceRun {
   /** A move is complete even if its preferred leader can't lead at the moment. */
   private void elect(Map<TopicPartition, Move> done) {
     moved += done.size();
-    admin
+    tools
+        .partitions()
         .electPreferred(List.copyOf(done.keySet()))
         .await()
         .indefinitely()
@@ -225,7 +227,7 @@ public final class BalanceRun {
   private void awaitMoves(Map<TopicPartition, Move> underWay) throws InterruptedException {
     Map<TopicPartition, Move> left = new TreeMap<>(underWay);
     while (true) {
-      left.keySet().retainAll(admin.moving().await().indefinitely());
+      left.keySet().retainAll(tools.partitions().moving().await().indefinitely());
       if (left.isEmpty()) {
         return;
       }
@@ -246,7 +248,7 @@ public final class BalanceRun {
   private void undo(Map<TopicPartition, Move> left) {
     Map<TopicPartition, Optional<List<Integer>>> before = new HashMap<>();
     left.forEach((partition, move) -> before.put(partition, Optional.of(move.from())));
-    Cancellation.cancel(admin, left.keySet())
+    Cancellation.cancel(tools, left.keySet())
         .await()
         .indefinitely()
         .forEach(
@@ -257,7 +259,7 @@ public final class BalanceRun {
               }
             });
     if (!before.isEmpty()) {
-      admin.reassign(before).await().indefinitely();
+      tools.partitions().reassign(before).await().indefinitely();
     }
   }
 

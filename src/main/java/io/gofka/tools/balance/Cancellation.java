@@ -1,9 +1,9 @@
 package io.gofka.tools.balance;
 
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
 import java.util.List;
@@ -20,23 +20,23 @@ import java.util.stream.Collectors;
  */
 public record Cancellation(int moves, Set<Integer> unreached) {
   /** Also removes all throttles, because a run that was killed may have left some without moves. */
-  public static Uni<Cancellation> ofAll(ClientAdmin admin) {
-    return admin
+  public static Uni<Cancellation> ofAll(Tools tools) {
+    return tools
+        .partitions()
         .moving()
         .call(
             moving ->
                 moving.isEmpty()
                     ? Uni.createFrom().voidItem()
-                    : cancel(admin, moving).invoke(all -> all.forEach(Cancellation::requireEnded)))
-        .chain(moving -> removeThrottles(admin).map(left -> new Cancellation(moving.size(), left)));
+                    : cancel(tools, moving).invoke(all -> all.forEach(Cancellation::requireEnded)))
+        .chain(moving -> removeThrottles(tools).map(left -> new Cancellation(moving.size(), left)));
   }
 
   /** Completes with the moves that the cluster has not cancelled, and the reasons. */
-  static Uni<Map<TopicPartition, ApiException>> cancel(
-      ClientAdmin admin, Set<TopicPartition> moving) {
+  static Uni<Map<TopicPartition, ApiException>> cancel(Tools tools, Set<TopicPartition> moving) {
     Map<TopicPartition, Optional<List<Integer>>> none = new HashMap<>();
     moving.forEach(partition -> none.put(partition, Optional.empty()));
-    return admin.reassign(none);
+    return tools.partitions().reassign(none);
   }
 
   private static void requireEnded(TopicPartition partition, ApiException refusal) {
@@ -45,18 +45,22 @@ public record Cancellation(int moves, Set<Integer> unreached) {
     }
   }
 
-  private static Uni<Set<Integer>> removeThrottles(ClientAdmin admin) {
-    return admin
-        .cluster()
+  private static Uni<Set<Integer>> removeThrottles(Tools tools) {
+    return tools
+        .nodes()
+        .describe()
         .chain(
             cluster ->
-                admin
+                tools
                     .partitions()
+                    .list()
                     .map(all -> all.stream().map(it -> it.partition().topic()))
                     .chain(
                         topics ->
-                            admin.removeThrottle(
-                                topics.collect(Collectors.toSet()),
-                                Survey.brokers(cluster).keySet())));
+                            tools
+                                .throttle()
+                                .remove(
+                                    topics.collect(Collectors.toSet()),
+                                    Survey.brokers(cluster).keySet())));
   }
 }

@@ -2,11 +2,11 @@ package io.gofka.tools.balance;
 
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.admin.ClusterDescription;
-import io.gofka.client.admin.ClusterDescription.Broker;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.ClusterDescription;
+import io.gofka.tools.admin.ClusterDescription.Broker;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.ClusterLoad.Member;
 import io.gofka.tools.balance.ClusterLoad.Participation;
 import io.gofka.tools.balance.ClusterLoad.Placement;
@@ -36,35 +36,38 @@ public record Survey(
   public record TopicFacts(boolean internal, int minIsr) {}
 
   /** Reads what a plan for this goal needs. Fails if the goal names a topic that doesn't exist. */
-  public static Uni<Survey> of(ClientAdmin admin, Goal goal) {
-    return admin
-        .cluster()
+  public static Uni<Survey> of(Tools tools, Goal goal) {
+    return tools
+        .nodes()
+        .describe()
         .chain(
             cluster ->
                 Uni.combine()
                     .all()
                     .unis(
-                        admin.partitions(),
-                        admin.partitionSizes(),
-                        admin.moving(),
-                        facts(admin, goal))
+                        tools.partitions().list(),
+                        tools.partitions().sizes(),
+                        tools.partitions().moving(),
+                        facts(tools, goal))
                     .with(
                         (partitions, sizes, moving, topic) ->
                             new Survey(brokers(cluster), partitions, sizes, moving, topic)));
   }
 
-  private static Uni<Optional<TopicFacts>> facts(ClientAdmin admin, Goal goal) {
+  private static Uni<Optional<TopicFacts>> facts(Tools tools, Goal goal) {
     if (goal instanceof Goal.Replicas wanted) {
-      return admin
+      return tools
+          .admin()
           .topic(wanted.topic())
           .chain(
               topic ->
-                  admin
+                  tools
+                      .admin()
                       .settings(ConfigResource.topic(topic.name()))
                       .map(all -> Optional.of(new TopicFacts(topic.internal(), minIsr(all)))));
     }
     return goal instanceof Goal.PreferredLeaders wanted && wanted.topic().isPresent()
-        ? admin.topic(wanted.topic().get()).replaceWith(Optional.empty())
+        ? tools.admin().topic(wanted.topic().get()).replaceWith(Optional.empty())
         : Uni.createFrom().item(Optional.empty());
   }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.cli.access.AclResources.Resource;
-import io.gofka.client.admin.Acl;
+import io.gofka.tools.admin.Acl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.cli.ScriptedPartitions;
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.protocol.ApiKey;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalancePlan;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.BalanceRun;
@@ -222,8 +222,7 @@ class BalanceCommandTest {
     try (Gofka kafka = Gofka.connect(cluster.node.address().toString())) {
       var settings = new BalanceRun.Settings(2, BalanceRun.Settings.UNLIMITED);
       BalanceRun run =
-          new BalanceRun(
-              ClientAdmin.of(kafka), settings, new RunPrinter(settings, told::add, clock));
+          new BalanceRun(Tools.of(kafka), settings, new RunPrinter(settings, told::add, clock));
       assertEquals(2, run.carryOut(plan).moved());
     }
     assertEquals(
@@ -258,7 +257,7 @@ class BalanceCommandTest {
     Map<Integer, List<Integer>> before = Map.copyOf(cluster.replicas);
     try (Gofka kafka = Gofka.connect(cluster.node.address().toString())) {
       var settings = new BalanceRun.Settings(2, 100);
-      BalanceRun run = new BalanceRun(ClientAdmin.of(kafka), settings, silent(settings));
+      BalanceRun run = new BalanceRun(Tools.of(kafka), settings, silent(settings));
       vertx.setPeriodic(
           1,
           id -> {
@@ -317,7 +316,7 @@ class BalanceCommandTest {
   private BalanceRun.Outcome carryOut(BalancePlan plan) throws InterruptedException {
     try (Gofka kafka = Gofka.connect(cluster.node.address().toString())) {
       var settings = BalanceRun.Settings.ofMib(1, 0);
-      return new BalanceRun(ClientAdmin.of(kafka), settings, silent(settings)).carryOut(plan);
+      return new BalanceRun(Tools.of(kafka), settings, silent(settings)).carryOut(plan);
     }
   }
 

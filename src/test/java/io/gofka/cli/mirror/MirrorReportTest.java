@@ -6,7 +6,6 @@ import static io.gofka.mirror.status.DescribedMirrors.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.gofka.client.admin.MirrorParts;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
@@ -15,6 +14,7 @@ import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.protocol.message.DescribeMirrorsResponse.MirrorProblem;
 import io.gofka.protocol.message.DescribeMirrorsResponse.MirrorRound;
+import io.gofka.tools.admin.MirrorParts;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -22,6 +22,7 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
@@ -195,7 +196,7 @@ class GroupsIT {
     commit("several-c", "several", 2);
 
     List<GroupLag> lags =
-        await(ClientAdmin.of(kafka).groupsWithLag()).stream()
+        await(Tools.of(kafka).groups().listWithLag()).stream()
             .filter(each -> each.group().name().startsWith("several-"))
             .map(each -> each.measured().lag())
             .toList();

@@ -37,6 +37,7 @@ import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.support.HeldTimers;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
@@ -351,7 +352,7 @@ class ScriptedAdminTest {
   void partitionThatCannotBeReadLacksOnlyItsAge() {
     nodes.create("many", 3);
     failSearchesOfTheSecondPartition(Integer.MAX_VALUE);
-    MeasuredLag measured = await(ClientAdmin.of(kafka).measuredLag("g"));
+    MeasuredLag measured = await(Tools.of(kafka).groups().measuredLag("g"));
     assertEquals("[many-1]", measured.withoutAge().toString());
     assertEquals(6, measured.lag().records());
     assertTrue(measured.lag().partitions().get(2).time().toSeconds() >= 1, measured::toString);
@@ -423,7 +424,7 @@ class ScriptedAdminTest {
   private void assertEachGroupHasItsLag() {
     hasManyGroups = true;
     nodes.create("many", 1);
-    List<GroupWithLag> all = await(ClientAdmin.of(kafka).groupsWithLag());
+    List<GroupWithLag> all = await(Tools.of(kafka).groups().listWithLag());
     assertEquals(GROUPS, all.size());
     all.forEach(each -> assertEquals(each.group().name(), "" + each.measured().lag().records()));
   }

@@ -53,6 +53,19 @@ class ClientAnswersTest {
   }
 
   @Test
+  void missingOrInvalidSubjectOfACommandIsAConflict() {
+    assertEquals(
+        "409 GROUP_ID_NOT_FOUND Nothing was deleted. No group.",
+        answer(new GofkaException.Refused("no group", "GROUP_ID_NOT_FOUND")));
+    assertEquals(
+        "409 INVALID_CONFIG Nothing was deleted. Too low.",
+        answer(new ApiException(ErrorCode.INVALID_CONFIG, "too low")));
+    assertEquals(
+        "409 CONFLICT Nothing was deleted. No name.",
+        answer(new IllegalArgumentException("no name")));
+  }
+
+  @Test
   void bugStaysAsItIsForTheLog() {
     Throwable bug = new IllegalStateException();
     assertSame(bug, failure(bug));

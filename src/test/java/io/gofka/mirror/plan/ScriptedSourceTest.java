@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.ScriptedCluster;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
@@ -22,6 +21,7 @@ import io.gofka.protocol.message.ListGroupsResponse;
 import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
 import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.Vertx;
 import java.util.EnumSet;
 import java.util.List;
@@ -76,10 +76,7 @@ class ScriptedSourceTest {
   }
 
   private Listing<SourceView> read() {
-    return new SourceReader(ClientAdmin.of(source), both.mirror())
-        .read(both.image)
-        .await()
-        .atMost(LIMIT);
+    return new SourceReader(Tools.of(source), both.mirror()).read(both.image).await().atMost(LIMIT);
   }
 
   @Test

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.Acl;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.admin.TopicListing;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -16,6 +13,9 @@ import io.gofka.common.TopicPartition;
 import io.gofka.mirror.plan.PlannedPromotion.End;
 import io.gofka.support.InCi;
 import io.gofka.testing.GofkaCluster;
+import io.gofka.tools.admin.Acl;
+import io.gofka.tools.admin.Tools;
+import io.gofka.tools.admin.TopicListing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +56,11 @@ class SourceReaderTest {
             .start();
     owner = connect("owner");
     reader = connect("mirror");
-    clusterId = await(ClientAdmin.of(owner).topicListing()).clusterId();
+    clusterId = await(Tools.of(owner).topics().listing()).clusterId();
     await(
-        ClientAdmin.of(owner)
-            .createAcls(
+        Tools.of(owner)
+            .acls()
+            .create(
                 List.of(
                     allow(Acl.Operation.READ, Acl.Type.TOPIC, "app-", true),
                     allow(Acl.Operation.DESCRIBE_CONFIGS, Acl.Type.TOPIC, "app-", true),
@@ -83,7 +84,7 @@ class SourceReaderTest {
   }
 
   private SourceReader reading(Gofka client) {
-    return new SourceReader(ClientAdmin.of(client), both.mirror());
+    return new SourceReader(Tools.of(client), both.mirror());
   }
 
   private Listing<SourceView> read(Gofka client) {
@@ -161,7 +162,7 @@ class SourceReaderTest {
         List.of(
             "Topic hidden at the source can't be read: the mirror's user needs Read and DescribeConfigs on it"),
         plan.problems().stream().map(MirrorPlan.Problem::message).toList());
-    assertFalse(await(ClientAdmin.of(owner).topicListing()).topics().containsKey("app-brief"));
+    assertFalse(await(Tools.of(owner).topics().listing()).topics().containsKey("app-brief"));
   }
 
   @Test

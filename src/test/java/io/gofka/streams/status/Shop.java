@@ -10,6 +10,7 @@ import io.gofka.streams.Windows;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.TaskId;
+import io.gofka.tools.streams.Summary;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ public final class Shop {
 
   private Shop() {}
 
-  static AppVersion version(String windows) {
+  public static AppVersion version(String windows) {
     Streams app = Streams.named("shop");
     app.stream(Topic.ofStrings("orders"))
         .grace(Duration.ofSeconds(5))
@@ -60,12 +61,12 @@ public final class Shop {
             : Optional.empty());
   }
 
-  static InstanceReport report(String instance, long ageMs, InstanceReport.Task... tasks) {
+  public static InstanceReport report(String instance, long ageMs, InstanceReport.Task... tasks) {
     return new InstanceReport(instance, VERSION.hash(), NOW_MS - ageMs, List.of(tasks), List.of());
   }
 
   /** A reader that has had the identity and {@link #VERSION}, and then these. */
-  static StatusReader readerOf(EncodedRecord... records) {
+  public static StatusReader readerOf(EncodedRecord... records) {
     StatusReader reader = new StatusReader("shop");
     add(reader, RECORDS.identity(ID, NOW_MS));
     add(reader, RECORDS.version(VERSION, NOW_MS));
@@ -75,7 +76,7 @@ public final class Shop {
     return reader;
   }
 
-  static void add(StatusReader reader, EncodedRecord record) {
+  public static void add(StatusReader reader, EncodedRecord record) {
     reader.add(record.key(), record.value());
   }
 

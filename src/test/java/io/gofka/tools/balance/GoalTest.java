@@ -2,10 +2,10 @@ package io.gofka.tools.balance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.client.admin.ClusterDescription.Broker;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.HostPort;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.ClusterDescription.Broker;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.BalancePlan.Share;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.group;
 
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -9,6 +8,7 @@ import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -70,7 +70,7 @@ final class GroupCommands {
         .ask(
             wanted.caller(),
             "The history of " + group + " can’t be shown.",
-            gofka -> ClientAdmin.of(gofka).history(group))
+            gofka -> Tools.of(gofka).groups().history(group))
         .map(
             found ->
                 found.orElseThrow(
@@ -89,7 +89,10 @@ final class GroupCommands {
             wanted.caller(),
             "The member was not removed.",
             gofka ->
-                ClientAdmin.of(gofka).planRemoveMember(group, member).flatMap(plan -> plan.apply()))
+                Tools.of(gofka)
+                    .groups()
+                    .planRemoveMember(group, member)
+                    .flatMap(plan -> plan.apply()))
         .map(done -> new JsonObject().put("group", group).put("member", member));
   }
 

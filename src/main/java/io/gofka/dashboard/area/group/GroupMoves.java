@@ -4,7 +4,6 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.Position;
 import io.gofka.client.TopicPartition;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.PartitionReset;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
@@ -20,6 +19,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -191,7 +191,7 @@ final class GroupMoves {
             gofka ->
                 each(
                     steps,
-                    step -> Gofka.toFuture(ClientAdmin.of(gofka).planReset(group, step)),
+                    step -> Gofka.toFuture(Tools.of(gofka).groups().planReset(group, step)),
                     new ArrayList<>()));
   }
 

@@ -5,14 +5,15 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.message.Lane.Window;
-import io.gofka.dashboard.area.topic.TieredTopic;
+import io.gofka.dashboard.area.topic.TieredTopics;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
-import io.gofka.dashboard.report.ReportedTier;
 import io.gofka.log.message.ReadResult;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.tiered.ReportedTier;
+import io.gofka.tools.tiered.TieredTopic;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -83,7 +84,7 @@ public record BucketWaits(DashboardContext context, Caller caller, String topic)
 
   private Optional<TieredTopic> tiered() {
     var cluster = context.cluster();
-    return cluster.image().topic(topic).flatMap(it -> TieredTopic.of(cluster, it));
+    return cluster.image().topic(topic).flatMap(it -> TieredTopics.of(cluster, it));
   }
 
   /** For a call with the fields topic, partition and offset. */

@@ -1,7 +1,6 @@
 package io.gofka.dashboard.area.move;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.Counts;
@@ -21,6 +20,7 @@ import io.gofka.dashboard.feed.ViewType;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalancePlan;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.BalanceRun.Settings;
@@ -120,14 +120,14 @@ public final class MoveArea implements Area {
             this::cancelAll));
   }
 
-  private <T> Future<T> ask(Caller caller, String undone, Function<ClientAdmin, Uni<T>> question) {
-    return client.ask(caller, undone, gofka -> question.apply(ClientAdmin.of(gofka)));
+  private <T> Future<T> ask(Caller caller, String undone, Function<Tools, Uni<T>> question) {
+    return client.ask(caller, undone, gofka -> question.apply(Tools.of(gofka)));
   }
 
   private Future<JsonObject> plan(Arguments asked) {
     MoveRequest request = MoveRequest.of(asked);
     String undone = "There is no plan.";
-    return ask(asked.caller(), undone, admin -> Survey.of(admin, request.goal()))
+    return ask(asked.caller(), undone, tools -> Survey.of(tools, request.goal()))
         .compose(survey -> context.vertx().executeBlocking(() -> request.goal().propose(survey)))
         .recover(cause -> Future.failedFuture(Failures.explained(undone, cause)))
         .map(proposal -> remember(request, proposal));

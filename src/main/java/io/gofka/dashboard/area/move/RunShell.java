@@ -1,9 +1,8 @@
 package io.gofka.dashboard.area.move;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.connection.Failures;
 import io.gofka.common.Loggers;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalancePlan;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.BalanceRun;
@@ -70,7 +69,7 @@ final class RunShell implements BalanceRun.Listener {
     this.by = by;
     this.plan = plan;
     this.client = client;
-    this.run = new BalanceRun(ClientAdmin.of(client), settings, this);
+    this.run = new BalanceRun(Tools.of(client), settings, this);
   }
 
   void start() {
@@ -91,7 +90,7 @@ final class RunShell implements BalanceRun.Listener {
               .map(each -> each.getKey() + ": " + each.getValue())
               .toList());
     } catch (RuntimeException | InterruptedException failure) {
-      end(State.FAILED, progress().moved(), List.of("" + Failures.toUser(failure).getMessage()));
+      end(State.FAILED, progress().moved(), List.of("" + failure.getMessage()));
     } finally {
       ended.complete(null);
     }

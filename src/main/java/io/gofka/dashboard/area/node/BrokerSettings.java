@@ -2,7 +2,6 @@ package io.gofka.dashboard.area.node;
 
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting.Source;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.DescribedSetting;
 import io.gofka.dashboard.area.topic.SettingChanges;
 import io.gofka.dashboard.call.Access;
@@ -18,6 +17,7 @@ import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.UpdateMode;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -98,7 +98,7 @@ final class BrokerSettings {
         .ask(
             asked.caller(),
             "The settings of " + resource + " can't be shown.",
-            gofka -> ClientAdmin.of(gofka).describeSettings(resource))
+            gofka -> Tools.of(gofka).describeSettings(resource))
         .map(told -> shown(told, asked.text("broker").equals(ALL)))
         .map(all -> new JsonObject().put("settings", RecordJson.list(all)));
   }

@@ -13,13 +13,14 @@ import io.gofka.dashboard.area.node.Placement.Copies;
 import io.gofka.dashboard.area.node.Quorum;
 import io.gofka.dashboard.area.now.Health.Situation;
 import io.gofka.dashboard.area.topic.MirroredTopic;
-import io.gofka.dashboard.area.topic.TieredTopic;
+import io.gofka.dashboard.area.topic.TieredTopics;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.tools.tiered.TieredTopic;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.Comparator;
@@ -182,7 +183,7 @@ final class NowView implements View {
     ClusterImage image = cluster.image();
     List<TieredTopic> failing =
         image.tiers().topics().keySet().stream()
-            .flatMap(id -> image.topic(id).flatMap(it -> TieredTopic.of(cluster, it)).stream())
+            .flatMap(id -> image.topic(id).flatMap(it -> TieredTopics.of(cluster, it)).stream())
             .filter(TieredTopic::fails)
             .toList();
     Health own = ofNodes.withTiered(failing).withBucket(image.tiers().ownership());

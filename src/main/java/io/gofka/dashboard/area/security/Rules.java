@@ -1,12 +1,12 @@
 package io.gofka.dashboard.area.security;
 
-import io.gofka.client.admin.Acl;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.acl.PatternType;
 import io.gofka.platform.security.acl.Permission;
+import io.gofka.tools.admin.Acl;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;

@@ -2,8 +2,6 @@ package io.gofka.dashboard.area.security;
 
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
-import io.gofka.client.admin.Acl;
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.dashboard.Area;
@@ -20,6 +18,8 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.tools.admin.Acl;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -91,7 +91,7 @@ public final class SecurityArea implements Area {
             RULE,
             asked -> {
               List<Acl> rule = List.of(Rules.read(asked));
-              return change(asked, "No rule was added.", admin -> admin.createAcls(rule));
+              return change(asked, "No rule was added.", tools -> tools.acls().create(rule));
             }),
         new Call(
             "acl.delete",
@@ -103,7 +103,7 @@ public final class SecurityArea implements Area {
             RULE,
             asked -> {
               List<Acl> rule = List.of(Rules.read(asked));
-              return change(asked, "No rule was removed.", admin -> admin.deleteAcls(rule));
+              return change(asked, "No rule was removed.", tools -> tools.acls().delete(rule));
             }),
         new Call(
             "user.set",
@@ -126,14 +126,16 @@ public final class SecurityArea implements Area {
     return change(
         asked,
         undone,
-        admin ->
-            admin.setPassword(asked.text("user"), asked.text("password"), Scram.MIN_ITERATIONS));
+        tools ->
+            tools
+                .users()
+                .setPassword(asked.text("user"), asked.text("password"), Scram.MIN_ITERATIONS));
   }
 
   private Future<JsonObject> change(
-      Arguments asked, String undone, Function<ClientAdmin, Uni<Void>> command) {
+      Arguments asked, String undone, Function<Tools, Uni<Void>> command) {
     return client
-        .ask(asked.caller(), undone, gofka -> command.apply(ClientAdmin.of(gofka)))
+        .ask(asked.caller(), undone, gofka -> command.apply(Tools.of(gofka)))
         .map(done -> new JsonObject());
   }
 

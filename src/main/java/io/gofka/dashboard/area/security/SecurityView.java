@@ -3,7 +3,6 @@ package io.gofka.dashboard.area.security;
 import static io.gofka.platform.config.BrokerAclKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND;
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
-import io.gofka.client.admin.Acl;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.dashboard.call.Caller;
@@ -12,6 +11,7 @@ import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.admin.Acl;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.topic;
 
-import io.gofka.client.admin.PartitionHealth;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.tools.admin.PartitionHealth;
 
 /**
  * How many partitions of a topic are in trouble.

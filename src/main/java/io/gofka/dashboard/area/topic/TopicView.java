@@ -7,7 +7,6 @@ import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
-import io.gofka.dashboard.report.ReportedTier;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
@@ -15,6 +14,8 @@ import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.tools.tiered.ReportedTier;
+import io.gofka.tools.tiered.TieredTopic;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -111,8 +112,8 @@ final class TopicView implements View {
   }
 
   private void rows(TopicImage topic, LeaderReports reports, JsonObject state) {
-    Optional<TieredTopic> tiered = TieredTopic.of(cluster, topic);
-    tiered.ifPresent(it -> state.put("tiered", it.shown(caller)));
+    Optional<TieredTopic> tiered = TieredTopics.of(cluster, topic);
+    tiered.ifPresent(it -> state.put("tiered", TieredTopics.shown(it, caller)));
     RestoreOutlook.of(cluster.image(), topic, reports)
         .filter(it -> caller.mayOnCluster(Operation.DESCRIBE))
         .ifPresent(it -> state.put("restore", RecordJson.of(it)));

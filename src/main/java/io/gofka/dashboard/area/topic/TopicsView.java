@@ -134,7 +134,7 @@ final class TopicsView implements View {
           .put("byKey", config.compacts());
     }
     row.mirrored().ifPresent(it -> shown.put("mirror", it.brief()));
-    TieredTopic.of(cluster, topic).ifPresent(it -> shown.put("tiered", it.brief()));
+    TieredTopics.of(cluster, topic).ifPresent(it -> shown.put("tiered", TieredTopics.brief(it)));
     if (row.known() > 0) {
       shown
           .put("rate", (double) Math.round(row.recordsPerSecond()))

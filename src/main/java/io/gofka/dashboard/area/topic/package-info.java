@@ -1,5 +1,2 @@
-/**
- * Topics: their list, partitions and settings; creating and deleting them. {@code TieredTopic} is
- * also what {@code gofka tiered} prints.
- */
+/** Topics: their list, partitions and settings; creating and deleting them. */
 package io.gofka.dashboard.area.topic;

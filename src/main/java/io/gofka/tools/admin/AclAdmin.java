@@ -1,0 +1,137 @@
+package io.gofka.tools.admin;
+
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.Cluster;
+import io.gofka.protocol.message.CreateAclsRequest;
+import io.gofka.protocol.message.CreateAclsRequest.AclCreation;
+import io.gofka.protocol.message.DeleteAclsRequest;
+import io.gofka.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
+import io.gofka.protocol.message.DescribeAclsRequest;
+import io.gofka.protocol.message.DescribeAclsResponse;
+import io.smallrye.mutiny.Uni;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The access control lists of a cluster. Every change may be repeated. */
+public final class AclAdmin {
+  private static final byte ANY = 1;
+  private static final byte DENY = 2;
+  private static final byte ALLOW = 3;
+  private static final byte LITERAL = 3;
+  private static final byte PREFIXED = 4;
+  private static final String WHAT = "the ACLs";
+
+  private final Cluster cluster;
+
+  AclAdmin(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** All ACLs, in {@link Acl#ORDER}. */
+  public Uni<List<Acl>> list() {
+    DescribeAclsRequest all =
+        new DescribeAclsRequest()
+            .resourceTypeFilter(ANY)
+            .resourceNameFilter(null)
+            .patternTypeFilter(ANY)
+            .principalFilter(null)
+            .hostFilter(null)
+            .operation(ANY)
+            .permissionType(ANY);
+    return cluster.loop().uniWithCause(() -> cluster.ask(Call.of(all)).map(AclAdmin::acls));
+  }
+
+  private static List<Acl> acls(DescribeAclsResponse answer) {
+    AdminCalls.check(answer.errorCode(), WHAT, answer.errorMessage());
+    List<Acl> acls = new ArrayList<>();
+    for (var resource : answer.resources()) {
+      for (var acl : resource.acls()) {
+        acls.add(
+            new Acl(
+                acl.principal(),
+                acl.host(),
+                acl.permissionType() == ALLOW,
+                constant(Acl.Operation.values(), acl.operation()),
+                constant(Acl.Type.values(), resource.resourceType()),
+                resource.resourceName(),
+                resource.patternType() == PREFIXED));
+      }
+    }
+    acls.sort(Acl.ORDER);
+    return acls;
+  }
+
+  public Uni<Void> create(List<Acl> acls) {
+    var request = new CreateAclsRequest().creations(acls.stream().map(AclAdmin::creation).toList());
+    return cluster
+        .loop()
+        .uniWithCause(
+            () ->
+                cluster
+                    .ask(Call.of(request))
+                    .map(
+                        answer -> {
+                          answer
+                              .results()
+                              .forEach(
+                                  it -> AdminCalls.check(it.errorCode(), WHAT, it.errorMessage()));
+                          return null;
+                        }));
+  }
+
+  private static AclCreation creation(Acl acl) {
+    return new AclCreation()
+        .resourceType(code(acl.type()))
+        .resourceName(acl.name())
+        .resourcePatternType(acl.isPrefix() ? PREFIXED : LITERAL)
+        .principal(acl.principal())
+        .host(acl.host())
+        .operation(code(acl.operation()))
+        .permissionType(acl.allows() ? ALLOW : DENY);
+  }
+
+  /** Deletes exactly these ACLs. */
+  public Uni<Void> delete(List<Acl> acls) {
+    var request = new DeleteAclsRequest().filters(acls.stream().map(AclAdmin::filter).toList());
+    return cluster
+        .loop()
+        .uniWithCause(
+            () ->
+                cluster
+                    .ask(Call.of(request))
+                    .map(
+                        answer -> {
+                          for (var result : answer.filterResults()) {
+                            AdminCalls.check(result.errorCode(), WHAT, result.errorMessage());
+                            result
+                                .matchingAcls()
+                                .forEach(
+                                    it ->
+                                        AdminCalls.check(it.errorCode(), WHAT, it.errorMessage()));
+                          }
+                          return null;
+                        }));
+  }
+
+  private static DeleteAclsFilter filter(Acl acl) {
+    return new DeleteAclsFilter()
+        .resourceTypeFilter(code(acl.type()))
+        .resourceNameFilter(acl.name())
+        .patternTypeFilter(acl.isPrefix() ? PREFIXED : LITERAL)
+        .principalFilter(acl.principal())
+        .hostFilter(acl.host())
+        .operation(code(acl.operation()))
+        .permissionType(acl.allows() ? ALLOW : DENY);
+  }
+
+  @SuppressWarnings("EnumOrdinal") // See Acl.
+  private static byte code(Enum<?> constant) {
+    return (byte) constant.ordinal();
+  }
+
+  /** The first constant stands for the codes of later releases. */
+  private static <T> T constant(T[] constants, byte code) {
+    return constants[code >= 0 && code < constants.length ? code : 0];
+  }
+}

@@ -1,0 +1,99 @@
+package io.gofka.tools.admin;
+
+import io.gofka.client.Admin;
+import io.gofka.client.GofkaException;
+import io.gofka.client.Plan;
+import io.gofka.client.admin.AdminParts;
+import io.gofka.client.admin.GroupCalls;
+import io.gofka.client.admin.GroupWithLag;
+import io.gofka.client.admin.GroupWithOffsets;
+import io.gofka.client.admin.MeasuredLag;
+import io.gofka.client.admin.PlannedReset;
+import io.gofka.client.admin.ResetTarget;
+import io.gofka.client.connection.ClientLoop;
+import io.gofka.common.ApiException;
+import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.message.OffsetCommitRequest;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+
+/** Operations on groups that {@link Admin} lacks. */
+public final class GroupAdmin {
+  private final AdminParts parts;
+  private final ClientLoop loop;
+  private final GroupMembers members;
+
+  GroupAdmin(AdminParts parts) {
+    this.parts = parts;
+    this.loop = parts.calls().cluster().loop();
+    this.members = new GroupMembers(loop, new GroupCalls(parts.calls()), parts.groups());
+  }
+
+  /** As {@link Admin#lag}, but succeeds also if some ages can't be read. */
+  public Uni<MeasuredLag> measuredLag(String group) {
+    return loop.uni(() -> parts.lags().measured(group));
+  }
+
+  /**
+   * All groups in the order of their names, with far fewer requests than {@link Admin#lag} for
+   * each.
+   */
+  public Uni<List<GroupWithLag>> listWithLag() {
+    return loop.uni(parts.lags()::all);
+  }
+
+  /** As {@link Admin#planReset(String, String, Position)}, with the numbers of records. */
+  public Uni<PlannedReset> planReset(String group, ResetTarget target) {
+    return loop.uni(() -> parts.resets().plan(group, target));
+  }
+
+  /** Fails with {@link GofkaException.Refused} if the group exists and has members. */
+  public Uni<Void> requireNoMembers(String group) {
+    return loop.uni(() -> parts.groups().requireNoMembers(group));
+  }
+
+  /**
+   * The last rebalances of a group of any type, as {@link GofkaField} carries them. Empty if the
+   * coordinator doesn't send any: it is another product or an earlier release, or there is no such
+   * group.
+   */
+  public Uni<Optional<JsonObject>> history(String group) {
+    return loop.uni(() -> members.history(group));
+  }
+
+  /**
+   * Removes a member without waiting for the end of its session. Fails with {@link
+   * GofkaException.Refused} if there is no such member, and for share and streams groups, which
+   * have no request for this.
+   *
+   * @param member its member id or its instance id
+   */
+  public Uni<Plan> planRemoveMember(String group, String member) {
+    return loop.uni(() -> members.planRemoval(group, member));
+  }
+
+  /**
+   * Needs no permission on groups with other names. Share groups are left out.
+   *
+   * @param stable whether offsets can be {@link GroupWithOffsets#PENDING}
+   * @param onRefused gets the groups that can't be described, on the client's event loop
+   * @param skips whether to go on without the groups of a broker that has failed; on that loop
+   */
+  public Uni<List<GroupWithOffsets>> listWithOffsets(
+      Predicate<String> names,
+      boolean stable,
+      BiConsumer<String, ApiException> onRefused,
+      BiPredicate<Integer, Throwable> skips) {
+    return loop.uni(() -> parts.progress().committedBy(names, stable, onRefused, skips));
+  }
+
+  /** For a group without members. The request names its topics by name and by id. */
+  public Uni<Void> commitOffsets(OffsetCommitRequest request) {
+    return loop.uni(() -> parts.offsets().commit(request));
+  }
+}

@@ -1,0 +1,136 @@
+package io.gofka.tools.admin;
+
+import io.gofka.client.Admin;
+import io.gofka.client.ConfigResource;
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.admin.AdminParts;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.DescribedSetting;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.Cluster;
+import io.gofka.protocol.ApiMessage;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Administration beyond {@link Admin}, by subject: {@code tools.acls().create(added)}. Any thread
+ * may call it.
+ *
+ * <p>Every operation fails with a {@link GofkaException}.
+ */
+public final class Tools {
+  private final ClientAdmin admin;
+  private final AdminParts parts;
+  private final AdminCalls calls;
+  private final Cluster cluster;
+
+  private Tools(ClientAdmin admin) {
+    this.admin = admin;
+    this.parts = admin.parts();
+    this.calls = parts.calls();
+    this.cluster = calls.cluster();
+  }
+
+  /** Uses the connections of the client, and needs no closing. */
+  public static Tools of(Gofka client) {
+    return new Tools(ClientAdmin.of(client));
+  }
+
+  /** Opens connections of its own, until {@link #close}. */
+  public static Tools of(Cluster cluster) {
+    return new Tools(new ClientAdmin(cluster));
+  }
+
+  public Admin admin() {
+    return admin;
+  }
+
+  public TopicAdmin topics() {
+    return new TopicAdmin(parts);
+  }
+
+  public GroupAdmin groups() {
+    return new GroupAdmin(parts);
+  }
+
+  public ClusterReader nodes() {
+    return new ClusterReader(cluster);
+  }
+
+  public Voters voters() {
+    return new Voters(cluster, nodes());
+  }
+
+  public PartitionAdmin partitions() {
+    return new PartitionAdmin(cluster, parts.directories());
+  }
+
+  public ReplicationThrottle throttle() {
+    return new ReplicationThrottle(calls);
+  }
+
+  public UserAdmin users() {
+    return new UserAdmin(cluster);
+  }
+
+  public AclAdmin acls() {
+    return new AclAdmin(cluster);
+  }
+
+  public QuotaAdmin quotas() {
+    return new QuotaAdmin(cluster);
+  }
+
+  public MirrorAdmin mirrors() {
+    return new MirrorAdmin(calls);
+  }
+
+  /** As {@link Admin#settings}, with what can be done with each. */
+  public Uni<Map<String, DescribedSetting>> describeSettings(ConfigResource of) {
+    return cluster.loop().uni(() -> parts.settings().describeFully(of));
+  }
+
+  public Vertx vertx() {
+    return cluster.loop().vertx();
+  }
+
+  /** Connects to the first address that answers. Unlike most operations, it tries only once. */
+  public Uni<Void> connect() {
+    return cluster.loop().uniWithCause(cluster::connect);
+  }
+
+  /** Needs no permission. Empty if the broker has none. */
+  public Uni<String> clusterId() {
+    return cluster
+        .loop()
+        .uniWithCause(
+            () ->
+                calls.metadata().map(answer -> Objects.requireNonNullElse(answer.clusterId(), "")));
+  }
+
+  /**
+   * The answers of the running brokers; a broker that takes some seconds longer is missing. The
+   * caller checks the error codes.
+   */
+  public <R extends ApiMessage> Uni<List<R>> askBrokers(Call<R> call) {
+    return cluster
+        .loop()
+        .uniWithCause(() -> calls.repeat(call.key(), () -> calls.askBrokers(call)));
+  }
+
+  /** Sends a request to any broker, once. The caller checks the error code. */
+  public <R extends ApiMessage> Uni<R> askOnce(Call<R> call) {
+    return cluster.loop().uniWithCause(() -> cluster.askOnce(call));
+  }
+
+  /** Fails the requests that have no answer yet. Call it on the client's event loop. */
+  public Future<Void> close() {
+    return admin.close();
+  }
+}

@@ -1,0 +1,112 @@
+package io.gofka.tools.admin;
+
+import io.gofka.client.Admin;
+import io.gofka.client.NewTopic;
+import io.gofka.client.Plan;
+import io.gofka.client.Position;
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.admin.AdminParts;
+import io.gofka.client.admin.TopicSettings;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.fetch.OffsetLookup;
+import io.gofka.client.value.TopicToCreate;
+import io.gofka.common.TopicPartition;
+import io.gofka.protocol.message.MetadataRequest;
+import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
+import io.gofka.protocol.message.MetadataResponse;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Operations on topics and their records that {@link Admin} lacks. */
+public final class TopicAdmin {
+  private final AdminParts parts;
+  private final ClientLoop loop;
+  private final AdminCalls calls;
+
+  TopicAdmin(AdminParts parts) {
+    this.parts = parts;
+    this.loop = parts.calls().cluster().loop();
+    this.calls = parts.calls();
+  }
+
+  /**
+   * Needs no Describe on the topic, and doesn't wait for leaders. Returns false if the topic exists
+   * already.
+   */
+  public Uni<Boolean> create(NewTopic topic) {
+    return loop.uni(() -> parts.creation().create(TopicToCreate.of(topic)));
+  }
+
+  /** As {@link Admin#planDeleteRecords}, in some partitions; an empty set stands for all. */
+  public Uni<Plan> planDeleteRecords(String topic, Set<Integer> partitions, Position before) {
+    return loop.uni(() -> parts.recordDeletion().plan(topic, partitions, before));
+  }
+
+  public Uni<List<TopicSettings>> settings(List<String> names) {
+    return loop.uni(() -> parts.settings().ofTopics(names));
+  }
+
+  public Uni<Map<TopicPartition, Long>> highWatermarks(List<TopicPartition> of) {
+    return loop.uni(() -> new OffsetLookup(calls.cluster(), false).latest(of));
+  }
+
+  public Uni<Map<TopicPartition, Long>> lastStableOffsets(List<TopicPartition> of) {
+    return loop.uni(() -> new OffsetLookup(calls.cluster(), true).latest(of));
+  }
+
+  /** The offsets between the start and the end of each of these partitions, which need leaders. */
+  public Uni<Map<TopicPartition, Long>> recordCounts(List<TopicPartition> of) {
+    return loop.uni(() -> countRecords(of));
+  }
+
+  /** All topics that this user may see, as one broker knows them. */
+  public Uni<TopicListing> listing() {
+    return loop.uni(() -> calls.cluster().ask(metadata(null)).map(TopicListing::of));
+  }
+
+  /** What each running broker knows of these topics. Creates none. */
+  public Uni<List<TopicListing>> listingOfEachBroker(Collection<String> names) {
+    Call<MetadataResponse> call =
+        metadata(names.stream().map(name -> new MetadataRequestTopic().name(name)).toList());
+    return loop.uni(
+        () ->
+            calls
+                .brokers()
+                .map(
+                    all ->
+                        all.stream()
+                            .map(it -> calls.send(it.nodeId(), call).map(TopicListing::of))
+                            .toList())
+                .compose(answers -> Future.all(answers).map(all -> all.<TopicListing>list())));
+  }
+
+  /**
+   * @param topics null for all
+   */
+  private static Call<MetadataResponse> metadata(List<MetadataRequestTopic> topics) {
+    return Call.of(new MetadataRequest().allowAutoTopicCreation(false).topics(topics));
+  }
+
+  /** The starts are asked for first: in the other order, one could be behind its end. */
+  private Future<Map<TopicPartition, Long>> countRecords(List<TopicPartition> partitions) {
+    OffsetLookup lookup = new OffsetLookup(calls.cluster(), true);
+    return lookup
+        .earliest(partitions)
+        .compose(
+            starts ->
+                lookup
+                    .latest(partitions)
+                    .map(
+                        ends -> {
+                          Map<TopicPartition, Long> counts = new HashMap<>(ends);
+                          counts.replaceAll((each, end) -> Math.max(0, end - starts.get(each)));
+                          return counts;
+                        }));
+  }
+}

@@ -1,0 +1,128 @@
+package io.gofka.tools.admin;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.Cluster;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Scram;
+import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
+import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
+import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import io.gofka.protocol.message.DescribeUserScramCredentialsRequest;
+import io.gofka.protocol.message.DescribeUserScramCredentialsResponse;
+import io.netty.buffer.Unpooled;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import java.security.SecureRandom;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The users that have SCRAM passwords (KIP-554). Kafka takes one mechanism of a user in a request,
+ * so a change is a request for each mechanism.
+ */
+public final class UserAdmin {
+  private final Cluster cluster;
+
+  UserAdmin(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Each user with its SCRAM mechanisms and their iterations. */
+  public Uni<SortedMap<String, Map<Scram, Integer>>> list() {
+    return cluster.loop().uniWithCause(this::describe);
+  }
+
+  /** Adds a user or changes its password, for all mechanisms. Only salted passwords are sent. */
+  public Uni<Void> setPassword(String user, String password, int iterations) {
+    return cluster.loop().uniWithCause(() -> upsert(user, password, iterations));
+  }
+
+  /** Removes all passwords of a user. Fails with RESOURCE_NOT_FOUND when it has none. */
+  public Uni<Void> remove(String user) {
+    return cluster.loop().uniWithCause(() -> delete(user));
+  }
+
+  private Future<SortedMap<String, Map<Scram, Integer>>> describe() {
+    return cluster
+        .ask(Call.of(new DescribeUserScramCredentialsRequest().users(null)))
+        .map(UserAdmin::users);
+  }
+
+  private static SortedMap<String, Map<Scram, Integer>> users(
+      DescribeUserScramCredentialsResponse answer) {
+    AdminCalls.check(answer.errorCode(), "the users", answer.errorMessage());
+    SortedMap<String, Map<Scram, Integer>> users = new TreeMap<>();
+    for (var user : answer.results()) {
+      AdminCalls.check(user.errorCode(), "user " + user.user(), user.errorMessage());
+      Map<Scram, Integer> mechanisms = new EnumMap<>(Scram.class);
+      for (var credential : user.credentialInfos()) {
+        Scram.of(credential.mechanism())
+            .ifPresent(scram -> mechanisms.put(scram, credential.iterations()));
+      }
+      users.put(user.user(), mechanisms);
+    }
+    return users;
+  }
+
+  private Future<Void> upsert(String user, String password, int iterations) {
+    Future<Void> done = Future.succeededFuture();
+    for (Scram scram : Scram.values()) {
+      done =
+          done.compose(
+                  before ->
+                      cluster.loop().offload(() -> upsertion(user, password, scram, iterations)))
+              .compose(request -> alter(user, request));
+    }
+    return done;
+  }
+
+  private static AlterUserScramCredentialsRequest upsertion(
+      String user, String password, Scram scram, int iterations) {
+    byte[] salt = Scram.randomText(new SecureRandom()).getBytes(US_ASCII);
+    return new AlterUserScramCredentialsRequest()
+        .upsertions(
+            List.of(
+                new ScramCredentialUpsertion()
+                    .name(user)
+                    .mechanism(scram.code())
+                    .iterations(iterations)
+                    .salt(Unpooled.wrappedBuffer(salt))
+                    .saltedPassword(
+                        Unpooled.wrappedBuffer(scram.saltedPassword(password, salt, iterations)))));
+  }
+
+  private Future<Void> delete(String user) {
+    return describe()
+        .compose(
+            users -> {
+              if (!users.containsKey(user)) {
+                throw new ApiException(ErrorCode.RESOURCE_NOT_FOUND, "there is no user " + user);
+              }
+              Future<Void> done = Future.succeededFuture();
+              for (Scram scram : users.get(user).keySet()) {
+                var deletion = new ScramCredentialDeletion().name(user).mechanism(scram.code());
+                var request = new AlterUserScramCredentialsRequest().deletions(List.of(deletion));
+                done = done.compose(before -> alter(user, request));
+              }
+              return done;
+            });
+  }
+
+  private Future<Void> alter(String user, AlterUserScramCredentialsRequest request) {
+    return cluster
+        .askController(Call.of(request))
+        .map(
+            answer -> {
+              var result = AdminCalls.single(answer.results());
+              AdminCalls.check(result.errorCode(), "user " + user, result.errorMessage());
+              return null;
+            });
+  }
+}

@@ -1,28 +1,26 @@
 package io.gofka.simulation;
 
 import io.gofka.metadata.raft.LogEntry;
-import io.gofka.metadata.raft.Snapshot;
+import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.core.RaftEffect.LeadershipChanged;
 import io.gofka.metadata.raft.core.RaftEffect.ReadReady;
 import java.util.List;
 
-/** What stands on a replica of the log, in one life of its node. */
+/**
+ * The state machine on a replica, in one life of its node. Besides the calls of the log's listener,
+ * it is told of the core's effects, before the shell carries them out.
+ */
 interface Application {
-  /** The replica is about to start. */
-  void start();
+  /** Has to open the log. */
+  void start(ReplicatedLog log);
 
-  /** It has started, and everything that its disk says is committed was delivered. */
-  void onStarted();
-
-  void onCommitted(List<LogEntry> entries);
-
-  void onSnapshot(Snapshot snapshot);
+  default void onCommitted(List<LogEntry> entries) {}
 
   void onLeadershipChanged(LeadershipChanged changed);
 
-  void onReadReady(ReadReady ready);
+  default void onReadReady(ReadReady ready) {}
 
-  void onReadFailed(long id);
+  default void onReadFailed(long id) {}
 
   /** Whether proposals are taken here. */
   boolean isInOffice();

@@ -65,6 +65,10 @@ final class Cluster {
     return "n" + (index + 1);
   }
 
+  static HostPort address(String name) {
+    return new HostPort(name, 42069);
+  }
+
   private static int index(String name) {
     return Integer.parseInt(name.substring(1)) - 1;
   }
@@ -72,7 +76,7 @@ final class Cluster {
   private static VoterSet firstVoters(int count) {
     TreeMap<String, Voter> voters = new TreeMap<>();
     for (int i = 0; i < count; i++) {
-      Voter voter = new Voter(name(i), Optional.empty(), new HostPort(name(i), 42069));
+      Voter voter = new Voter(name(i), Optional.empty(), address(name(i)));
       voters.put(voter.nodeId(), voter);
     }
     return new VoterSet(voters);

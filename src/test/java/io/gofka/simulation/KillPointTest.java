@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A crash before and after every effect of twelve scenarios: see {@link KillPoints}. */
 @InCi
+@ExtendWith(QuietLogs.class)
 class KillPointTest {
   @Test
   void quorumSurvivesACrashAtEveryEffectOfEveryScenario() {

@@ -11,7 +11,6 @@ final class NumberedCommands implements Workload {
   private final World world;
   private final FaultMix mix;
   private final ClientHistory clients = new ClientHistory();
-  private long nextRead;
 
   NumberedCommands(Cluster cluster) {
     this.cluster = cluster;
@@ -75,9 +74,8 @@ final class NumberedCommands implements Workload {
       return;
     }
     try {
-      node.propose(
-          Commands.encode(command, padding),
-          proposal -> ((Office) node.application()).onProposed(command, proposal));
+      long index = node.propose(Commands.encode(command, padding));
+      ((Office) node.application()).onProposed(command, index);
     } catch (ApiException refused) {
       clients.refused(command);
     }
@@ -86,9 +84,7 @@ final class NumberedCommands implements Workload {
   @Override
   public void read(SimulatedNode node) {
     if (node.isUp() && !node.isPaused()) {
-      long id = nextRead++;
-      ((Office) node.application()).onRead(id);
-      node.read(id);
+      var unused = node.read(((Office) node.application())::onRead);
     }
   }
 

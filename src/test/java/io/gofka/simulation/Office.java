@@ -1,10 +1,12 @@
 package io.gofka.simulation;
 
 import io.gofka.metadata.raft.LogEntry;
-import io.gofka.metadata.raft.Snapshot;
-import io.gofka.metadata.raft.core.Proposal;
+import io.gofka.metadata.raft.ReplicatedLog;
+import io.gofka.metadata.raft.SnapshotMeta;
 import io.gofka.metadata.raft.core.RaftEffect.LeadershipChanged;
 import io.gofka.metadata.raft.core.RaftEffect.ReadReady;
+import io.netty.buffer.ByteBuf;
+import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +37,37 @@ final class Office implements Application {
   }
 
   @Override
-  public void start() {}
+  public void start(ReplicatedLog log) {
+    Future.fromCompletionStage(log.open(new DeliveryOrder()))
+        .onFailure(
+            cause -> {
+              if (!RaftDisk.FAILURE.equals(cause.getMessage())) {
+                throw new Violation("core doesn't throw", node.name() + ": " + cause, cause);
+              }
+            });
+  }
 
-  @Override
-  public void onStarted() {}
+  /** The shell has to pass on the core's deliveries whole and in order. */
+  private final class DeliveryOrder implements ReplicatedLog.Listener {
+    private long nextIndex;
+
+    @Override
+    public void onCommitted(List<LogEntry> entries) {
+      for (LogEntry entry : entries) {
+        if (entry.index() != nextIndex++) {
+          throw new Violation("deliveries in order", node.name() + " is given " + entry);
+        }
+      }
+    }
+
+    @Override
+    public void onSnapshot(SnapshotMeta meta, ByteBuf content) {
+      nextIndex = meta.index() + 1;
+    }
+
+    @Override
+    public void onLeadershipChanged(ReplicatedLog.Leadership leadership) {}
+  }
 
   @Override
   public void onLeadershipChanged(LeadershipChanged changed) {
@@ -52,11 +81,11 @@ final class Office implements Application {
     held = changed.self();
   }
 
-  void onProposed(int command, Proposal proposal) {
-    if (proposal.term() != term || !held) {
-      throw new Violation("proposals in office only", node.name() + " proposes " + proposal);
+  void onProposed(int command, long index) {
+    if (node.term() != term || !held) {
+      throw new Violation("proposals in office only", node.name() + " proposes at " + index);
     }
-    proposed.put(proposal.index(), command);
+    proposed.put(index, command);
   }
 
   @Override
@@ -96,9 +125,6 @@ final class Office implements Application {
             padding);
     node.afterwards(world.about(5 * World.MILLIS), () -> node.takeSnapshot(upTo, content));
   }
-
-  @Override
-  public void onSnapshot(Snapshot snapshot) {}
 
   void onRead(long id) {
     reading.put(id, clients.beginRead());

@@ -54,6 +54,11 @@ final class SimulatedLoop {
     this.leastPeriodMs = leastPeriodMs;
   }
 
+  /** For shells that aren't verticles. */
+  Vertx vertx() {
+    return vertx;
+  }
+
   /** Who runs the work that verticles give to pools of their own. */
   void runPoolsBy(Workers workers) {
     pools = workers;
@@ -99,6 +104,7 @@ final class SimulatedLoop {
     return switch (method) {
       case "setTimer" -> setTimer((long) arguments[0], (Handler<Long>) arguments[1]);
       case "setPeriodic" -> setPeriodic((long) arguments[0], (Handler<Long>) arguments[1]);
+      case "getOrCreateContext" -> context;
       case "cancelTimer" -> timers.remove((long) arguments[0]);
       case "runOnContext" -> runOnContext((Handler<Void>) arguments[0]);
       case "executeBlocking" -> executeBlocking((Callable<Object>) arguments[0]);

@@ -2,30 +2,38 @@ package io.gofka.simulation;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.HostPort;
 import io.gofka.metadata.raft.LogEntry;
-import io.gofka.metadata.raft.QuorumState;
 import io.gofka.metadata.raft.ReplicaKey;
+import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.SnapshotMeta;
 import io.gofka.metadata.raft.Voter;
 import io.gofka.metadata.raft.VoterSet;
-import io.gofka.metadata.raft.core.Proposal;
 import io.gofka.metadata.raft.core.RaftCore;
 import io.gofka.metadata.raft.core.RaftEffect;
+import io.gofka.metadata.raft.core.RaftEnvelope;
 import io.gofka.metadata.raft.core.RaftMessage;
-import io.gofka.metadata.raft.core.RaftSettings;
+import io.gofka.metadata.raft.shell.PeerUnreachable;
+import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.metadata.raft.shell.RaftShell;
+import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import io.netty.buffer.ByteBuf;
+import io.vertx.core.Future;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 
 /**
- * A node: a core, the disk, clock and network under it, and a state machine on top. Carries out
- * what the core wants, as the shell in production does; it can be killed between any two effects.
+ * A node: the real {@link RaftShell} with a disk, a clock and a network under it, and a state
+ * machine on top. It checks each effect of the core, and can be killed between any two.
  */
 final class SimulatedNode extends SimulatedProcess {
   /** A core that is due again and again without time going by would spin in production. */
@@ -37,9 +45,18 @@ final class SimulatedNode extends SimulatedProcess {
   private final String name;
   private SimulatedStorage disk;
   private RaftCore core;
-  private long timerAt;
+  private RaftShell shell;
+  private SimulatedBus bus;
+  private RaftDisk worker;
+
+  /** The shell numbers reads and voter changes in the same way. */
+  private long nextRequestId;
+
+  /** Runs when the core has taken the current event, before the effects are checked. */
+  private Runnable onTaken = () -> {};
+
   private int ticksAtOnce;
-  private boolean syncing;
+  private boolean isUp;
   private boolean failed;
   private long applied;
   private long ledTerm;
@@ -65,7 +82,7 @@ final class SimulatedNode extends SimulatedProcess {
 
   @Override
   boolean isUp() {
-    return core != null;
+    return isUp;
   }
 
   /** What stands on its replica in this life. */
@@ -85,7 +102,7 @@ final class SimulatedNode extends SimulatedProcess {
 
   /** Whether proposals are taken here. */
   boolean inOffice() {
-    return core != null && application.isInOffice();
+    return isUp && application.isInOffice();
   }
 
   /** Latest term in which it took itself for the leader since it was started, -1 for none. */
@@ -141,34 +158,81 @@ final class SimulatedNode extends SimulatedProcess {
     configurationInQuestion = false;
     reading.clear();
     failed = false;
-    syncing = false;
-    timerAt = Long.MAX_VALUE;
+    isUp = true;
+    nextRequestId = 0;
     applied = -1;
     ledTerm = -1;
     application = cluster.workload().begin(this);
     receiving = Optional.empty();
     trace("starts with %s", disk.key());
-    RaftSettings settings = cluster.mix().settings(disk.key());
-    core = guard(c -> new RaftCore(settings, disk.recovered(), world.random().split(), nowMs()));
-    application.start();
-    run(c -> c.start(nowMs()));
-    if (core != null && disk.formedWith().isEmpty()) {
-      Set<String> contacts = cluster.names();
-      run(c -> c.onContacts(contacts, nowMs()));
-    }
-    if (core != null) {
-      application.onStarted();
-    }
+    shell = newShell();
+    application.start(log());
+  }
+
+  private RaftShell newShell() {
+    bus = new SimulatedBus(this);
+    bus.serve(
+        RaftAddresses.RAFT_SEND,
+        send -> {
+          cluster.send(this, send.toNodeId(), send.envelope().message());
+          return Future.succeededFuture();
+        });
+    bus.listen(
+        RaftAddresses.METADATA_LOG_BROKEN,
+        broken -> {
+          if (!broken.toString().contains(RaftDisk.FAILURE)) {
+            throw new Violation("core doesn't throw", broken.toString());
+          }
+          failed = true;
+        });
+    worker = new RaftDisk(cluster, this);
+    var loop = new SimulatedLoop(this, 0);
+    loop.runPoolsBy(worker);
+    loop.runTurnsBy(this::turn);
+    var empty = ReplicaIdentity.of(disk.key().directoryId());
+    var identity =
+        disk.formedWith()
+            .map(voters -> empty.formed(voters, new TreeMap<>()))
+            .orElse(empty.joined());
+    var contacts = new TreeMap<String, HostPort>();
+    cluster.names().forEach(other -> contacts.put(other, Cluster.address(other)));
+    return new RaftShell(
+        loop.vertx(),
+        bus,
+        cluster.mix().settings(disk.key()),
+        identity,
+        contacts,
+        () -> worker,
+        this,
+        world.random().split(),
+        this::inspect);
+  }
+
+  /** The shell, except that reads are noted for the invariants. */
+  private ReplicatedLog log() {
+    InvocationHandler calls =
+        (self, method, arguments) -> {
+          try {
+            return method.getName().equals("readIndex")
+                ? read(id -> {})
+                : method.invoke(shell, arguments);
+          } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+          }
+        };
+    return (ReplicatedLog)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {ReplicatedLog.class}, calls);
   }
 
   /** The process is gone, and with it a part of what was not synced. */
   void crash(SimulatedStorage.Kept kept) {
-    if (core == null) {
+    if (!isUp) {
       return;
     }
     trace("crashes, keeps %s", kept);
     world.note(index * 31L + 1);
-    core = null;
+    isUp = false;
     endPause();
     disk.crash(kept, world);
     cluster.onCrash(this);
@@ -176,59 +240,16 @@ final class SimulatedNode extends SimulatedProcess {
 
   /** The directory is gone, and an empty one in its place. */
   void replaceDisk(SimulatedStorage empty) {
-    if (core != null) {
+    if (isUp) {
       throw new IllegalStateException(name + " runs");
     }
     disk = empty;
   }
 
-  private void run(Function<RaftCore, List<RaftEffect>> event) {
-    List<RaftEffect> effects = guard(event);
-    perform(effects);
-    armTimer();
-  }
-
-  /** A core that throws has found a broken invariant of its own, or is broken itself. */
-  private <T> T guard(Function<RaftCore, T> event) {
-    try {
-      return event.apply(core);
-    } catch (ApiException refused) {
-      throw refused;
-    } catch (Violation found) {
-      throw found;
-    } catch (RuntimeException thrown) {
-      throw new Violation("core doesn't throw", name + ": " + thrown, thrown);
-    }
-  }
-
-  private void armTimer() {
-    if (core == null) {
-      return;
-    }
-    long deadlineMs = core.nextDeadlineMs();
-    if (deadlineMs == Long.MAX_VALUE) {
-      return;
-    }
-    long at = Math.max(world.nowMicros(), clock().worldMicrosAt(deadlineMs));
-    if (at < timerAt) {
-      timerAt = at;
-      int current = incarnation();
-      world.at(at, () -> later(current, () -> onTimer(at)));
-    }
-  }
-
-  private void onTimer(long at) {
-    if (at != timerAt) {
-      return; // An earlier one came in between and has armed the next.
-    }
-    timerAt = Long.MAX_VALUE;
+  private void turn(Runnable action) {
+    action.run();
     long nowMs = nowMs();
-    if (core.nextDeadlineMs() > nowMs) {
-      armTimer();
-      return;
-    }
-    run(c -> c.onTick(nowMs));
-    ticksAtOnce = core != null && core.nextDeadlineMs() <= nowMs ? ticksAtOnce + 1 : 0;
+    ticksAtOnce = isUp && core.nextDeadlineMs() <= nowMs ? ticksAtOnce + 1 : 0;
     if (ticksAtOnce > MAX_TICKS_AT_ONCE) {
       throw new Violation("no spinning", name + " is due again and again at " + nowMs);
     }
@@ -249,90 +270,107 @@ final class SimulatedNode extends SimulatedProcess {
     if (message instanceof RaftMessage.SnapshotChunk chunk) {
       receiving = Optional.of(chunk.meta());
     }
-    List<RaftEffect> effects = guard(c -> c.onMessage(from, message, nowMs()));
     boolean leaders =
         message instanceof RaftMessage.AppendRequest
             || message instanceof RaftMessage.SnapshotChunk;
-    if (leaders && core.term() == message.term()) {
-      cluster.invariants().onFollowed(this, message.term(), sequence);
-    }
-    perform(effects);
-    armTimer();
+    onTaken =
+        () -> {
+          if (leaders && core.term() == message.term()) {
+            cluster.invariants().onFollowed(this, message.term(), sequence);
+          }
+        };
+    bus.request(RaftAddresses.RAFT_RECEIVED, new RaftEnvelope(from, message));
   }
 
   void peerUnreachable(String nodeId) {
-    later(incarnation(), () -> run(c -> c.onPeerUnreachable(nodeId, nowMs())));
+    later(
+        incarnation(),
+        () -> bus.announce(RaftAddresses.PEER_UNREACHABLE, new PeerUnreachable(nodeId)));
   }
 
   /**
-   * Somebody who stands on this replica proposes an entry.
+   * Returns the index of the entry.
    *
-   * @param accepted is told its place before anything is done about it
    * @throws ApiException when it is refused
    */
-  Proposal propose(ByteBuf payload, Consumer<Proposal> accepted) {
-    Proposal proposal = guard(c -> c.propose(payload, nowMs()));
-    if (world.tracing()) {
-      trace("proposes at %d, term %d", proposal.index(), proposal.term());
-    }
-    accepted.accept(proposal);
-    perform(proposal.effects());
-    armTimer();
-    return proposal;
-  }
-
-  /** The index that the next proposal gets. */
-  long nextIndex() {
-    return core.nextIndex();
+  long propose(ByteBuf payload) {
+    return shell.propose(payload);
   }
 
   long term() {
     return core.term();
   }
 
-  QuorumState quorumState() {
-    return core.state(nowMs());
-  }
-
-  /** It is asked for a moment at which its state is not older than the question. */
-  void read(long id) {
+  /**
+   * Asks for a moment at which the node's state is not older than the question.
+   *
+   * @param numbered gets the id that the effects will name
+   */
+  CompletionStage<Long> read(LongConsumer numbered) {
+    long id = nextRequestId++;
     trace("is asked to read, %d", id);
     reading.put(id, cluster.lastSent());
-    run(c -> c.requestRead(id, nowMs()));
+    numbered.accept(id);
+    return shell.readIndex();
   }
 
   void takeSnapshot(long upTo, ByteBuf content) {
     trace("takes a snapshot up to %d", upTo);
-    run(c -> c.snapshotTaken(upTo, content, nowMs()));
+    shell.takeSnapshot(upTo, content);
   }
 
   void addVoter(long id, ReplicaKey replica) {
     trace("is asked to add %s", replica);
-    run(c -> c.addVoter(id, replica, nowMs()));
+    nextRequestId++;
+    tellOperator(id, shell.addVoter(replica));
   }
 
   void removeVoter(long id, Voter voter) {
     trace("is asked to remove %s", voter);
-    run(c -> c.removeVoter(id, voter.nodeId(), voter.directoryId(), nowMs()));
+    nextRequestId++;
+    tellOperator(id, shell.removeVoter(voter.nodeId(), voter.directoryId()));
+  }
+
+  private void tellOperator(long id, CompletionStage<Void> change) {
+    Future.fromCompletionStage(change)
+        .onComplete(outcome -> trace("ends the change of voters: %s", outcome))
+        .onSuccess(done -> cluster.operator().onDone(id))
+        .onFailure(
+            cause ->
+                cluster
+                    .operator()
+                    .onFailed(
+                        id, ((ApiException) cause).errorCode() == ErrorCode.REQUEST_TIMED_OUT));
   }
 
   void transferLeadership(Optional<String> to) {
-    if (core != null && !isPaused()) {
+    if (isUp && !isPaused()) {
       trace("is asked to hand over to %s", to);
-      run(c -> c.transferLeadership(to, nowMs()));
+      shell.transferLeadership(to);
     }
   }
 
-  private void perform(List<RaftEffect> effects) {
-    for (RaftEffect effect : effects) {
-      if (cluster.killsBefore(this, effect)) {
-        return;
-      }
-      perform(effect);
-      if (core == null || cluster.killsAfter(this, effect)) {
-        return;
+  /** A node that dies in an event only sends the messages from before its death. */
+  private List<RaftEffect> inspect(RaftCore current, List<RaftEffect> effects) {
+    core = current;
+    onTaken.run();
+    onTaken = () -> {};
+    int done = 0;
+    while (isUp && done < effects.size() && !cluster.killsBefore(this, effects.get(done))) {
+      RaftEffect effect = effects.get(done++);
+      check(effect);
+      if (isUp && cluster.killsAfter(this, effect)) {
+        break;
       }
     }
+    if (!isUp) {
+      return effects.stream().limit(done).filter(RaftEffect.Send.class::isInstance).toList();
+    }
+    checkConfiguration();
+    return effects;
+  }
+
+  private void checkConfiguration() {
     configurationBefore = Optional.empty();
     if (configurationInQuestion) {
       configurationInQuestion = false;
@@ -345,9 +383,9 @@ final class SimulatedNode extends SimulatedProcess {
     }
   }
 
-  private void perform(RaftEffect effect) {
+  private void check(RaftEffect effect) {
     if (effect instanceof RaftEffect.Send send) {
-      send(send);
+      checkSend(send);
     } else if (effect instanceof RaftEffect.Persist persist) {
       persist(persist);
     } else if (effect instanceof RaftEffect.Deliver deliver) {
@@ -359,7 +397,7 @@ final class SimulatedNode extends SimulatedProcess {
       trace("is given the snapshot %s", delivered.snapshot().meta());
       cluster.invariants().onSnapshotDelivered(this, delivered.snapshot());
       applied = delivered.snapshot().meta().index();
-      application.onSnapshot(delivered.snapshot());
+
     } else if (effect instanceof RaftEffect.LeadershipChanged changed) {
       onLeadershipChanged(changed);
     } else if (effect instanceof RaftEffect.ReadReady ready) {
@@ -369,24 +407,15 @@ final class SimulatedNode extends SimulatedProcess {
     } else if (effect instanceof RaftEffect.ReadFailed readFailed) {
       reading.remove(readFailed.id());
       application.onReadFailed(readFailed.id());
-    } else if (effect instanceof RaftEffect.VoterChangeDone done) {
-      trace("has changed the voters: %s", done);
-      cluster.operator().onDone(done.id());
-    } else if (effect instanceof RaftEffect.VoterChangeFailed refused) {
-      trace("has not changed the voters: %s", refused);
-      boolean unknown = refused.errorCode() == ErrorCode.REQUEST_TIMED_OUT;
-      cluster.operator().onFailed(refused.id(), unknown);
     } else if (effect instanceof RaftEffect.DropPrefix drop) {
       dropPrefix(drop.beforeIndex());
     } else if (effect instanceof RaftEffect.VotersChanged changed) {
       trace("sees voters %s", changed.voters());
       configurationInQuestion = true;
-    } else if (!(effect instanceof RaftEffect.AddressLearnt)) {
-      throw new IllegalStateException("nobody carries out " + effect);
     }
   }
 
-  private void send(RaftEffect.Send send) {
+  private void checkSend(RaftEffect.Send send) {
     RaftMessage message = send.message();
     if (failed) {
       throw new Violation("silent after its disk failed", name + " sends " + message);
@@ -411,7 +440,6 @@ final class SimulatedNode extends SimulatedProcess {
               .orElse(-1L);
       invariants.onSnapshotReply(this, reply, size);
     }
-    cluster.send(this, send.toNodeId(), message);
   }
 
   private void persist(RaftEffect.Persist persist) {
@@ -423,43 +451,7 @@ final class SimulatedNode extends SimulatedProcess {
     disk.write(persist);
     cluster.invariants().onPersisting(this, persist);
     configurationInQuestion |= persist.truncateFrom().isPresent() || persist.snapshot().isPresent();
-    if (!syncing) {
-      beginSync();
-    }
-  }
-
-  /** One sync at a time; what is written meanwhile shares the next one. */
-  private void beginSync() {
-    syncing = true;
-    long upTo = disk.lastSequence();
-    int current = incarnation();
-    long delay = cluster.syncMicros(this);
-    world.after(
-        delay,
-        () -> {
-          if (core == null || incarnation() != current) {
-            return;
-          }
-          boolean fails = cluster.syncFails(this);
-          if (!fails) {
-            disk.sync(upTo); // Also while the process is paused: the disk isn't.
-          }
-          later(current, () -> onSynced(upTo, fails));
-        });
-  }
-
-  private void onSynced(long upTo, boolean fails) {
-    syncing = false;
-    if (fails) {
-      trace("can't write to its disk");
-      failed = true;
-      run(c -> c.onStorageFailed(nowMs()));
-      return;
-    }
-    run(c -> c.onPersisted(upTo, nowMs()));
-    if (core != null && !syncing && disk.hasUnsynced()) {
-      beginSync();
-    }
+    worker.expect(persist);
   }
 
   private void apply(LogEntry entry) {
@@ -492,6 +484,6 @@ final class SimulatedNode extends SimulatedProcess {
           "%s drops up to %d, the snapshot ends with %d"
               .formatted(name, beforeIndex, disk.durable().snapshotIndex()));
     }
-    disk.dropPrefix(beforeIndex, world);
+    worker.expectDrop();
   }
 }

@@ -6,12 +6,10 @@ import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.Snapshot;
 import io.gofka.metadata.raft.VoterSet;
 import io.gofka.metadata.raft.core.RaftEffect.Persist;
-import io.gofka.metadata.raft.core.RecoveredState;
+import io.gofka.metadata.raft.storage.RaftStorage;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
@@ -122,11 +120,6 @@ final class SimulatedStorage {
     return !unsynced.isEmpty();
   }
 
-  /** Sequence of the last write; a sync that begins now makes everything up to it durable. */
-  long lastSequence() {
-    return lastSequence;
-  }
-
   void sync(long upToSequence) {
     while (!unsynced.isEmpty() && unsynced.peekFirst().sequence() <= upToSequence) {
       apply(durable, unsynced.removeFirst(), Integer.MAX_VALUE);
@@ -162,9 +155,9 @@ final class SimulatedStorage {
     }
   }
 
-  RecoveredState recovered() {
-    List<LogEntry> entries = new ArrayList<>(durable.log.entries());
-    return new RecoveredState(durable.hard, durable.snapshot, entries, formedWith);
+  RaftStorage.Recovered recovered() {
+    return new RaftStorage.Recovered(
+        Optional.of(durable.hard), durable.snapshot, durable.log.entries());
   }
 
   /** Carries out the first so many steps of a write, in the order that Persist promises. */

@@ -7,9 +7,9 @@
  * io.gofka.simulation.ReplicationSimulation} one of a whole cluster with records ({@link
  * io.gofka.simulation.ReplicationWorkload}), and {@link io.gofka.simulation.TransactionSimulation}
  * the same with transactional clients. A seed decides everything, so a failing run is repeated by
- * its seed. What runs is the cores, the shards of logs, and the verticles of metadata, as they are:
- * {@link io.gofka.simulation.SimulatedLoop} and {@link io.gofka.simulation.SimulatedBus} stand in
- * for Vert.x.
+ * its seed. What runs is the cores, the shards of logs, the shell of Raft, and the verticles of
+ * metadata and mirrors, as they are: {@link io.gofka.simulation.SimulatedLoop} and {@link
+ * io.gofka.simulation.SimulatedBus} stand in for Vert.x.
  *
  * <p>{@link io.gofka.simulation.AllGroupsSimulation} is such a cluster with a consumer, a streams
  * and a share group, whose clients and invariants are in {@link io.gofka.simulation.group}. {@link

@@ -1,6 +1,7 @@
 package io.gofka.metadata.raft.shell;
 
 import io.gofka.metadata.raft.core.RaftEffect.Persist;
+import io.gofka.metadata.raft.storage.DurableState;
 import io.gofka.metadata.raft.storage.RaftStorage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -25,7 +26,7 @@ final class GroupCommitShell {
   private final WorkerExecutor worker;
   private List<Persist> gathering = new ArrayList<>();
   private boolean flushing;
-  private RaftStorage storage;
+  private DurableState storage;
 
   /**
    * @param loop the owner's event loop, on which all callbacks run, never from within a call to

@@ -21,14 +21,16 @@ import java.util.function.Consumer;
 final class PeerSearchShell {
   private final Vertx vertx;
   private final Bus bus;
+  private final Clock clock;
   private final Consumer<Moved> onMoved;
   private final PeerSearch search = new PeerSearch();
   private boolean stopped;
   private long timerId = -1;
 
-  PeerSearchShell(Vertx vertx, Bus bus, Consumer<Moved> onMoved) {
+  PeerSearchShell(Vertx vertx, Bus bus, Clock clock, Consumer<Moved> onMoved) {
     this.vertx = vertx;
     this.bus = bus;
+    this.clock = clock;
     this.onMoved = onMoved;
   }
 
@@ -70,7 +72,7 @@ final class PeerSearchShell {
   }
 
   private void look() {
-    perform(search.onTick(nowMs()));
+    perform(search.onTick(clock.nowMs()));
   }
 
   private void perform(List<Effect> effects) {
@@ -82,7 +84,7 @@ final class PeerSearchShell {
         bus.request(RaftAddresses.HELLO, new Hello(ask.address()))
             .map(Optional::of)
             .otherwise(Optional.empty())
-            .onSuccess(status -> perform(search.onResult(ask, status, nowMs())));
+            .onSuccess(status -> perform(search.onResult(ask, status, clock.nowMs())));
       } else if (effect instanceof Moved moved) {
         onMoved.accept(moved);
       }
@@ -94,11 +96,7 @@ final class PeerSearchShell {
     vertx.cancelTimer(timerId);
     long dueMs = search.nextDeadlineMs();
     if (dueMs != Long.MAX_VALUE && !stopped) {
-      timerId = vertx.setTimer(Math.max(1, dueMs - nowMs()), due -> look());
+      timerId = vertx.setTimer(Math.max(1, dueMs - clock.nowMs()), due -> look());
     }
-  }
-
-  private static long nowMs() {
-    return Clock.SYSTEM.nowMs();
   }
 }

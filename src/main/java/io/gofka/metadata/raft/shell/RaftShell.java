@@ -36,6 +36,7 @@ import io.gofka.metadata.raft.core.RaftEnvelope;
 import io.gofka.metadata.raft.core.RaftSend;
 import io.gofka.metadata.raft.core.RaftSettings;
 import io.gofka.metadata.raft.core.RecoveredState;
+import io.gofka.metadata.raft.storage.DurableState;
 import io.gofka.metadata.raft.storage.RaftStorage;
 import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import io.gofka.platform.PlatformAddresses;
@@ -78,7 +79,13 @@ public final class RaftShell implements ReplicatedLog {
 
   /** Opens the storage; blocks. */
   public interface Opener {
-    RaftStorage open() throws IOException;
+    DurableState open() throws IOException;
+  }
+
+  /** Lets a simulation check the effects of each event, and crash the node between any two. */
+  public interface Inspector {
+    /** Returns the effects to carry out. */
+    List<RaftEffect> inspect(RaftCore core, List<RaftEffect> effects);
   }
 
   private final Vertx vertx;
@@ -89,6 +96,9 @@ public final class RaftShell implements ReplicatedLog {
   private final KnownPeers peers;
   private final PeerSearchShell search;
   private final Opener opener;
+  private final Clock clock;
+  private final SplittableRandom random;
+  private final Inspector inspector;
   private final Deque<RaftEffect> effects = new ArrayDeque<>();
   private final Deliveries deliveries = new Deliveries(this::inNextTurn, this::fail);
   private final WaitingRequests<Promise<Long>> waiting = new WaitingRequests<>();
@@ -123,13 +133,41 @@ public final class RaftShell implements ReplicatedLog {
       ReplicaIdentity identity,
       SortedMap<String, HostPort> contacts,
       Opener opener) {
+    this(
+        vertx,
+        bus,
+        settings,
+        identity,
+        contacts,
+        opener,
+        Clock.SYSTEM,
+        new SplittableRandom(),
+        (core, all) -> all);
+  }
+
+  /**
+   * @param random for election timeouts
+   */
+  public RaftShell(
+      Vertx vertx,
+      Bus bus,
+      RaftSettings settings,
+      ReplicaIdentity identity,
+      SortedMap<String, HostPort> contacts,
+      Opener opener,
+      Clock clock,
+      SplittableRandom random,
+      Inspector inspector) {
+    this.clock = clock;
+    this.random = random;
+    this.inspector = inspector;
     this.vertx = vertx;
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
     this.settings = settings;
     this.identity = identity;
     this.peers = new KnownPeers(settings.self().nodeId(), contacts);
-    this.search = new PeerSearchShell(vertx, bus, this::onMoved);
+    this.search = new PeerSearchShell(vertx, bus, clock, this::onMoved);
     this.opener = opener;
   }
 
@@ -172,7 +210,7 @@ public final class RaftShell implements ReplicatedLog {
             found.snapshot(),
             found.entries(),
             identity.firstVoters());
-    core = new RaftCore(settings, recovered, new SplittableRandom(), nowMs());
+    core = new RaftCore(settings, recovered, random, nowMs());
     perform(core.start(nowMs()));
     if (voters.voters().isEmpty()) {
       perform(core.onContacts(peers.contacts(), nowMs()));
@@ -280,7 +318,7 @@ public final class RaftShell implements ReplicatedLog {
 
   @Override
   public long nowMs() {
-    return Clock.SYSTEM.nowMs();
+    return clock.nowMs();
   }
 
   @Override
@@ -400,7 +438,7 @@ public final class RaftShell implements ReplicatedLog {
   // ---- Effects.
 
   private void perform(List<RaftEffect> wanted) {
-    effects.addAll(wanted);
+    effects.addAll(inspector.inspect(core, wanted));
     if (performing) {
       return; // Called from within an effect: the loop below continues with these.
     }

@@ -6,7 +6,6 @@ import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.Snapshot;
 import io.gofka.metadata.raft.core.RaftEffect.Persist;
 import io.gofka.platform.disk.Disk;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.Optional;
  * <p>After a failed write or fsync, the content of the disk is unknown (a second fsync may succeed
  * without writing anything). Therefore all later writes fail, too.
  */
-public final class RaftStorage implements Closeable {
+public final class RaftStorage implements DurableState {
   /** The largest payload of an entry. */
   public static final int MAX_PAYLOAD_BYTES = EntryFormat.MAX_PAYLOAD_BYTES;
 
@@ -91,6 +90,7 @@ public final class RaftStorage implements Closeable {
   }
 
   /** The state at the time of opening. */
+  @Override
   public Recovered recovered() {
     return recovered;
   }
@@ -101,6 +101,7 @@ public final class RaftStorage implements Closeable {
    *
    * @throws IOException when a write fails; all later calls fail then, too
    */
+  @Override
   public void persist(List<Persist> group) throws IOException {
     guarded(
         () -> {
@@ -117,6 +118,7 @@ public final class RaftStorage implements Closeable {
   }
 
   /** Deletes entries before this index, as far as whole files can be deleted. */
+  @Override
   public void dropPrefix(long beforeIndex) throws IOException {
     guarded(() -> segments.dropBefore(beforeIndex));
   }

@@ -1134,6 +1134,7 @@
                     <exclude>META-INF/services/ch.qos.logback.classic.spi.Configurator</exclude>
                     <exclude>io/gofka/cli/**</exclude>
                     <exclude>io/gofka/streams/**</exclude>
+                    <exclude>io/gofka/tools/streams/**</exclude>
                     <exclude>io/gofka/Main.class</exclude>
                     <exclude>proto/**</exclude>
                     <exclude>schemas/**</exclude>
@@ -1350,7 +1351,7 @@
                     <include>io/gofka/streams/**</include>
                   </includes>
                   <!--
-                    What only nodes and the command line use. ClientJarIT fails if the rest refers to any of it. The plugin
+                    What only nodes and tools use. ClientJarIT fails if the rest refers to any of it. The plugin
                     rewrites slashes and backslashes, so no regular expression has one.
                   -->
                   <excludes>
@@ -1363,8 +1364,8 @@
                     <exclude>%regex[io.gofka.protocol.record.(BatchThinning|BatchValidator|Filler|RawRecords|Recompressor|RefusedSequences)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.schema.rest.Rest(Api|Request)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|Controller|DelegationToken|QuorumEpoch|ShareGroupState|Snapshot|Telemetry).*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|DescribeTiers|DescribeTopicPartitions|Envelope|ListConfigResources|RestoreTopic|StreamsGroupHeartbeat|UpdateRaftVoter|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|ClientQuotas|Controller|DelegationToken|Mirror|Quorum|RaftVoter|ShareGroupState|Snapshot|Telemetry|TopologyDescriptionUpdate).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|CreateAcls|DeleteAcls|DescribeCluster|DescribeTiers|DescribeTopicPartitions|DescribeUserScramCredentials|Envelope|ListConfigResources|RestoreTopic|StreamsGroupHeartbeat|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
                   </excludes>
                 </filter>
                 <!-- Only for the text of the Apache License, which the jars of Vert.x and Netty lack. -->

@@ -8,7 +8,6 @@
  *   <li>{@code avro}: Avro.
  *   <li>{@code json}: JSON Schema.
  *   <li>{@code protobuf}: Protobuf.
- *   <li>{@code manage}: what the page Schemas and the command share.
  *   <li>{@code rest}: client and server of the REST API.
  * </ul>
  */

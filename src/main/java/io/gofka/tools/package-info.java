@@ -1,5 +1,9 @@
 /**
  * What the command line, the dashboard and mirrors do with a client, beyond its public API. The
  * client's jar has none of it.
+ *
+ * <p>{@code admin} sends administrative requests, {@code balance} plans and runs moves of replicas,
+ * and {@code inspect} searches, filters and exports records. {@code schema}, {@code streams} and
+ * {@code tiered} have what a command and its page share.
  */
 package io.gofka.tools;

@@ -6,6 +6,6 @@
  * OutputOptions} chooses. {@link ReadWatch} says why records don't come.
  *
  * <p>Search, filter, JSON lines and CSV are shared with the dashboard: {@link
- * io.gofka.client.inspect}.
+ * io.gofka.tools.inspect}.
  */
 package io.gofka.cli.consume;

@@ -1,6 +1,6 @@
 /**
  * Balancing, draining, replication factors and preferred leaders, with the planners and the run of
- * {@code io.gofka.client.balance}. The node keeps a previewed plan, and carries it out whether or
+ * {@code io.gofka.tools.balance}. The node keeps a previewed plan, and carries it out whether or
  * not a page stays open. Moves and throttles are read from the metadata, so every node shows them,
  * also after a restart.
  */

@@ -57,6 +57,11 @@ final class FormationMutants {
             "failed attempts are never repeated",
             "metadata/raft/formation/DiscoveredFormation.java",
             "    attempt = Optional.empty();\n    nextAttemptMs",
-            "    nextAttemptMs"));
+            "    nextAttemptMs"),
+        new Mutant(
+            "a promise is given before it is on disk",
+            "metadata/raft/shell/PromiseShell.java",
+            "return keep(reply.state()).map(reply);",
+            "keep(reply.state()); return Future.succeededFuture(reply);"));
   }
 }

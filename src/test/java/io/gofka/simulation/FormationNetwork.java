@@ -54,7 +54,7 @@ final class FormationNetwork {
     return steps;
   }
 
-  /** To be asked before each effect and around each write; whether the node is down now. */
+  /** To be asked before each call and around each write; whether the node is down now. */
   boolean kills(FormationNode node) {
     if (steps++ == lastStep) {
       node.crash();

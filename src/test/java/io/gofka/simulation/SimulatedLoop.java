@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -33,6 +34,7 @@ final class SimulatedLoop {
   private long nextTimer;
   private LongUnaryOperator delays = LongUnaryOperator.identity();
   private Workers pools = (pool, work) -> executeBlocking(work);
+  private Function<Callable<Object>, Future<Object>> workers = this::executeBlocking;
   private Consumer<Runnable> turns = Runnable::run;
 
   /** Runs the work of the pool with a name. */
@@ -62,6 +64,11 @@ final class SimulatedLoop {
   /** Who runs the work that verticles give to pools of their own. */
   void runPoolsBy(Workers workers) {
     pools = workers;
+  }
+
+  /** Who runs the work that verticles give to Vert.x's own pool. */
+  void runWorkBy(Function<Callable<Object>, Future<Object>> runner) {
+    workers = runner;
   }
 
   /** The runner gets each timer and each later turn when it is due. */
@@ -107,7 +114,7 @@ final class SimulatedLoop {
       case "getOrCreateContext" -> context;
       case "cancelTimer" -> timers.remove((long) arguments[0]);
       case "runOnContext" -> runOnContext((Handler<Void>) arguments[0]);
-      case "executeBlocking" -> executeBlocking((Callable<Object>) arguments[0]);
+      case "executeBlocking" -> workers.apply((Callable<Object>) arguments[0]);
       case "createSharedWorkerExecutor" ->
           proxy(
               WorkerExecutor.class, (called, with) -> onPool((String) arguments[0], called, with));

@@ -24,6 +24,7 @@ final class FormationShell {
 
   private final Vertx vertx;
   private final Bus bus;
+  private final Clock clock;
   private final String selfNodeId;
   private final Formation formation;
   private final Consumer<AskPromise> promises;
@@ -39,12 +40,14 @@ final class FormationShell {
   FormationShell(
       Vertx vertx,
       Bus bus,
+      Clock clock,
       String selfNodeId,
       Formation formation,
       Consumer<AskPromise> promises,
       Consumer<FormationEffect> decision) {
     this.vertx = vertx;
     this.bus = bus;
+    this.clock = clock;
     this.selfNodeId = selfNodeId;
     this.formation = formation;
     this.promises = promises;
@@ -52,7 +55,7 @@ final class FormationShell {
   }
 
   void start() {
-    perform(formation.onTick(nowMs()));
+    perform(formation.onTick(clock.nowMs()));
   }
 
   void stop() {
@@ -85,22 +88,22 @@ final class FormationShell {
     }
     vertx.cancelTimer(timerId);
     timerDueMs = dueMs;
-    timerId = vertx.setTimer(Math.max(1, dueMs - nowMs()), due -> onTimer());
+    timerId = vertx.setTimer(Math.max(1, dueMs - clock.nowMs()), due -> onTimer());
   }
 
   private void onTimer() {
     timerDueMs = Long.MAX_VALUE;
-    perform(formation.onTick(nowMs()));
+    perform(formation.onTick(clock.nowMs()));
   }
 
   private void ask(int round, String peer, HostPort address) {
     bus.request(RaftAddresses.HELLO, new Hello(address))
         .onComplete(
-            status -> perform(formation.onAnswer(round, peer, status, nowMs())),
+            status -> perform(formation.onAnswer(round, peer, status, clock.nowMs())),
             cause ->
                 perform(
                     formation.onNoAnswer(
-                        round, peer, String.valueOf(cause.getMessage()), nowMs())));
+                        round, peer, String.valueOf(cause.getMessage()), clock.nowMs())));
   }
 
   private void tellOf(Waits waits) {
@@ -109,9 +112,5 @@ final class FormationShell {
     } else {
       LOG.info("{} waits for its peers: {}", selfNodeId, waits.why());
     }
-  }
-
-  private static long nowMs() {
-    return Clock.SYSTEM.nowMs();
   }
 }

@@ -1,6 +1,7 @@
 package io.gofka.metadata.raft.shell;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNode;
 import io.gofka.common.HostPort;
@@ -88,6 +89,8 @@ public final class FormationVerticle extends VerticleBase {
   private final BusHandlers handlers;
   private final Disk disk;
   private final Start self;
+  private final Clock clock;
+  private final SplittableRandom random;
   private final Promise<ReplicaIdentity> settled = Promise.promise();
   private final SortedMap<String, HostPort> contacts;
   private ReplicaIdentity identity;
@@ -113,6 +116,21 @@ public final class FormationVerticle extends VerticleBase {
    * @param identity as stored on disk
    */
   public FormationVerticle(Bus bus, Disk disk, Start self, ReplicaIdentity identity) {
+    this(bus, disk, self, identity, Clock.SYSTEM, new SplittableRandom());
+  }
+
+  /**
+   * @param random for the pauses between attempts to form the quorum
+   */
+  public FormationVerticle(
+      Bus bus,
+      Disk disk,
+      Start self,
+      ReplicaIdentity identity,
+      Clock clock,
+      SplittableRandom random) {
+    this.clock = clock;
+    this.random = random;
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
     this.disk = disk;
@@ -145,8 +163,8 @@ public final class FormationVerticle extends VerticleBase {
                 self.controllers().getAsInt()),
             identity.standing(),
             stored,
-            new SplittableRandom());
-    PromiseShell shell = new PromiseShell(vertx, bus, disk, self.nodeId(), core, stored);
+            random);
+    PromiseShell shell = new PromiseShell(vertx, bus, clock, disk, self.nodeId(), core, stored);
     discovered = Optional.of(core);
     promises = Optional.of(shell);
     return Future.all(
@@ -205,7 +223,7 @@ public final class FormationVerticle extends VerticleBase {
           others());
       FormationShell shell =
           new FormationShell(
-              vertx, bus, self.nodeId(), undecided(), this::askPromise, this::onDecision);
+              vertx, bus, clock, self.nodeId(), undecided(), this::askPromise, this::onDecision);
       formation = Optional.of(shell);
       shell.start();
     }

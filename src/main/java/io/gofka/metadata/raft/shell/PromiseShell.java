@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 final class PromiseShell {
   private final Vertx vertx;
   private final Bus bus;
+  private final Clock clock;
   private final BusHandlers handlers;
   private final Disk disk;
   private final String selfNodeId;
@@ -39,12 +40,14 @@ final class PromiseShell {
   PromiseShell(
       Vertx vertx,
       Bus bus,
+      Clock clock,
       Disk disk,
       String selfNodeId,
       DiscoveredFormation formation,
       AcceptorState stored) {
     this.vertx = vertx;
     this.bus = bus;
+    this.clock = clock;
     this.handlers = new BusHandlers(bus);
     this.disk = disk;
     this.selfNodeId = selfNodeId;
@@ -65,7 +68,7 @@ final class PromiseShell {
   private Future<PromiseReply> onRequest(PromiseRequest request) {
     PromiseReply reply;
     try {
-      reply = formation.onRequest(request, nowMs());
+      reply = formation.onRequest(request, clock.nowMs());
     } catch (ApiException refused) {
       return Future.failedFuture(refused);
     }
@@ -108,13 +111,10 @@ final class PromiseShell {
             ? onRequest(request)
             : bus.request(RaftAddresses.ASK_PROMISE, new PromiseCall(address, nodeId, request));
     reply.onComplete(
-        given -> performer.accept(formation.onReply(request, given, nowMs())),
+        given -> performer.accept(formation.onReply(request, given, clock.nowMs())),
         cause ->
             performer.accept(
-                formation.onNoReply(request, nodeId, String.valueOf(cause.getMessage()), nowMs())));
-  }
-
-  private static long nowMs() {
-    return Clock.SYSTEM.nowMs();
+                formation.onNoReply(
+                    request, nodeId, String.valueOf(cause.getMessage()), clock.nowMs())));
   }
 }

@@ -94,7 +94,7 @@ public final class MutationProof {
   }
 
   private static String program(Mutant mutant, boolean replication) {
-    if (mutant.file().startsWith("metadata/raft/formation/")) {
+    if (FormationMutants.all().contains(mutant)) {
       return "SimulateFormation";
     }
     if (TransactionMutants.all().contains(mutant)) {

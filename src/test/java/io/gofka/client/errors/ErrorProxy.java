@@ -207,9 +207,13 @@ final class ErrorProxy {
     if (watch.sent.contains(ApiKey.FIND_COORDINATOR)) {
       return Remedy.FIND_COORDINATOR;
     }
+    // A new member looks up its start offsets while it sends heartbeats; that answers no error.
+    boolean isHeartbeat =
+        watch.watched.api == ApiKey.HEARTBEAT
+            || watch.watched.api == ApiKey.CONSUMER_GROUP_HEARTBEAT;
     if (!identity.equals(watch.identity)
         || watch.sent.contains(ApiKey.JOIN_GROUP)
-        || watch.sent.contains(ApiKey.LIST_OFFSETS)) {
+        || (!isHeartbeat && watch.sent.contains(ApiKey.LIST_OFFSETS))) {
       return Remedy.START_OVER;
     }
     return watch.sent.contains(ApiKey.METADATA) ? Remedy.REFRESH_METADATA : Remedy.TRY_AGAIN;

@@ -42,7 +42,8 @@ class TransactionsSwitchedOffTest {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
       var off = new FeatureUpdate((short) 0, UpgradeType.SAFE_DOWNGRADE);
       admin
-          .updateFeatures(Map.of("transaction.version", off), new UpdateFeaturesOptions())
+          .updateFeatures(
+              Map.of("transaction.version", off, "gofka.version", off), new UpdateFeaturesOptions())
           .all()
           .get();
     }

@@ -23,10 +23,8 @@ public final class PartitionLookup {
   }
 
   /** The error for a topic that {@link #topic} has not found. */
-  public static ErrorCode unknown(UUID id) {
-    return id.equals(Uuids.ZERO)
-        ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-        : ErrorCode.UNKNOWN_TOPIC_ID;
+  public static ErrorCode unknown(boolean byId) {
+    return byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
   }
 
   /**
@@ -34,6 +32,7 @@ public final class PartitionLookup {
    * be refused: it is answered with the error for unknown ids.
    *
    * @param topic what {@link #topic} has found
+   * @param byId whether the request's version names topics by id, even if this id is zero
    */
   public static boolean may(
       BrokerContext broker,
@@ -41,8 +40,8 @@ public final class PartitionLookup {
       Operation operation,
       Optional<TopicImage> topic,
       String name,
-      UUID id) {
-    if (id.equals(Uuids.ZERO)) {
+      boolean byId) {
+    if (!byId) {
       return broker.may(client, operation, ResourceType.TOPIC, name);
     }
     return topic.isEmpty() || broker.may(client, operation, ResourceType.TOPIC, topic.get().name());

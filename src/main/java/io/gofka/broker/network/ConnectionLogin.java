@@ -19,6 +19,8 @@ import io.gofka.platform.security.sasl.SaslSession.Verdict;
 import io.gofka.platform.security.sasl.SaslStep;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.message.ApiVersionsRequest;
+import io.gofka.protocol.message.ApiVersionsResponse;
 import io.gofka.protocol.message.SaslAuthenticateRequest;
 import io.gofka.protocol.message.SaslAuthenticateResponse;
 import io.gofka.protocol.message.SaslHandshakeRequest;
@@ -114,6 +116,9 @@ final class ConnectionLogin implements ApiHandler<ApiMessage> {
   public Future<Reply> handle(ApiMessage request, RequestContext context) {
     SaslStep step;
     try {
+      if (request instanceof ApiVersionsRequest) {
+        throw session.onLateApiVersions();
+      }
       if (request instanceof SaslHandshakeRequest handshake) {
         setDeadline();
         session.onHandshake(handshake.mechanism(), context.apiVersion() == 0);
@@ -177,6 +182,9 @@ final class ConnectionLogin implements ApiHandler<ApiMessage> {
   @Override
   public ApiMessage errorResponse(ApiMessage request, ApiException error) {
     short code = error.errorCode().code();
+    if (request instanceof ApiVersionsRequest) {
+      return new ApiVersionsResponse().errorCode(code);
+    }
     return request instanceof SaslHandshakeRequest
         ? handshakeResponse().errorCode(code)
         : new SaslAuthenticateResponse().errorCode(code).errorMessage(error.getMessage());

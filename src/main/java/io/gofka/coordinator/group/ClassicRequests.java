@@ -49,8 +49,11 @@ final class ClassicRequests {
         classic.join(step, joinedGroup(step, join), requestId, join);
       }
     } catch (ApiException refused) {
-      String memberId =
-          refused.errorCode() == ErrorCode.GROUP_MAX_SIZE_REACHED ? "" : join.memberId();
+      boolean withoutId =
+          refused.errorCode() == ErrorCode.GROUP_MAX_SIZE_REACHED
+              || (refused.errorCode() == ErrorCode.INCONSISTENT_GROUP_PROTOCOL
+                  && groups.get(join.groupId()) instanceof ConsumerGroup);
+      String memberId = withoutId ? "" : join.memberId();
       step.answer(requestId, JoinGroupResult.refused(refused.errorCode(), memberId));
     }
     groups.removeIfBlank(join.groupId());

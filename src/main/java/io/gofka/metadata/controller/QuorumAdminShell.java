@@ -93,13 +93,13 @@ final class QuorumAdminShell {
     observers.sort(order);
     PartitionData partition =
         new PartitionData()
-            .errorMessage(null)
+            .errorMessage("")
             .leaderId(image.numericId(state.leaderNodeId()).orElse(-1))
             .leaderEpoch((int) Math.min(state.term(), Integer.MAX_VALUE))
             .highWatermark(state.highWatermark())
             .currentVoters(voters.stream().map(Replica::state).toList())
             .observers(observers.stream().map(Replica::state).toList());
-    DescribeQuorumResponse response = new DescribeQuorumResponse().errorMessage(null);
+    DescribeQuorumResponse response = new DescribeQuorumResponse().errorMessage("");
     response
         .topics()
         .add(new TopicData().topicName(TopicNames.CLUSTER_METADATA).partitions(List.of(partition)));

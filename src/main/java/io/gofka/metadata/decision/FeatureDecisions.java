@@ -115,9 +115,12 @@ final class FeatureDecisions {
           (short) 0,
           "the cluster has delegation tokens, which earlier releases can't read");
     }
+    boolean admitsEarlierReleases =
+        seen.contains(Features.GOFKA_VERSION)
+            && image.topic(TopicImage.TRANSACTION_STATE).isEmpty();
     if (Features.hasTransactions(image)
         && !Features.hasTransactions(after)
-        && image.topic(TopicImage.TRANSACTION_STATE).isPresent()) {
+        && !admitsEarlierReleases) {
       records.add(keepingTransactions(image));
     }
     if (TopicRules.isElrEnabled(image) && !TopicRules.isElrEnabled(after)) {
@@ -212,8 +215,8 @@ final class FeatureDecisions {
   }
 
   /**
-   * Once transactions are in use, releases without them have to stay out. When transaction.version
-   * is lowered to 0, as Kafka allows, gofka.version does that in its place.
+   * While clients may use transactions, releases without them have to stay out. When
+   * transaction.version is lowered to 0, as Kafka allows, gofka.version does that in its place.
    */
   private static MetadataRecord keepingTransactions(ClusterImage image) {
     if (level(image, Features.GOFKA_VERSION) > 0) {

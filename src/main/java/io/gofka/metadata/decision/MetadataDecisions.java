@@ -6,6 +6,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRecord;
@@ -32,6 +33,7 @@ import java.util.random.RandomGenerator;
  * <p>Confined to one thread, without I/O or clock.
  */
 public final class MetadataDecisions {
+  private final ClusterConfig clusterConfig;
   private final TopicRules topicRules;
   private final TopicDecisions topics;
   private final PartitionDecisions partitions;
@@ -48,7 +50,7 @@ public final class MetadataDecisions {
    * @param topicIds generates unique ids that can't be predicted
    */
   public MetadataDecisions(BrokerConfig config, RandomGenerator random, Supplier<UUID> topicIds) {
-    ClusterConfig clusterConfig = new ClusterConfig(config);
+    clusterConfig = new ClusterConfig(config);
     topicRules = new TopicRules(clusterConfig);
     partitions = new PartitionDecisions(random);
     topics = new TopicDecisions(clusterConfig, partitions, topicIds);
@@ -78,7 +80,15 @@ public final class MetadataDecisions {
     decide(Commands.ALTER_USER_SCRAM_CREDENTIALS, users::alter);
     decide(Commands.FIRST_USERS, users::createFirst);
     decide(Commands.CREATE_TOKEN, TokenDecisions::create);
-    decide(Commands.SET_TOKEN_EXPIRY, TokenDecisions::setExpiry);
+    decide(
+        Commands.SET_TOKEN_EXPIRY,
+        (image, command) ->
+            TokenDecisions.setExpiry(
+                image,
+                command,
+                clusterConfig
+                    .under(image)
+                    .get(BrokerSaslKeys.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS)));
     decide(Commands.ALLOCATE_PRODUCER_IDS, BrokerDecisions::allocateProducerIds);
     decide(Commands.REGISTER_CONTROLLER, BrokerDecisions::registerController);
     decide(Commands.UNREGISTER_BROKER, BrokerDecisions::unregister);

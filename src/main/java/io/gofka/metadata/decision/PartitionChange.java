@@ -255,9 +255,9 @@ final class PartitionChange {
   private int electEligible(int id) {
     isr = List.of(id);
     elr = without(elr, other -> other == id);
+    lastKnownElr = List.of();
     if (isEnoughInSync()) {
       elr = List.of();
-      lastKnownElr = List.of();
     }
     return id;
   }

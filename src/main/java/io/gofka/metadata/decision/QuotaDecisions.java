@@ -16,6 +16,7 @@ import io.gofka.protocol.message.AlterClientQuotasResponse;
 import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +69,8 @@ public final class QuotaDecisions {
                   .entityType(name.entityType())
                   .entityName(name.entityName()));
     }
+    // Kafka answers client-id before user.
+    result.entity().sort(Comparator.comparing(AlterClientQuotasResponse.EntityData::entityType));
     return result;
   }
 

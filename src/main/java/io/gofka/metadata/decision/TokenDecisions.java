@@ -44,10 +44,12 @@ final class TokenDecisions {
   }
 
   /** Renews, shortens or removes a token; the reply has its new expiry. */
-  static Decision<DelegationTokenImage> setExpiry(ClusterImage image, TokenExpiryCommand asked) {
+  static Decision<DelegationTokenImage> setExpiry(
+      ClusterImage image, TokenExpiryCommand asked, long keptAfterExpiryMs) {
     DelegationTokenImage token =
         image.delegationTokens().values().stream()
             .filter(each -> each.fingerprint().equals(asked.fingerprint()))
+            .filter(each -> !each.hasExpired(asked.timestampMs() - keptAfterExpiryMs))
             .findFirst()
             .orElseThrow(
                 () -> new ApiException(ErrorCode.DELEGATION_TOKEN_NOT_FOUND, "no such token"));

@@ -137,6 +137,11 @@ public final class BrokerSaslKeys {
           ofDurationMs("delegation.token.max.lifetime.ms", 604_800_000, atLeast(1)),
           "Time after its creation beyond which a token can't be renewed.");
 
+  public static final ConfigKey<Long> DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS =
+      DELEGATION_TOKEN_KEYS.add(
+          ofLong("delegation.token.expiry.check.interval.ms", 3_600_000, atLeast(1)),
+          "Time after its expiry from which a token is unknown to requests that renew or expire it.");
+
   private BrokerSaslKeys() {}
 
   /**

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.gofka.common.Principal;
-import io.gofka.common.Uuids;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import java.lang.management.ManagementFactory;
@@ -30,8 +29,7 @@ class PartitionLookupTest {
     Optional<TopicImage> topic = cluster.context.image().get().topic("resting");
     int allowed = 0;
     for (int i = 0; i < QUESTIONS; i++) {
-      if (PartitionLookup.may(
-          cluster.context, client, Operation.READ, topic, "resting", Uuids.ZERO)) {
+      if (PartitionLookup.may(cluster.context, client, Operation.READ, topic, "resting", false)) {
         allowed++;
       }
     }

@@ -28,6 +28,7 @@ import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.MessageReader;
 import io.gofka.protocol.Wire;
 import io.gofka.protocol.message.ApiVersionsRequest;
+import io.gofka.protocol.message.ApiVersionsResponse;
 import io.gofka.protocol.message.HeartbeatRequest;
 import io.gofka.protocol.message.SaslAuthenticateRequest;
 import io.gofka.protocol.message.SaslAuthenticateResponse;
@@ -260,6 +261,17 @@ class ConnectionLoginTest extends ChannelInboundHandlerAdapter {
     SaslHandshakeResponse response = response(SaslHandshakeResponse::read);
     assertEquals(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code(), response.errorCode());
     assertEquals(Set.of("PLAIN", "OAUTHBEARER"), Set.copyOf(response.mechanisms()));
+    assertFalse(channel.isOpen());
+  }
+
+  @Test
+  void apiVersionsAfterTheHandshakeIsAnsweredWithAnError() {
+    send(handshake("PLAIN", 1), frame(new ApiVersionsRequest(), 1));
+    pass(DELAY_MS);
+
+    assertEquals(0, response(SaslHandshakeResponse::read).errorCode());
+    assertEquals(
+        ErrorCode.ILLEGAL_SASL_STATE.code(), response(ApiVersionsResponse::read).errorCode());
     assertFalse(channel.isOpen());
   }
 

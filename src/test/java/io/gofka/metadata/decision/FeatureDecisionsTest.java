@@ -94,9 +94,11 @@ class FeatureDecisionsTest {
   }
 
   @Test
-  void clusterThatHasNotUsedTransactionsCanDoWithoutThem() {
+  void newClusterLosesTransactionsOnlyWhenItAdmitsReleasesWithoutThem() {
     assertTrue(Features.hasTransactions(cluster()));
-    assertFalse(Features.hasTransactions(downgraded(cluster(), Features.TRANSACTION_VERSION)));
+    ClusterImage olderProtocol = downgraded(cluster(), Features.TRANSACTION_VERSION);
+    assertTrue(Features.hasTransactions(olderProtocol));
+    assertFalse(Features.hasTransactions(downgraded(olderProtocol, Features.GOFKA_VERSION)));
   }
 
   @Test

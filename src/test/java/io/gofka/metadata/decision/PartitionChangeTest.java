@@ -487,4 +487,25 @@ class PartitionChangeTest {
       }
     }
   }
+
+  @Test
+  void electedEligibleReplicaEndsTheLastKnownLeader() {
+    var leaderless =
+        new PartitionImage(
+            List.of(1, 2, 3, 4),
+            List.of(),
+            List.of(1, 2, 3),
+            List.of(1),
+            -1,
+            5,
+            5,
+            List.of(),
+            List.of(),
+            LeaderRecoveryState.RECOVERED);
+    var onlySecondRuns = new ElectionRules(id -> id == 2, id -> true, true, 3, false);
+    PartitionImage next = new PartitionChange(leaderless, onlySecondRuns).result().orElseThrow();
+    assertEquals(2, next.leader());
+    assertEquals(List.of(1, 3), next.elr());
+    assertEquals(List.of(), next.lastKnownElr());
+  }
 }

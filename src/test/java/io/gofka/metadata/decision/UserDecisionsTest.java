@@ -148,7 +148,8 @@ class UserDecisionsTest {
                     .fingerprint("t")
                     .principal(user)
                     .timestampMs(nowMs)
-                    .periodMs(periodMs)))
+                    .periodMs(periodMs),
+                1_000))
         .expiresMs();
   }
 
@@ -164,6 +165,7 @@ class UserDecisionsTest {
     assertEquals(500, expire("User:o", 249, Long.MAX_VALUE));
     assertEquals(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH, error(() -> expire("User:x", 300, -1)));
     assertEquals(ErrorCode.DELEGATION_TOKEN_EXPIRED, error(() -> expire("User:o", 500, 1)));
+    assertEquals(ErrorCode.DELEGATION_TOKEN_NOT_FOUND, error(() -> expire("User:o", 1_500, -1)));
     assertEquals(600, expire("User:q", 600, -1));
     assertEquals(ErrorCode.DELEGATION_TOKEN_NOT_FOUND, error(() -> expire("User:o", 600, 1)));
   }

@@ -121,7 +121,7 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
 
   /** The answer for any other topic: Raft replicates only the metadata log. */
   private static DescribeQuorumResponse unknown(DescribeQuorumRequest request) {
-    DescribeQuorumResponse response = new DescribeQuorumResponse().errorMessage(null);
+    DescribeQuorumResponse response = new DescribeQuorumResponse();
     for (DescribeQuorumRequest.TopicData asked : request.topics()) {
       TopicData topic = new TopicData().topicName(asked.topicName());
       for (DescribeQuorumRequest.PartitionData partition : asked.partitions()) {

@@ -123,13 +123,18 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
       Optional<TopicIdPartition> partition =
           topic.flatMap(found -> PartitionLookup.partition(found, key.partition()));
       if (!PartitionLookup.may(
-          broker, context, Operation.READ, topic, key.topic(), key.topicId())) {
+          broker,
+          context,
+          Operation.READ,
+          topic,
+          key.topic(),
+          context.apiVersion() >= FIRST_VERSION_WITH_TOPIC_IDS)) {
         results[i] = FetchReads.failed(name(key), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
       } else if (partition.isEmpty()) {
         ErrorCode error =
             topic.isPresent()
                 ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-                : PartitionLookup.unknown(key.topicId());
+                : PartitionLookup.unknown(context.apiVersion() >= FIRST_VERSION_WITH_TOPIC_IDS);
         results[i] = FetchReads.failed(name(key), error);
       } else if (context.apiVersion() < FIRST_VERSION_WITH_ZSTD && storesZstd(topic.get(), image)) {
         results[i] = FetchReads.failed(partition.get(), ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);

@@ -56,6 +56,7 @@ import java.util.function.LongSupplier;
  * another leader.
  */
 public final class ProduceHandler implements ApiHandler<ProduceRequest> {
+  private static final short FIRST_VERSION_WITH_TOPIC_IDS = 13;
   private static final short ACKS_ALL = -1;
   private static final short ACKS_LEADER = 1;
   private static final short ACKS_NONE = 0;
@@ -124,7 +125,13 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     for (TopicProduceData data : request.topicData()) {
       Optional<TopicImage> topic = PartitionLookup.topic(image, data.name(), data.topicId());
       boolean allowed =
-          PartitionLookup.may(broker, context, Operation.WRITE, topic, data.name(), data.topicId());
+          PartitionLookup.may(
+              broker,
+              context,
+              Operation.WRITE,
+              topic,
+              data.name(),
+              context.apiVersion() >= FIRST_VERSION_WITH_TOPIC_IDS);
       TopicProduceResponse answer =
           new TopicProduceResponse().name(data.name()).topicId(data.topicId());
       response.responses().add(answer);
@@ -140,7 +147,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
           ErrorCode error =
               topic.isPresent()
                   ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-                  : PartitionLookup.unknown(data.topicId());
+                  : PartitionLookup.unknown(context.apiVersion() >= FIRST_VERSION_WITH_TOPIC_IDS);
           partAnswer.errorCode(error.code());
           idempotentBatch(part)
               .ifPresent(batch -> early.refused(new Destination(context, data, part), batch));

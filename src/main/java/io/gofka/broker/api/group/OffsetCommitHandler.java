@@ -38,6 +38,7 @@ import java.util.OptionalLong;
  * under the same name begins without them.
  */
 public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest> {
+  private static final short FIRST_VERSION_WITH_TOPIC_IDS = 10;
   private static final long DEFAULT_RETENTION = -1;
   private static final short FIRST_WITH_MEMBER_EPOCH = 9;
 
@@ -66,7 +67,12 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
           PartitionLookup.topic(broker.image().get(), topic.name(), topic.topicId());
       boolean allowed =
           PartitionLookup.may(
-              broker, context, Operation.READ, known, topic.name(), topic.topicId());
+              broker,
+              context,
+              Operation.READ,
+              known,
+              topic.name(),
+              context.apiVersion() >= FIRST_VERSION_WITH_TOPIC_IDS);
       for (OffsetCommitRequestPartition partition : topic.partitions()) {
         OffsetCommitResponsePartition partAnswer =
             new OffsetCommitResponsePartition().partitionIndex(partition.partitionIndex());
@@ -74,7 +80,8 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         if (!allowed) {
           partAnswer.errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
         } else if (known.isEmpty()) {
-          partAnswer.errorCode(PartitionLookup.unknown(topic.topicId()).code());
+          partAnswer.errorCode(
+              PartitionLookup.unknown(context.apiVersion() >= FIRST_VERSION_WITH_TOPIC_IDS).code());
         } else if (PartitionLookup.partition(known.get(), partition.partitionIndex()).isEmpty()) {
           partAnswer.errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
         } else {
@@ -95,7 +102,8 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             request.retentionTimeMs() == DEFAULT_RETENTION
                 ? OptionalLong.empty()
                 : OptionalLong.of(request.retentionTimeMs()),
-            offsets);
+            offsets,
+            context.apiVersion() >= FIRST_WITH_MEMBER_EPOCH);
     return broker
         .bus()
         .request(GroupAddresses.GROUP_COMMIT_OFFSETS, commit)
@@ -114,7 +122,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
       return error;
     }
     return switch (error) {
-      case STALE_MEMBER_EPOCH -> ErrorCode.UNSUPPORTED_VERSION;
+
       // Without a generation, the error says that the group is of a kind that takes no commits.
       case GROUP_ID_NOT_FOUND -> commit.generationId() < 0 ? error : ErrorCode.ILLEGAL_GENERATION;
       default -> error;

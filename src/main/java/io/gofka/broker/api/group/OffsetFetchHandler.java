@@ -115,12 +115,14 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
           awaiting);
     }
     List<FetchOffsets.Partition> partitions = new ArrayList<>();
+    List<OffsetFetchResponseTopics> refused = new ArrayList<>();
     for (OffsetFetchRequestTopics topic : group.topics()) {
       OffsetFetchResponseTopics topicAnswer =
           new OffsetFetchResponseTopics().name(topic.name()).topicId(topic.topicId());
-      answer.topics().add(topicAnswer);
+
       Optional<TopicImage> known = PartitionLookup.topic(image, topic.name(), topic.topicId());
       ErrorCode error = error(known, topic, context);
+      (error == ErrorCode.NONE ? answer.topics() : refused).add(topicAnswer);
       for (int index : topic.partitionIndexes()) {
         OffsetFetchResponsePartitions partition =
             new OffsetFetchResponsePartitions()
@@ -137,6 +139,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
         }
       }
     }
+    answer.topics().addAll(refused); // Last, as in Kafka.
     return new Question(
         new FetchOffsets.Query(
             group.groupId(), Optional.of(partitions), requireStable, asker(group)),
@@ -156,10 +159,15 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
   private ErrorCode error(
       Optional<TopicImage> known, OffsetFetchRequestTopics topic, RequestContext context) {
     if (!PartitionLookup.may(
-        broker, context, Operation.DESCRIBE, known, topic.name(), topic.topicId())) {
+        broker,
+        context,
+        Operation.DESCRIBE,
+        known,
+        topic.name(),
+        context.apiVersion() >= FIRST_BY_ID)) {
       return ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
-    return known.isPresent() || topic.topicId().equals(Uuids.ZERO)
+    return known.isPresent() || context.apiVersion() < FIRST_BY_ID
         ? ErrorCode.NONE
         : ErrorCode.UNKNOWN_TOPIC_ID;
   }

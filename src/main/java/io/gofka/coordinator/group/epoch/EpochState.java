@@ -1,5 +1,6 @@
 package io.gofka.coordinator.group.epoch;
 
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
@@ -174,6 +175,11 @@ public abstract class EpochState<P extends Profile, U> implements Group {
 
   @Override
   public void onCommit(Step<GroupRecord> step, CommitOffsets commit) {
+    if (!commit.knowsMemberEpochs() && members.find(commit.memberId()).isPresent()) {
+      throw new ApiException(
+          ErrorCode.UNSUPPORTED_VERSION,
+          "member " + commit.memberId() + " needs OffsetCommit version 9 or later");
+    }
     commits().check(commit, ErrorCode.STALE_MEMBER_EPOCH);
   }
 

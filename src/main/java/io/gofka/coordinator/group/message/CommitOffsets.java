@@ -13,6 +13,7 @@ import java.util.UUID;
  *
  * @param generationId -1 for a consumer that is not a member of the group
  * @param retentionMs how long to keep the offsets, if the client sets it
+ * @param knowsMemberEpochs false if the request is older than the consumer protocol
  */
 public record CommitOffsets(
     String groupId,
@@ -20,7 +21,18 @@ public record CommitOffsets(
     String memberId,
     Optional<String> groupInstanceId,
     OptionalLong retentionMs,
-    List<Offset> offsets) {
+    List<Offset> offsets,
+    boolean knowsMemberEpochs) {
+
+  public CommitOffsets(
+      String groupId,
+      int generationId,
+      String memberId,
+      Optional<String> groupInstanceId,
+      OptionalLong retentionMs,
+      List<Offset> offsets) {
+    this(groupId, generationId, memberId, groupInstanceId, retentionMs, offsets, true);
+  }
 
   /**
    * @param topicId zero when neither the client nor the broker knows it

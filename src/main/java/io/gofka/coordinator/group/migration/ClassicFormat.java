@@ -84,8 +84,9 @@ final class ClassicFormat {
             && !OPTIONAL_USER_DATA.matcher(data.toString(StandardCharsets.US_ASCII)).matches());
   }
 
-  /** In version 0: all versions have the same fields, and every client reads that one. */
-  static Bytes assignment(Set<PartitionId> partitions, ClusterImage image) {
+  /** In the version of the member's subscription, which is in its protocols. */
+  static Bytes assignment(
+      Set<PartitionId> partitions, List<JoinGroup.Protocol> protocols, ClusterImage image) {
     Map<UUID, List<Integer>> byTopic = new TreeMap<>();
     for (PartitionId each : new TreeSet<>(partitions)) {
       byTopic.computeIfAbsent(each.topicId(), id -> new ArrayList<>()).add(each.partition());
@@ -97,7 +98,11 @@ final class ClassicFormat {
                 .topic(topicId)
                 .map(topic -> new ConsumerProtocolAssignment.TopicPartition().topic(topic.name()))
                 .ifPresent(topic -> message.assignedPartitions().add(topic.partitions(numbers))));
-    short version = 0;
+    short version =
+        (short)
+            Math.min(
+                protocols.get(0).metadata().toByteBuf().readShort(),
+                ConsumerProtocolAssignment.HIGHEST_VERSION);
     WireWriter out =
         WireWriter.allocate(
             new UnpooledByteBufAllocator(false, true), Short.BYTES + message.size(version));

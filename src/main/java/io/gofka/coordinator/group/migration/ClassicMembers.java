@@ -64,7 +64,7 @@ final class ClassicMembers {
     }
     step.checkRoom();
     checkProtocols(group, join);
-    var subscription = ClassicFormat.subscription(join.protocols(), group.table().image());
+
     String memberId = join.memberId();
     if (memberId.isEmpty()) {
       memberId = classic.newMemberId(join.groupInstanceId().orElse(join.clientId()));
@@ -72,9 +72,12 @@ final class ClassicMembers {
         step.answer(requestId, JoinGroupResult.refused(ErrorCode.MEMBER_ID_REQUIRED, memberId));
         return;
       }
-    } else if (join.groupInstanceId().isPresent()
-        || group.members().find(memberId).isPresent()
-        || !subscription.owned().isEmpty()) {
+    }
+    var subscription = ClassicFormat.subscription(join.protocols(), group.table().image());
+    if (!join.memberId().isEmpty()
+        && (join.groupInstanceId().isPresent()
+            || group.members().find(memberId).isPresent()
+            || !subscription.owned().isEmpty())) {
       // A removed member that still uses partitions has to learn that it has lost them.
       member(group, memberId, join.groupInstanceId());
     }
@@ -154,7 +157,10 @@ final class ClassicMembers {
     // Also when a newer target exists: a member that always had to join again first would never
     // get any partitions while others keep joining.
     Bytes assignment =
-        ClassicFormat.assignment(member.current().assigned().keySet(), group.table().image());
+        ClassicFormat.assignment(
+            member.current().assigned().keySet(),
+            member.profile().classic().orElseThrow().protocols(),
+            group.table().image());
     step.commit(
         requestId,
         List.of(),

@@ -81,7 +81,10 @@ final class Downgrade {
               profile.rebalanceTimeoutMs(),
               classic(member).sessionTimeoutMs(),
               classic(member).metadata(protocol).orElseThrow(),
-              ClassicFormat.assignment(member.current().assigned().keySet(), table.image())));
+              ClassicFormat.assignment(
+                  member.current().assigned().keySet(),
+                  member.profile().classic().orElseThrow().protocols(),
+                  table.image())));
     }
     return new GroupMetadata(
         ClassicFormat.PROTOCOL_TYPE,

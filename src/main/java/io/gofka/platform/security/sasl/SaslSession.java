@@ -77,7 +77,7 @@ public final class SaslSession {
     }
     return switch (request) {
       case HANDSHAKE, AUTHENTICATE -> Verdict.LOG_IN;
-      case API_VERSIONS -> phase == Phase.HANDSHAKE ? Verdict.SERVE : Verdict.NOT_LOGGED_IN;
+      case API_VERSIONS -> phase == Phase.HANDSHAKE ? Verdict.SERVE : Verdict.LOG_IN;
       case OTHER -> Verdict.NOT_LOGGED_IN;
     };
   }
@@ -142,6 +142,11 @@ public final class SaslSession {
       lifetimeMs = lifetimeOf(accepted, timestampMs);
     }
     return result;
+  }
+
+  /** ApiVersions has arrived after the handshake, which fails the login; returns the error. */
+  public ApiException onLateApiVersions() {
+    return fail(ErrorCode.ILLEGAL_SASL_STATE, "ApiVersions must not follow a SaslHandshake");
   }
 
   private long lifetimeOf(Accepted accepted, long timestampMs) {

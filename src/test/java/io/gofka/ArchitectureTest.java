@@ -244,6 +244,29 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .haveNameMatching("io\\.gofka\\.metadata\\.image\\.Mirror.*");
 
+  private static final String BEHIND_SHARD_TIER =
+      "(No)?BucketTier|Shard(Uploads|Confirmations|RemoteReads)|PartitionUploads";
+
+  /** Other classes may only construct the parts. */
+  @ArchTest
+  static final ArchRule SHARDS_REACH_THE_BUCKET_ONLY_THROUGH_SHARD_TIER =
+      noClasses()
+          .that()
+          .resideInAnyPackage("io.gofka.log.shard", "io.gofka.log.replication")
+          .and()
+          .haveNameNotMatching(".*\\.(" + BEHIND_SHARD_TIER + ")(\\$.*)?")
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.describe(
+                  "the target uploads or reads from the bucket",
+                  access ->
+                      access.getName().matches("LOG_.*_REMOTE")
+                          || (access
+                                  .getTargetOwner()
+                                  .getSimpleName()
+                                  .matches(BEHIND_SHARD_TIER + "|Uploader|RemoteReads")
+                              && !access.getName().equals("<init>"))));
+
   /** A broker without mirrors loads the handlers, but no class of the client. */
   @ArchTest
   static final ArchRule HANDLERS_OF_MIRRORS_NEED_NO_CLIENT =

@@ -49,8 +49,8 @@ final class MirrorMutants {
         new Mutant(
             "a filler is appended before the deletion",
             SHARD,
-            "deleteBefore(steps, batchesEnd, emptied -> fill(steps, start, done));",
-            "fill(steps, start, done);"),
+            "deletion\n        .deleteMirrored(steps, batchesEnd)",
+            "steps.now()"),
         new Mutant(
             "a mirror's start is stored before the batch in which it lies",
             "log/partition/PartitionLog.java",

@@ -109,10 +109,7 @@ final class ShardAdoptions {
           boolean leads = partition.image().leader() == shard.brokerId();
           boolean isCurrent =
               shard.image().tiers().pointer(partition.id()).equals(Optional.of(pointer));
-          if (leads
-              && isCurrent
-              && shard.resources().uploads().isPresent()
-              && !shard.isStopping()) {
+          if (leads && isCurrent && shard.tier().hasBucket() && !shard.isStopping()) {
             searchLastMeta(partition, found, failed);
           } else {
             failed.run();
@@ -133,9 +130,7 @@ final class ShardAdoptions {
   private void searchLastMeta(
       ShardPartition partition, Consumer<Optional<PieceMeta>> found, Runnable failed) {
     shard
-        .resources()
-        .uploads()
-        .orElseThrow()
+        .tier()
         .call(
             new LastMetaSearch(shard.image().tiers(), partition.id()),
             result -> {
@@ -158,14 +153,12 @@ final class ShardAdoptions {
       Consumer<Boolean> done) {
     Optional<LastCopyCheck> check =
         partition.state().isWhole() ? LastCopyCheck.of(partition.log(), pointer) : Optional.empty();
-    if (check.isEmpty() || shard.resources().uploads().isEmpty() || shard.isStopping()) {
+    if (check.isEmpty() || !shard.tier().hasBucket() || shard.isStopping()) {
       emptyLog(partition, pointer.nextOffset(), last, Optional.empty(), wanted, done);
       return;
     }
     shard
-        .resources()
-        .uploads()
-        .get()
+        .tier()
         .call(
             check.get(),
             loss -> emptyLog(partition, pointer.nextOffset(), last, loss, wanted, done),

@@ -236,7 +236,7 @@ final class ShardFollowing {
         shard.onCommitted(partition, advanced.highWatermark());
       } else if (effect instanceof FollowerReplica.LogStartAdvanced advanced) {
         deleteBefore(partition, partition.log().tier().onLeaderStart(advanced.logStartOffset()));
-        shard.maybeAskBucket(partition);
+        shard.tier().maybeConfirm(partition);
       } else {
         throw new IllegalStateException("unknown effect: " + effect);
       }

@@ -109,7 +109,7 @@ public final class ShardLeading {
     boolean again = !partition.hasSingleReplica() && partition.hasLedIn(state.leaderEpoch());
     perform(
         partition, next, again ? replica.beginAgain(loop.nowMs()) : replica.begin(loop.nowMs()));
-    shard.updateUploads(partition);
+    shard.tier().updateUploads(partition);
   }
 
   /**

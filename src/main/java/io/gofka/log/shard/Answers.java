@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +21,16 @@ final class Answers<R> {
     this.missing = count;
     if (count == 0) {
       complete.accept(List.of());
+    }
+  }
+
+  /** Serves all items at once, and replies in their order. */
+  static <Q, R> void forEach(
+      List<Q> items, Consumer<List<R>> reply, BiConsumer<Q, Consumer<R>> serve) {
+    Answers<R> answers = new Answers<>(items.size(), reply);
+    for (int i = 0; i < items.size(); i++) {
+      int index = i;
+      serve.accept(items.get(i), answer -> answers.set(index, answer));
     }
   }
 

@@ -29,6 +29,23 @@ final class LeaderSteps {
     void run(ShardPartition partition) throws IOException;
   }
 
+  /** A step that has to wait. May throw an {@link ApiException}. */
+  interface WaitingStep {
+    Stage run(ShardPartition partition) throws IOException;
+  }
+
+  /**
+   * A chain of steps, which starts when {@link #finish} adds the last step. A step runs in the same
+   * turn as the check of the leadership before it.
+   */
+  interface Stage {
+    void finish(Step last);
+
+    default Stage then(WaitingStep next) {
+      return last -> finish(partition -> next.run(partition).finish(last));
+    }
+  }
+
   private final LogShard shard;
   private final Loop loop;
   private final TopicIdPartition id;
@@ -58,10 +75,9 @@ final class LeaderSteps {
     return leaderEpoch;
   }
 
-  void run(Step step) {
+  private void run(Step step) {
     try {
-      ShardPartition partition = shard.partition(id).orElseThrow(() -> shard.unknown(id));
-      shard.checkReadable(partition);
+      ShardPartition partition = shard.readable(id);
       partition.leaderLog(leaderEpoch);
       try {
         step.run(partition);
@@ -78,27 +94,27 @@ final class LeaderSteps {
     failed.accept(ErrorCode.KAFKA_STORAGE_ERROR);
   }
 
-  /** Runs the step when no write is in progress. */
-  void afterWrite(Step next) {
-    run(partition -> partition.appends().whenNotWriting(() -> run(next)));
+  /** Waits for nothing. */
+  Stage now() {
+    return this::run;
   }
 
-  /** Runs the step when the records below {@code endOffset} are committed. */
-  void afterCommit(long endOffset, Step next) {
-    once(partition -> partition.log().highWatermark() >= endOffset, next);
+  /** Waits until no write is in progress. */
+  Stage awaitWrite() {
+    return next -> run(partition -> partition.appends().whenNotWriting(() -> run(next)));
   }
 
-  /**
-   * Runs the step when the records below the offset may be deleted from the disk: in a tiered
-   * partition, when the pointer's start has reached it. That goes on after a timeout.
-   */
-  void afterStartRaised(ShardPartition partition, long offset, Step next) {
-    shard.uploads().ifPresent(uploads -> uploads.raiseStart(partition, offset));
-    once(it -> it.log().tier().pointer().filter(at -> at.startOffset() < offset).isEmpty(), next);
+  /** Waits until the records below {@code endOffset} are committed. */
+  Stage awaitCommit(long endOffset) {
+    return await(partition -> partition.log().highWatermark() >= endOffset);
   }
 
-  /** Runs the step when other nodes have made the condition true. */
-  void once(Predicate<ShardPartition> condition, Step next) {
+  /** Waits until other nodes have made the condition true. */
+  Stage await(Predicate<ShardPartition> condition) {
+    return next -> poll(condition, next);
+  }
+
+  private void poll(Predicate<ShardPartition> condition, Step next) {
     run(
         partition -> {
           if (condition.test(partition)) {
@@ -106,32 +122,46 @@ final class LeaderSteps {
           } else if (loop.nowMs() >= deadlineMs) {
             failed.accept(ErrorCode.REQUEST_TIMED_OUT);
           } else {
-            loop.after(COMMIT_CHECK_MS, () -> once(condition, next));
+            loop.after(COMMIT_CHECK_MS, () -> poll(condition, next));
           }
         });
   }
 
-  /** Runs the step when the disk tasks that the log has issued are done. */
-  void afterDiskTasks(ShardPartition partition, Step next) {
-    shard.work().runDiskTasks(partition);
-    shard.work().doInOrder(partition, () -> {}, () -> run(next), this::failForStorage);
+  /**
+   * Raises the start of a tiered partition's pointer, and waits for the commit. A timeout ends only
+   * the wait.
+   */
+  Stage raiseStart(ShardPartition partition, long offset) {
+    return next -> {
+      shard.tier().raiseStart(partition, offset);
+      poll(it -> it.log().tier().pointer().filter(at -> at.startOffset() < offset).isEmpty(), next);
+    };
   }
 
-  /** Runs the step when the appends are committed; {@code seen} gets their results in any case. */
-  void afterAppends(
-      List<PartitionAppend> appends, Origin origin, Consumer<List<AppendResult>> seen, Step next) {
-    int leftMs = (int) Math.max(0, deadlineMs - loop.nowMs());
-    shard
-        .appends()
-        .append(
-            new AppendRecords(appends, origin, ACKS_ALL, leftMs),
-            results -> {
-              seen.accept(results);
-              results.stream()
-                  .map(AppendResult::error)
-                  .filter(error -> error != ErrorCode.NONE)
-                  .findFirst()
-                  .ifPresentOrElse(failed, () -> shard.work().soon(() -> run(next)));
-            });
+  /** Runs the disk tasks that the log has issued, and waits for them. */
+  Stage runDiskTasks(ShardPartition partition) {
+    return next -> {
+      shard.work().runDiskTasks(partition);
+      shard.work().doInOrder(partition, () -> {}, () -> run(next), this::failForStorage);
+    };
+  }
+
+  /** Appends, and waits for the commit. {@code ended} also runs after a failure. */
+  Stage append(List<PartitionAppend> appends, Origin origin, Runnable ended) {
+    return next -> {
+      int leftMs = (int) Math.max(0, deadlineMs - loop.nowMs());
+      shard
+          .appends()
+          .append(
+              new AppendRecords(appends, origin, ACKS_ALL, leftMs),
+              results -> {
+                ended.run();
+                results.stream()
+                    .map(AppendResult::error)
+                    .filter(error -> error != ErrorCode.NONE)
+                    .findFirst()
+                    .ifPresentOrElse(failed, () -> shard.work().soon(() -> run(next)));
+              });
+    };
   }
 }

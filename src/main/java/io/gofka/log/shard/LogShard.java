@@ -64,12 +64,13 @@ public final class LogShard {
   private final ShardDoubts doubts = new ShardDoubts(this);
   private final ShardReads reads;
   private final ShardQueries queries;
+  private final RecordDeletion deletion;
   private final ShardCleaning cleanings;
   private final ShardOpening opening;
   private final ShardMoves moves;
   private final ShardTidying tidying;
   private final ShardMemory memory;
-  private final Optional<ShardUploads> uploads;
+  private final ShardTier tier;
   private final Map<TopicIdPartition, ShardPartition> partitions = new HashMap<>();
   private final ShardLimits limits;
   private ClusterImage image = ClusterImage.EMPTY;
@@ -110,16 +111,15 @@ public final class LogShard {
     this.markers = new ShardMarkers(appends, loop, limits.heapBytes());
     this.mirrors = new ShardMirrors(this, loop);
     this.reads = new ShardReads(this, loop);
-    this.queries = new ShardQueries(this, loop);
+    this.queries = new ShardQueries(this);
+    this.deletion = new RecordDeletion(this, loop);
     this.cleanings = new ShardCleaning(this, loop);
     this.opening = new ShardOpening(this, loop, this.directories);
     this.moves = new ShardMoves(this, loop, this.directories);
     this.tidying = new ShardTidying(this, loop);
     this.memory = new ShardMemory(this, loop);
-    var tier = resources.uploads();
-    // Without lambdas, which would load these classes also on a broker without a bucket.
-    this.uploads =
-        tier.isEmpty() ? Optional.empty() : Optional.of(new ShardUploads(this, loop, tier.get()));
+    this.tier =
+        resources.uploads().isPresent() ? new BucketTier(this, loop) : new NoBucketTier(this, loop);
   }
 
   public int number() {
@@ -207,9 +207,12 @@ public final class LogShard {
     return tidying;
   }
 
-  /** Empty on a broker without a bucket. */
-  Optional<ShardUploads> uploads() {
-    return uploads;
+  RecordDeletion deletion() {
+    return deletion;
+  }
+
+  public ShardTier tier() {
+    return tier;
   }
 
   ShardOpening opening() {
@@ -296,9 +299,7 @@ public final class LogShard {
     appends.verifications().stop();
     reads.wakeAll();
     replication.stop();
-    if (uploads.isPresent()) {
-      uploads.get().stop();
-    }
+    tier.stop();
     cleanings.stop(() -> work.whenIdle(() -> close(stopped)));
   }
 
@@ -355,21 +356,7 @@ public final class LogShard {
     change.changedTopics().forEach(this::onChanged);
     replication.onImageApplied();
     repointed.forEach(tidying::tidy);
-    repointed.forEach(this::updateUploads);
-  }
-
-  /** The partition's role, folder or pointer may have changed. */
-  public void updateUploads(ShardPartition partition) {
-    if (uploads.isPresent()) {
-      uploads.get().update(partition);
-    }
-  }
-
-  /** The partition's log may have kept records until the bucket confirms that it has them. */
-  public void maybeAskBucket(ShardPartition partition) {
-    if (uploads.isPresent()) {
-      uploads.get().confirmations().maybeAsk(partition);
-    }
+    repointed.forEach(tier::updateUploads);
   }
 
   private List<ShardPartition> updatePointers(ImageChange change) {
@@ -471,7 +458,7 @@ public final class LogShard {
   private ShardPartition newPartition(TopicIdPartition id, PartitionImage state) {
     var partition =
         new ShardPartition(id, brokerId, state, configs.apply(image, id.topic()), limits);
-    if (uploads.isPresent()) {
+    if (tier.hasBucket()) {
       partition.requireConfirmations();
     }
     partition.updatePointer(image.tiers().pointer(id));
@@ -550,6 +537,15 @@ public final class LogShard {
         : new ApiException(
             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
             "there is no " + id + " with topic id " + id.topicId());
+  }
+
+  /**
+   * @throws ApiException as {@link #unknown} and {@link #checkReadable}
+   */
+  ShardPartition readable(TopicIdPartition id) {
+    ShardPartition partition = partition(id).orElseThrow(() -> unknown(id));
+    checkReadable(partition);
+    return partition;
   }
 
   boolean isReadable(ShardPartition partition) {

@@ -302,7 +302,7 @@ public final class LogShardVerticle extends VerticleBase {
             serve(
                 LogAddresses.LOG_SAMPLE_LEADERSHIPS,
                 (query, reply) -> reply.accept(core.replication().sampleLeaderships())),
-            serve(LogAddresses.LOG_DELETE_RECORDS, core.queries()::deleteRecords),
+            serve(LogAddresses.LOG_DELETE_RECORDS, core.deletion()::deleteRecords),
             serve(
                 LogAddresses.LOG_MOVE,
                 (request, reply) -> reply.accept(core.moves().move(request))),
@@ -351,8 +351,7 @@ public final class LogShardVerticle extends VerticleBase {
                             clock.timestampMs()))),
             serve(
                 LogAddresses.LOG_MEASURE_TIERS,
-                (query, reply) ->
-                    reply.accept(core.uploads().map(all -> all.measure()).orElse(List.of()))),
+                (query, reply) -> reply.accept(core.tier().measure())),
             serve(
                 LogAddresses.LOG_MEASURE_PARTITIONS,
                 (query, reply) -> reply.accept(core.queries().measure(query)))));

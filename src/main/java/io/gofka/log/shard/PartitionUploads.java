@@ -55,6 +55,7 @@ final class PartitionUploads {
   private record FailedRead(long offset, String sentence, long atMs) {}
 
   private final LogShard shard;
+  private final ShardUploads uploads;
   private final Loop loop;
   private final Uploader tier;
   private final ShardPartition partition;
@@ -77,12 +78,14 @@ final class PartitionUploads {
 
   PartitionUploads(
       LogShard shard,
+      ShardUploads uploads,
       Loop loop,
       Uploader tier,
       ShardPartition partition,
       String folder,
       RandomGenerator random) {
     this.shard = shard;
+    this.uploads = uploads;
     this.loop = loop;
     this.tier = tier;
     this.partition = partition;
@@ -186,7 +189,7 @@ final class PartitionUploads {
   private void carryOut(TierStep step) {
     if (step instanceof PutPiece piece) {
       put = piece;
-      shard.uploads().orElseThrow().awaitTurn(this);
+      uploads.awaitTurn(this);
     } else if (step instanceof TierStep.Load load) {
       call(
           bucket -> TierObjects.manifest(bucket, load.key()),
@@ -229,7 +232,7 @@ final class PartitionUploads {
   /** Logged at once, because a repair may end the problem before anybody has seen it. */
   private void onLoss(String sentence) {
     if (isActive()) {
-      shard.uploads().orElseThrow().logLoss(partition.id(), sentence);
+      uploads.logLoss(partition.id(), sentence);
     }
   }
 
@@ -377,7 +380,7 @@ final class PartitionUploads {
 
   private void endTurn(Runnable then) {
     release();
-    shard.uploads().orElseThrow().endTurn(this);
+    uploads.endTurn(this);
     then.run();
   }
 

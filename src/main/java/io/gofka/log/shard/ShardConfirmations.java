@@ -39,6 +39,7 @@ final class ShardConfirmations {
   private record Request(ShardPartition partition, Backoff backoff) {}
 
   private final LogShard shard;
+  private final ShardUploads uploads;
   private final Loop loop;
   private final Uploader tier;
   private final RandomGenerator random;
@@ -50,8 +51,10 @@ final class ShardConfirmations {
   private int calls;
   private long logFromMs = Long.MIN_VALUE;
 
-  ShardConfirmations(LogShard shard, Loop loop, Uploader tier, RandomGenerator random) {
+  ShardConfirmations(
+      LogShard shard, ShardUploads uploads, Loop loop, Uploader tier, RandomGenerator random) {
     this.shard = shard;
+    this.uploads = uploads;
     this.loop = loop;
     this.tier = tier;
     this.random = random;
@@ -139,7 +142,7 @@ final class ShardConfirmations {
   }
 
   private void suspect(ShardPartition partition, long offset) {
-    shard.uploads().flatMap(all -> all.of(partition.id())).ifPresent(led -> led.suspect(offset));
+    uploads.of(partition.id()).ifPresent(led -> led.suspect(offset));
   }
 
   private void warn(ShardPartition partition, long offset, String why) {

@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.AppendRecords;
@@ -20,6 +21,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.LeaderSteps.Stage;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -32,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -56,20 +57,12 @@ final class ShardMirrors {
     this.loop = loop;
   }
 
-  private static <Q, R> void forEach(
-      List<Q> items, Consumer<List<R>> reply, BiConsumer<Q, Consumer<R>> serve) {
-    Answers<R> answers = new Answers<>(items.size(), reply);
-    for (int i = 0; i < items.size(); i++) {
-      int index = i;
-      serve.accept(items.get(i), answer -> answers.set(index, answer));
-    }
-  }
-
   // ---- batches
 
   void append(AppendMirrored request, Consumer<List<AppendResult>> reply) {
     long deadlineMs = loop.nowMs() + request.timeoutMs();
-    forEach(request.partitions(), reply, (each, answer) -> append(each, deadlineMs, answer));
+    Answers.forEach(
+        request.partitions(), reply, (each, answer) -> append(each, deadlineMs, answer));
   }
 
   /** An append takes only the batches that fit into one segment; the rest follow in another. */
@@ -122,14 +115,14 @@ final class ShardMirrors {
   // ---- the end of the log
 
   void findEnds(FindMirroredEnds request, Consumer<List<End>> reply) {
-    forEach(request.queries(), reply, this::findEnd);
+    Answers.forEach(request.queries(), reply, this::findEnd);
   }
 
   private void findEnd(FindMirroredEnds.Query query, Consumer<End> reply) {
     Consumer<ErrorCode> failed =
         error -> reply.accept(new End(query.partition(), error, -1, -1, -1, -1, Optional.empty()));
     var steps = new LeaderSteps(shard, loop, query.partition(), query.leaderEpoch(), 0, failed);
-    steps.afterWrite(partition -> findEnd(steps, partition, reply));
+    steps.awaitWrite().finish(partition -> findEnd(steps, partition, reply));
   }
 
   private void findEnd(LeaderSteps steps, ShardPartition partition, Consumer<End> reply)
@@ -186,77 +179,57 @@ final class ShardMirrors {
   // ---- the start of the log
 
   void moveStarts(MoveMirroredStarts request, Consumer<List<Moved>> reply) {
-    forEach(request.starts(), reply, (each, answer) -> move(each, request.timeoutMs(), answer));
+    Answers.forEach(
+        request.starts(), reply, (each, answer) -> move(each, request.timeoutMs(), answer));
+  }
+
+  private void move(Start start, int timeoutMs, Consumer<Moved> reply) {
+    Consumer<ErrorCode> answer = error -> reply.accept(new Moved(start.partition(), error));
+    var steps =
+        new LeaderSteps(shard, loop, start.partition(), start.leaderEpoch(), timeoutMs, answer);
+    steps
+        .awaitWrite()
+        .then(partition -> move(steps, partition.log(), start))
+        .finish(moved -> answer.accept(ErrorCode.NONE));
   }
 
   /**
    * The filler forgets open transactions, so their records have to be deleted before it: readers
    * would take them for committed.
    */
-  private void move(Start start, int timeoutMs, Consumer<Moved> reply) {
-    Consumer<ErrorCode> answer = error -> reply.accept(new Moved(start.partition(), error));
-    var steps =
-        new LeaderSteps(shard, loop, start.partition(), start.leaderEpoch(), timeoutMs, answer);
-    LeaderSteps.Step done = partition -> answer.accept(ErrorCode.NONE);
-    steps.afterWrite(
-        partition -> {
-          long end = partition.log().logEndOffset();
-          long batchesEnd = partition.log().batchesEndOffset();
-          if (end != start.logEndOffset()) {
-            answer.accept(ErrorCode.OFFSET_OUT_OF_RANGE);
-          } else if (start.logStartOffset() <= end) {
-            deleteBefore(steps, Math.min(start.logStartOffset(), batchesEnd), done);
-          } else {
-            deleteBefore(steps, batchesEnd, emptied -> fill(steps, start, done));
-          }
-        });
+  private Stage move(LeaderSteps steps, PartitionLog log, Start start) {
+    long end = log.logEndOffset();
+    long batchesEnd = log.batchesEndOffset();
+    if (end != start.logEndOffset()) {
+      throw new ApiException(
+          ErrorCode.OFFSET_OUT_OF_RANGE,
+          "the log ends at " + end + ", not at " + start.logEndOffset());
+    }
+    RecordDeletion deletion = shard.deletion();
+    if (start.logStartOffset() <= end) {
+      return deletion.deleteMirrored(steps, Math.min(start.logStartOffset(), batchesEnd));
+    }
+    return deletion
+        .deleteMirrored(steps, batchesEnd)
+        .then(emptied -> appendFiller(steps, start))
+        .then(filled -> deletion.deleteMirrored(steps, start.logStartOffset()));
   }
 
-  private void fill(LeaderSteps steps, Start start, LeaderSteps.Step next) {
+  private static Stage appendFiller(LeaderSteps steps, Start start) {
     var filler =
         new PartitionAppend(
             start.partition(),
             Filler.at(start.logStartOffset() - 1),
             start.leaderEpoch(),
             OptionalLong.of(start.logEndOffset()));
-    steps.afterAppends(
-        List.of(filler),
-        Origin.MIRROR,
-        results -> filler.records().release(),
-        partition -> deleteBefore(steps, start.logStartOffset(), next));
-  }
-
-  /**
-   * Doesn't wait for followers, so that one outside the ISR can't hold the mirror back. They get
-   * the new start at the latest with the next batch.
-   */
-  private void deleteBefore(LeaderSteps steps, long offset, LeaderSteps.Step next) {
-    LeaderSteps.Step delete =
-        partition -> {
-          partition.checkWriter(Origin.MIRROR);
-          shard.checkDeletable(partition);
-          partition.log().syncAndDeleteBefore(offset);
-          shard.replication().leading().onLogStartMoved(partition);
-          steps.afterDiskTasks(partition, next);
-        };
-    steps.afterCommit(
-        offset,
-        partition -> {
-          if (partition.log().tier().pointer().isEmpty()) {
-            delete.run(partition);
-            return;
-          }
-          partition.checkWriter(Origin.MIRROR);
-          shard.checkDeletable(partition);
-          partition.log().syncBefore(offset);
-          steps.afterDiskTasks(partition, it -> steps.afterStartRaised(it, offset, delete));
-        });
+    return steps.append(List.of(filler), Origin.MIRROR, () -> filler.records().release());
   }
 
   // ---- promotion
 
   void end(EndMirroring request, Consumer<List<Ended>> reply) {
-    forEach(request.partitions(), reply, (each, answer) -> end(each, request.timeoutMs(), answer));
+    Answers.forEach(
+        request.partitions(), reply, (each, answer) -> end(each, request.timeoutMs(), answer));
   }
 
   private void end(EndMirroring.Ending ending, int timeoutMs, Consumer<Ended> reply) {
@@ -265,20 +238,32 @@ final class ShardMirrors {
         error -> reply.accept(new Ended(ending.partition(), error, -1, aborted));
     var steps =
         new LeaderSteps(shard, loop, ending.partition(), ending.leaderEpoch(), timeoutMs, failed);
-    LeaderSteps.Step report =
-        partition ->
-            reply.accept(
-                new Ended(partition.id(), ErrorCode.NONE, partition.log().logEndOffset(), aborted));
-    steps.run(
-        partition -> {
-          // No mirrored batch is accepted from here on, but one may be being written.
-          partition.checkWriter(Origin.PROMOTION);
-          steps.afterWrite(quiet -> abortOpen(steps, quiet, aborted, report));
-        });
+    steps
+        .now()
+        .then(
+            partition -> {
+              // No mirrored batch is accepted from here on, but a write may be in progress.
+              partition.checkWriter(Origin.PROMOTION);
+              return steps.awaitWrite();
+            })
+        .then(partition -> abortOpen(steps, partition, aborted))
+        .then(partition -> awaitAllReplicas(steps))
+        .finish(
+            partition -> {
+              long end = partition.log().logEndOffset();
+              reply.accept(new Ended(partition.id(), ErrorCode.NONE, end, aborted));
+            });
   }
 
-  private void abortOpen(
-      LeaderSteps steps, ShardPartition partition, List<Aborted> aborted, LeaderSteps.Step next) {
+  /**
+   * After a power failure, any replica may lead. During a promotion, replicas sync before they
+   * confirm.
+   */
+  private static Stage awaitAllReplicas(LeaderSteps steps) {
+    return steps.await(it -> it.led().filter(led -> led.replica().isConfirmedByAll()).isPresent());
+  }
+
+  private Stage abortOpen(LeaderSteps steps, ShardPartition partition, List<Aborted> aborted) {
     ProducerState producers = partition.log().producers();
     List<Aborted> open =
         producers.oldestOpen(partition.id().topicPartition(), 0, MAX_ABORTS_AT_ONCE).stream()
@@ -286,9 +271,7 @@ final class ShardMirrors {
             .toList();
     long end = partition.log().logEndOffset();
     if (open.isEmpty() && partition.log().batchesEndOffset() == end) {
-      // After a power failure, any of them may lead. They sync by themselves while it is ENDING.
-      steps.once(it -> it.led().filter(led -> led.replica().isConfirmedByAll()).isPresent(), next);
-      return;
+      return steps.now();
     }
     List<PartitionAppend> markers =
         (open.isEmpty() ? List.of(NO_TRANSACTION) : open)
@@ -298,14 +281,15 @@ final class ShardMirrors {
                         new PartitionAppend(
                             partition.id(), marker(producers, each), steps.leaderEpoch()))
                 .toList();
-    steps.afterAppends(
-        markers,
-        Origin.PROMOTION,
-        results -> {
-          markers.forEach(marker -> marker.records().release());
-          open.stream().filter(each -> hasEnded(producers, each)).forEach(aborted::add);
-        },
-        again -> abortOpen(steps, again, aborted, next));
+    return steps
+        .append(
+            markers,
+            Origin.PROMOTION,
+            () -> {
+              markers.forEach(marker -> marker.records().release());
+              open.stream().filter(each -> hasEnded(producers, each)).forEach(aborted::add);
+            })
+        .then(again -> abortOpen(steps, again, aborted));
   }
 
   private static boolean hasEnded(ProducerState producers, Aborted transaction) {

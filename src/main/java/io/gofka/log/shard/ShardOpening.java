@@ -303,14 +303,12 @@ final class ShardOpening {
             .tiers()
             .pointer(partition.id())
             .flatMap(pointer -> log.flatMap(removed -> LastCopyCheck.of(removed, pointer)));
-    if (check.isEmpty() || shard.resources().uploads().isEmpty()) {
+    if (check.isEmpty() || !shard.tier().hasBucket()) {
       remove.run();
       return;
     }
     shard
-        .resources()
-        .uploads()
-        .get()
+        .tier()
         .call(
             check.get(),
             loss ->

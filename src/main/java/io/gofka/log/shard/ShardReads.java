@@ -17,7 +17,6 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.shard.ShardAborts.Missing;
 import io.gofka.platform.bus.Loop;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,8 +33,7 @@ import org.slf4j.Logger;
 /**
  * Serves the read requests of a {@link LogShard}: answers at once, or parks a read until enough
  * records are available. Data that isn't in memory is loaded by a worker first; the shard's thread
- * never reads from disk. Records below a tiered log's local start come from {@link
- * ShardRemoteReads}.
+ * never reads from disk. Records below a tiered log's local start come from {@link ShardTier}.
  */
 public final class ShardReads {
   private static final Logger LOG = Loggers.of(ShardReads.class);
@@ -60,7 +58,6 @@ public final class ShardReads {
   private final LogShard shard;
   private final Loop loop;
   private final ShardAborts aborts;
-  private final ShardRemoteReads remote;
   private final Map<Long, ActiveRead> active = new HashMap<>();
   private final Set<ActiveRead> enough = new LinkedHashSet<>();
   private final Set<ActiveRead> released = new LinkedHashSet<>();
@@ -71,11 +68,6 @@ public final class ShardReads {
     this.shard = shard;
     this.loop = loop;
     this.aborts = new ShardAborts(shard, loop);
-    this.remote = new ShardRemoteReads(shard, loop);
-  }
-
-  ShardRemoteReads remote() {
-    return remote;
   }
 
   void read(ReadRecords request, Consumer<List<ReadResult>> reply) {
@@ -167,97 +159,6 @@ public final class ShardReads {
 
   // ---- one attempt
 
-  /** The result for one partition: an error, a diverging epoch, or where its records are. */
-  private record Finding(
-      PartitionRead read,
-      ErrorCode error,
-      Optional<PartitionLog> log,
-      Optional<OffsetAndEpoch> diverging,
-      LogSlice slice,
-      int countedBytes,
-      List<ReadResult.AbortedTransaction> aborted,
-      OptionalInt elsewhere,
-      ByteBuf remote) {
-
-    Finding(
-        PartitionRead read,
-        ErrorCode error,
-        Optional<PartitionLog> log,
-        Optional<OffsetAndEpoch> diverging,
-        LogSlice slice,
-        int countedBytes,
-        List<ReadResult.AbortedTransaction> aborted,
-        OptionalInt elsewhere) {
-      this(
-          read,
-          error,
-          log,
-          diverging,
-          slice,
-          countedBytes,
-          aborted,
-          elsewhere,
-          Unpooled.EMPTY_BUFFER);
-    }
-
-    /**
-     * Records from the bucket are enough for any minimum: their reader is far behind. That holds
-     * also if none fits, because the response is full then.
-     */
-    static Finding remote(
-        PartitionRead read,
-        PartitionLog log,
-        ReadRemote.Result cached,
-        int budget,
-        boolean atLeastOneBatch) {
-      ReadRemote.Result found = cached.within(budget, atLeastOneBatch);
-      return new Finding(
-          read,
-          found.failure().isPresent() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NONE,
-          Optional.of(log),
-          Optional.empty(),
-          LogSlice.NOTHING,
-          cached.records().isReadable() ? ReadResult.ENOUGH : 0,
-          found.aborted(),
-          OptionalInt.empty(),
-          found.records());
-    }
-
-    int length() {
-      return slice.length() + remote.readableBytes();
-    }
-
-    /** Nothing was read. */
-    static Finding of(PartitionRead read, ErrorCode error, Optional<PartitionLog> log) {
-      return new Finding(
-          read, error, log, Optional.empty(), LogSlice.NOTHING, 0, List.of(), OptionalInt.empty());
-    }
-
-    /** The client should read from another replica. */
-    static Finding elsewhere(PartitionRead read, PartitionLog log, OptionalInt replica) {
-      return new Finding(
-          read,
-          ErrorCode.NONE,
-          Optional.of(log),
-          Optional.empty(),
-          LogSlice.NOTHING,
-          0,
-          List.of(),
-          replica);
-    }
-
-    /**
-     * Whether the read has to be answered without waiting. A failure of the bucket doesn't end a
-     * fetch: its client would ask again without a pause, for as long as the outage lasts.
-     */
-    boolean isConclusive(Form form) {
-      if (error == ErrorCode.KAFKA_STORAGE_ERROR && log.isPresent()) {
-        return form == Form.BUFFER;
-      }
-      return error != ErrorCode.NONE || diverging.isPresent() || elsewhere.isPresent();
-    }
-  }
-
   private void attempt(ActiveRead read, int preparations) {
     if (preparations < MAX_PREPARATIONS) {
       List<Missing> missing = aborts.missing(read.request());
@@ -283,7 +184,7 @@ public final class ShardReads {
     for (PartitionRead partition : request.partitions()) {
       Finding finding =
           read.isUnreadable(partition.partition())
-              ? unreadable(partition)
+              ? Finding.Failed.UNREADABLE
               : find(partition, read, budget, foundBytes == 0, inBucket);
       findings.add(finding);
       conclusive |= finding.isConclusive(request.form());
@@ -297,9 +198,7 @@ public final class ShardReads {
     }
     boolean isEnough = countedBytes >= request.minBytes() && (foundBytes > 0 || inBucket.isEmpty());
     if (!inBucket.isEmpty() && !read.hasAskedRemote()) {
-      active.put(request.readId(), read);
-      remote.read(
-          read, new ReadRemote(inBucket, request.maxBytes()), () -> attempt(read, preparations));
+      readCache(read, inBucket, preparations);
     } else if (conclusive || isEnough || parked >= MAX_PARKED_READS) {
       answer(read, findings);
     } else {
@@ -310,17 +209,33 @@ public final class ShardReads {
     }
   }
 
+  private void readCache(ActiveRead read, List<ReadRemote.Part> parts, int preparations) {
+    active.put(read.request().readId(), read);
+    shard
+        .tier()
+        .read(
+            new ReadRemote(parts, read.request().maxBytes()),
+            results -> {
+              for (int i = 0; i < parts.size(); i++) {
+                read.onRemote(parts.get(i), results.get(i));
+              }
+              attempt(read, preparations);
+            });
+  }
+
   private void awaitBucket(ActiveRead read, List<ReadRemote.Part> parts) {
     parts.removeIf(part -> read.remote(part).failure().isPresent());
-    remote.await(
-        new ReadRemote(parts, read.request().maxBytes()),
-        arrived -> {
-          if (arrived || read.request().form() == Form.BUFFER) {
-            tryAgain(read);
-          } else {
-            answerNow(read);
-          }
-        });
+    shard
+        .tier()
+        .await(
+            new ReadRemote(parts, read.request().maxBytes()),
+            arrived -> {
+              if (arrived || read.request().form() == Form.BUFFER) {
+                tryAgain(read);
+              } else {
+                answerNow(read);
+              }
+            });
   }
 
   /**
@@ -334,21 +249,11 @@ public final class ShardReads {
       List<ReadRemote.Part> inBucket) {
     ReadRecords request = of.request();
     try {
-      ShardPartition partition =
-          shard.partition(read.partition()).orElseThrow(() -> shard.unknown(read.partition()));
-      shard.checkReadable(partition);
+      ShardPartition partition = shard.readable(read.partition());
       PartitionLog log = readable(partition, read, request);
       Optional<OffsetAndEpoch> diverging = diverging(log, read);
       if (diverging.isPresent()) {
-        return new Finding(
-            read,
-            ErrorCode.NONE,
-            Optional.of(log),
-            diverging,
-            LogSlice.NOTHING,
-            0,
-            List.of(),
-            OptionalInt.empty());
+        return new Finding.Diverged(diverging.get());
       }
       if (isOnlyInBucket(partition, read.fetchOffset())) {
         var part =
@@ -358,12 +263,12 @@ public final class ShardReads {
                 read.fetchOffset(),
                 read.maxBytes());
         inBucket.add(part);
-        return Finding.remote(read, log, of.remote(part), budget, atLeastOneBatch);
+        return Finding.Remote.within(of.remote(part), budget, atLeastOneBatch);
       }
       log.reader().checkReadable(read.fetchOffset());
       OptionalInt closer = closer(partition, read);
       if (closer.isPresent()) {
-        return Finding.elsewhere(read, log, closer);
+        return new Finding.Elsewhere(closer.getAsInt());
       }
       long endOffset = visibleEnd(log, request);
       LogSlice slice = read.fetchOffset() < endOffset ? LogSlice.NO_ROOM : LogSlice.NOTHING;
@@ -381,23 +286,15 @@ public final class ShardReads {
         // The bytes could not be verified this time; the client will read again.
         slice = LogSlice.NOTHING;
       }
-      return new Finding(
-          read,
-          ErrorCode.NONE,
-          Optional.of(log),
-          Optional.empty(),
+      return new Finding.Local(
           slice,
           countedBytes(slice, read.maxBytes(), budget),
-          aborted(log, request, read.fetchOffset(), slice, endOffset),
-          OptionalInt.empty());
+          aborted(log, request, read.fetchOffset(), slice, endOffset));
     } catch (ApiException refused) {
-      Optional<PartitionLog> log =
-          refused.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE
-              ? shard.partition(read.partition()).flatMap(ShardPartition::openLog)
-              : Optional.empty();
-      return Finding.of(read, refused.errorCode(), log);
+      return new Finding.Failed(refused.errorCode());
     } catch (IOException failure) {
-      return failed(read, failure);
+      onReadFailure(read.partition(), failure);
+      return Finding.Failed.UNREADABLE;
     }
   }
 
@@ -425,7 +322,7 @@ public final class ShardReads {
     boolean isTiered = log.tier().pointer().isPresent();
     if (offset < log.logStartOffset()
         && !partition.leads()
-        && (isTiered || shard.uploads().isPresent())) {
+        && (isTiered || shard.tier().hasBucket())) {
       throw new ApiException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "only leaders read from the bucket");
     }
     if (!isTiered) {
@@ -449,15 +346,6 @@ public final class ShardReads {
     return read.closeReplicas().isEmpty() || partition.led().isEmpty()
         ? OptionalInt.empty()
         : partition.led().get().replica().closest(read.closeReplicas(), read.fetchOffset());
-  }
-
-  private Finding failed(PartitionRead read, IOException failure) {
-    onReadFailure(read.partition(), failure);
-    return unreadable(read);
-  }
-
-  private static Finding unreadable(PartitionRead read) {
-    return Finding.of(read, ErrorCode.KAFKA_STORAGE_ERROR, Optional.empty());
   }
 
   private void onReadFailure(TopicIdPartition id, IOException failure) {
@@ -508,28 +396,30 @@ public final class ShardReads {
   private void answer(ActiveRead read, List<Finding> findings) {
     active.remove(read.request().readId(), read);
     List<ReadResult> results = new ArrayList<>(findings.size());
-    for (Finding finding : findings) {
-      results.add(result(finding, read.request()));
+    for (int i = 0; i < findings.size(); i++) {
+      TopicIdPartition id = read.request().partitions().get(i).partition();
+      results.add(result(id, findings.get(i), read.request()));
     }
     read.answer(results);
   }
 
-  private ReadResult result(Finding finding, ReadRecords request) {
-    TopicIdPartition id = finding.read().partition();
-    if (finding.log().isEmpty()) {
+  private ReadResult result(TopicIdPartition id, Finding finding, ReadRecords request) {
+    // With OFFSET_OUT_OF_RANGE, the reader learns the valid range.
+    if (finding instanceof Finding.Failed && finding.error() != ErrorCode.OFFSET_OUT_OF_RANGE) {
       return new ReadResult(id, finding.error(), -1, -1, -1, EMPTY, List.of(), Optional.empty());
     }
-    PartitionLog log = finding.log().get();
+    ShardPartition partition = shard.partition(id).orElseThrow();
+    PartitionLog log = partition.log();
     Payload records = EMPTY;
     ErrorCode error = finding.error();
     try {
-      if (finding.slice().length() > 0) {
+      if (finding instanceof Finding.Local local && local.length() > 0) {
         records =
             request.form() == Form.BUFFER
-                ? Payload.of(finding.slice().buffer())
-                : finding.slice().sendable();
-      } else if (finding.remote().isReadable()) {
-        records = Payload.of(finding.remote().retain());
+                ? Payload.of(local.slice().buffer())
+                : local.slice().sendable();
+      } else if (finding instanceof Finding.Remote remote && remote.length() > 0) {
+        records = Payload.of(remote.found().records().retain());
       }
     } catch (IOException failure) {
       onReadFailure(id, failure);
@@ -540,11 +430,15 @@ public final class ShardReads {
         error,
         log.highWatermark(),
         log.lastStableOffset(),
-        shard.partition(id).orElseThrow().visibleStartOffset(),
+        partition.visibleStartOffset(),
         records,
         error == ErrorCode.NONE && readsCommitted(request) ? finding.aborted() : List.of(),
-        finding.diverging(),
-        finding.elsewhere(),
+        finding instanceof Finding.Diverged diverged
+            ? Optional.of(diverged.end())
+            : Optional.empty(),
+        finding instanceof Finding.Elsewhere other
+            ? OptionalInt.of(other.replicaId())
+            : OptionalInt.empty(),
         finding.countedBytes());
   }
 

@@ -10,12 +10,14 @@ import io.gofka.log.message.ReadRemote.Part;
 import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Loop;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**
@@ -33,18 +35,21 @@ final class ShardRemoteReads {
 
   private final LogShard shard;
   private final Loop loop;
+  private final Function<TopicIdPartition, Optional<PartitionUploads>> uploads;
   private final Set<String> logged = new HashSet<>();
   private long loggedSinceMs;
 
-  ShardRemoteReads(LogShard shard, Loop loop) {
+  ShardRemoteReads(
+      LogShard shard, Loop loop, Function<TopicIdPartition, Optional<PartitionUploads>> uploads) {
     this.shard = shard;
     this.loop = loop;
+    this.uploads = uploads;
   }
 
-  /** Gives the read what is in the cache. */
-  void read(ActiveRead read, ReadRemote request, Runnable then) {
+  void read(ReadRemote request, Consumer<List<Result>> found) {
     Consumer<List<Result>> received =
         results -> {
+          List<Result> current = new ArrayList<>(results.size());
           for (int i = 0; i < results.size(); i++) {
             Part part = request.parts().get(i);
             Result result = results.get(i);
@@ -53,11 +58,11 @@ final class ShardRemoteReads {
                     && !report(
                         part.partition(), part.pointer(), part.offset(), result.failure().get());
             if (result.records().isReadable()) {
-              uploads(part.partition()).ifPresent(it -> it.onRead(part.offset()));
+              uploads.apply(part.partition()).ifPresent(it -> it.onRead(part.offset()));
             }
-            read.onRemote(part, isOutdated ? Result.NOT_YET : result);
+            current.add(isOutdated ? Result.NOT_YET : result);
           }
-          then.run();
+          found.accept(current);
         };
     loop.ask(
         LogAddresses.LOG_READ_REMOTE,
@@ -77,7 +82,7 @@ final class ShardRemoteReads {
         LogAddresses.LOG_FIND_REMOTE,
         asked,
         result -> {
-          uploads(asked.partition()).ifPresent(it -> it.onRead(asked.fromOffset()));
+          uploads.apply(asked.partition()).ifPresent(it -> it.onRead(asked.fromOffset()));
           found.accept(result);
         },
         failure ->
@@ -89,7 +94,8 @@ final class ShardRemoteReads {
 
   /** The leader's own manifest lets searches for recent times go on without the bucket. */
   private boolean hasOnlyEarlierTimes(FindRemote asked) {
-    return uploads(asked.partition())
+    return uploads
+        .apply(asked.partition())
         .flatMap(PartitionUploads::manifest)
         .filter(manifest -> manifest.endOffset() >= asked.endOffset())
         .filter(
@@ -100,10 +106,6 @@ final class ShardRemoteReads {
         .isPresent();
   }
 
-  private Optional<PartitionUploads> uploads(TopicIdPartition id) {
-    return shard.uploads().flatMap(all -> all.of(id));
-  }
-
   /** Whether the failure counts. */
   private boolean report(TopicIdPartition id, TierPointer asked, long offset, String sentence) {
     Optional<TierPointer> current =
@@ -111,7 +113,7 @@ final class ShardRemoteReads {
     if (!current.equals(Optional.of(asked))) {
       return false;
     }
-    uploads(id).ifPresent(it -> it.onReadFailed(offset, sentence));
+    uploads.apply(id).ifPresent(it -> it.onReadFailed(offset, sentence));
     if (logged.isEmpty() || loop.nowMs() - loggedSinceMs >= LOG_INTERVAL_MS) {
       logged.clear();
       loggedSinceMs = loop.nowMs();

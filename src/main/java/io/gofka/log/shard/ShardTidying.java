@@ -59,7 +59,7 @@ final class ShardTidying {
     }
     if (partition.state() == LogState.WRITES_REFUSED) {
       makeRoom(partition, timestampMs);
-      shard.maybeAskBucket(partition);
+      shard.tier().maybeConfirm(partition);
       return;
     }
     shard.forgetDeletedTransactions(partition);
@@ -72,7 +72,7 @@ final class ShardTidying {
       log.enforceRetention(timestampMs);
       log.tidy(timestampMs, idleSinceMs);
       shard.work().runDiskTasks(partition);
-      shard.maybeAskBucket(partition);
+      shard.tier().maybeConfirm(partition);
       if (isTiered(partition) && log.logStartOffset() > startOffset) {
         shard.replication().onTieredStartMoved(partition);
       }

@@ -47,7 +47,7 @@ final class ShardUploads {
     this.loop = loop;
     this.tier = tier;
     this.random = new SplittableRandom(shard.newUniqueId().getLeastSignificantBits());
-    this.confirmations = new ShardConfirmations(shard, loop, tier, random);
+    this.confirmations = new ShardConfirmations(shard, this, loop, tier, random);
   }
 
   ShardConfirmations confirmations() {
@@ -73,7 +73,7 @@ final class ShardUploads {
           .image()
           .tiers()
           .topic(partition.id().topicId())
-          .map(it -> new PartitionUploads(shard, loop, tier, partition, it.folder(), random))
+          .map(it -> new PartitionUploads(shard, this, loop, tier, partition, it.folder(), random))
           .ifPresent(begun -> led.put(partition, begun));
     }
     if (led.containsKey(partition)) {

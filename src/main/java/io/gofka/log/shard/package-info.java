@@ -5,7 +5,8 @@
  * owns the partitions. Start with these two. {@link ShardAppends}, {@link ShardReads} and {@link
  * ShardQueries} serve requests; {@link ShardWork} runs the work that has to wait for the disk.
  * {@link LogMove} moves a log to another directory, {@link LogCleanerVerticle} and {@link
- * ShardCleaning} compact logs. {@link ShardMirrors} serves mirrors. {@link ShardUploads} uploads
- * tiered partitions, and {@link ShardRemoteReads} asks for their older records.
+ * ShardCleaning} compact logs. {@link ShardMirrors} serves mirrors. {@link OffsetSearch} finds
+ * offsets, and {@link RecordDeletion} raises log start offsets. {@link ShardTier} is the only way
+ * to uploads and to reads from the bucket.
  */
 package io.gofka.log.shard;

@@ -130,7 +130,7 @@ class FullDiskTest {
     List<Deleted> answer = new ArrayList<>();
     fixture
         .shard()
-        .queries()
+        .deletion()
         .deleteRecords(
             new DeleteRecordsBefore(List.of(new Deletion(partition, 5)), 30_000), answer::addAll);
     host.runAll();
@@ -178,7 +178,7 @@ class FullDiskTest {
     List<Deleted> answer = new ArrayList<>();
     fixture
         .shard()
-        .queries()
+        .deletion()
         .deleteRecords(
             new DeleteRecordsBefore(List.of(new Deletion(partition, 5)), 30_000), answer::addAll);
     host.runAll();

@@ -419,7 +419,7 @@ class MirroredLogTest {
     leader().shard().markers().write(new WriteTransactionMarkers(List.of(marker)), marked::addAll);
     leader()
         .shard()
-        .queries()
+        .deletion()
         .deleteRecords(new DeleteRecordsBefore(List.of(deletion), 0), deleted::addAll);
 
     assertEquals(ErrorCode.POLICY_VIOLATION, produced.error());

@@ -108,7 +108,7 @@ class ReplicatedRequestsTest {
   private List<Deleted> deleteBefore(long offset) {
     List<Deleted> answer = new ArrayList<>();
     one.shard()
-        .queries()
+        .deletion()
         .deleteRecords(
             new DeleteRecordsBefore(List.of(new Deletion(topic, offset)), 1_000), answer::addAll);
     one.host().runAll();

@@ -530,7 +530,7 @@ public final class ReplicatedShards {
     Broker leader = broker(state(partition).leader());
     leader
         .shard()
-        .queries()
+        .deletion()
         .deleteRecords(
             new DeleteRecordsBefore(
                 List.of(new DeleteRecordsBefore.Deletion(partition, offset)), 1_000),

@@ -212,7 +212,7 @@ class ShardCleaningTest {
     clean(partition);
     host.runCleaning();
     shard
-        .queries()
+        .deletion()
         .deleteRecords(
             new DeleteRecordsBefore(List.of(new Deletion(partition, 4)), 30_000), answers -> {});
     host.runAll();

@@ -286,7 +286,7 @@ final class ShardFaultScenario {
     long offset = at % (model.acknowledged.lastKey() + 1);
     List<Deleted> deleted = new ArrayList<>();
     shard
-        .queries()
+        .deletion()
         .deleteRecords(
             new DeleteRecordsBefore(List.of(new Deletion(id, offset)), 30_000), deleted::addAll);
     // Even if it is not told to have succeeded: what comes of it is open then.

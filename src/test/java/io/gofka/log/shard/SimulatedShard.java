@@ -219,7 +219,7 @@ public final class SimulatedShard {
 
   /** Of the tiered partitions that it leads. */
   public List<MeasureTiers.Partition> measureTiers() {
-    return verticle.core().flatMap(LogShard::uploads).orElseThrow().measure();
+    return verticle.core().orElseThrow().tier().measure();
   }
 
   public List<Open> openTransactions(TopicIdPartition partition) {

@@ -173,14 +173,14 @@ abstract class UploadingShards {
   }
 
   MeasureTiers.Partition status() {
-    return shard(cluster.state(id).leader()).uploads().orElseThrow().measure().get(0);
+    return shard(cluster.state(id).leader()).tier().measure().get(0);
   }
 
   List<Deleted> deleteBefore(long offset) {
     List<Deleted> answer = new ArrayList<>();
     var deletion = new DeleteRecordsBefore.Deletion(id, offset);
     shard(1)
-        .queries()
+        .deletion()
         .deleteRecords(new DeleteRecordsBefore(List.of(deletion), 5_000), answer::addAll);
     return answer;
   }

@@ -354,7 +354,7 @@ class UploadsTest extends UploadingShards {
     runFor(4);
     assertArrayEquals(cluster.broker(2).bytes(id), uploaded());
     assertEquals(3, bucket.keys().size());
-    assertEquals(List.of(), shard(1).uploads().orElseThrow().measure());
+    assertEquals(List.of(), shard(1).tier().measure());
   }
 
   @Test

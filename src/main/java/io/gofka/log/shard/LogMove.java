@@ -192,9 +192,10 @@ final class LogMove {
     }
     begun = true;
     LOG.info("{}: moving from {} to {}", partition.id(), source.name(), target.name());
+    // In order: earlier tasks may still create the new folder, or remove an old folder.
     shard
         .work()
-        .unordered(
+        .inOrder(
             () -> {
               if (target.disk().isFolder(folder)) {
                 throw new IOException(target.name() + " already has a folder " + folder);

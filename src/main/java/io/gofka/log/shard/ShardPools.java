@@ -7,8 +7,7 @@ import io.netty.util.NettyRuntime;
  * The worker threads of a shard. The static pools are shared by all shards of a node.
  *
  * @param ordered for disk tasks that must run in order; most of them wait for syncs
- * @param reads for reads from disk and searches. They take turns with the ordered tasks, but must
- *     not rely on that order.
+ * @param reads for reads from disk and searches, which don't wait for the ordered tasks
  * @param writes for syncs, and for writes that must not block the event loop
  */
 record ShardPools(Pool ordered, Pool reads, Pool writes) {
@@ -29,7 +28,7 @@ record ShardPools(Pool ordered, Pool reads, Pool writes) {
     String name = "log-shard-" + shard;
     return new ShardPools(
         Pool.ordered(name),
-        Pool.ordered(name + "-unordered"),
+        Pool.parallel(name + "-unordered", 1),
         Pool.parallel(name + "-writes", WRITE_THREADS));
   }
 

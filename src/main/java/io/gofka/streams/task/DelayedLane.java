@@ -78,6 +78,10 @@ abstract class DelayedLane extends Lane {
     return read(number).content();
   }
 
+  final Place placeOf(long number) {
+    return read(number).place();
+  }
+
   /** Only between steps, and if an item waits. */
   final ByteBuffer firstContent() {
     return first().content().duplicate();

@@ -139,7 +139,8 @@ final class DelayedTable<K, V> extends DelayedLane {
 
   /**
    * If timestamps are out of order, the change that has caused the record may still wait behind a
-   * later change, and must go first.
+   * later change, and must go first. A result of a lookup table has its cause in a lookup table,
+   * whatever its timestamp.
    */
   @Override
   void catchUpWith(Element<?, ?> record, boolean isGivenUp) {
@@ -147,11 +148,14 @@ final class DelayedTable<K, V> extends DelayedLane {
       return;
     }
     byte[] key = bytesOf(record.key());
+    boolean isOfLookup = task.placeOf(record.timestampMs()).orderMs() == Times.NONE;
     long last = NO_CHANGE;
     for (TimedEntry entry :
         state.scan(
             TimedKey.between(EntryKind.HELD, withName(key), Times.NONE, record.timestampMs()))) {
-      last = Math.max(last, entry.key().number());
+      if (!isOfLookup || placeOf(entry.key().number()).orderMs() == Times.NONE) {
+        last = Math.max(last, entry.key().number());
+      }
     }
     for (Unseen unseen = unseen(key);
         unseen != null && unseen.first() <= last;

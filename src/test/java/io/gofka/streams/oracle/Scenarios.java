@@ -96,10 +96,11 @@ final class Scenarios {
   }
 
   /** Operators draw their inputs from all earlier steps, so that most results meet their origin. */
-  static Scenario ofSharedInputs(long seed) {
+  static Scenario ofSharedInputs(long seed, Kind... moreSources) {
     Scenarios drawn = new Scenarios(Long.rotateLeft(~seed, 32));
     drawn.add(Kind.STREAM, List.of());
     drawn.add(Kind.TABLE, List.of());
+    Stream.of(moreSources).forEach(source -> drawn.add(source, List.of()));
     for (int left = drawn.random.nextInt(2, 8); left > 0; left--) {
       drawn.addOnEarlierSteps(drawn.pick(ON_SHARED_INPUTS));
     }

@@ -51,6 +51,16 @@ class StreamsOracleTest {
     SEEDS.forEach(seed -> check(Scenarios.ofSharedInputs(seed)));
   }
 
+  @Test
+  void randomProgramsWithASharedLookupTableAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.ofSharedInputs(seed, Step.Kind.LOOKUP_TABLE)));
+  }
+
+  @Test
+  void answerForALookupRowReleasesNoLaterChangeOfAnotherTable() {
+    check(Scenarios.ofJoins(401_512));
+  }
+
   /** Planning is much cheaper than running, and so reaches far more programs. */
   @Test
   void everyJoinGetsItsInputsInOrder() {

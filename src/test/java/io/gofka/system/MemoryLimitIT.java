@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -94,6 +95,12 @@ class MemoryLimitIT {
   void startLoadsFewClasses() {
     long count = classesAtStart.stream().filter(c -> !CLASS_OF_JDK.matcher(c).lookingAt()).count();
     assertTrue(count > 0 && count <= MAX_CLASSES_AT_START, count + " classes beside the JDK's");
+  }
+
+  @Test
+  void startWithoutMirrorsLoadsNoClassOfTheClient() {
+    assertEquals(
+        List.of(), classesAtStart.stream().filter(c -> c.startsWith("io.gofka.client.")).toList());
   }
 
   @Test

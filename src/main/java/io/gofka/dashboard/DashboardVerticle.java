@@ -5,14 +5,13 @@ import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Clock;
-import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.dashboard.registry.Registries;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 
@@ -21,9 +20,7 @@ import java.util.Optional;
  * happens in the cluster, and answers the dashboards of other nodes. The first question loads the
  * rest. Runs on the loop of the HTTP server.
  */
-public final class DashboardVerticle extends VerticleBase {
-  private final Bus bus;
-  private final BusHandlers handlers;
+public final class DashboardVerticle extends ImageVerticle {
   private final Dashboard dashboard;
   private final Optional<RpcSettings> otherNodes;
 
@@ -31,8 +28,7 @@ public final class DashboardVerticle extends VerticleBase {
    * @param otherNodes for connections to them; empty when this node has none
    */
   public DashboardVerticle(Bus bus, Dashboard dashboard, Optional<RpcSettings> otherNodes) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.dashboard = dashboard;
     this.otherNodes = otherNodes;
   }
@@ -40,18 +36,19 @@ public final class DashboardVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     dashboard.noteTraffic();
-    return otherNodes.isEmpty() ? remember() : remember().compose(done -> answerOthers());
+    return otherNodes.isEmpty()
+        ? followMetadata()
+        : followMetadata().compose(done -> answerOthers());
   }
 
-  private Future<Void> remember() {
-    ClusterMemory memory = dashboard.memory();
-    return bus.listen(
-            ImageAddresses.METADATA_CHANGED,
-            change -> memory.onChange(change, Clock.SYSTEM.timestampMs()))
-        .compose(
-            next -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(image -> memory.begin(image, Clock.SYSTEM.timestampMs()))
-        .mapEmpty();
+  @Override
+  protected void onImage(ClusterImage first) {
+    dashboard.memory().begin(first, Clock.SYSTEM.timestampMs());
+  }
+
+  @Override
+  protected void onChange(ImageChange change) {
+    dashboard.memory().onChange(change, Clock.SYSTEM.timestampMs());
   }
 
   private Future<Void> answerOthers() {
@@ -75,6 +72,6 @@ public final class DashboardVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return Future.join(handlers.withdraw(), dashboard.close());
+    return Future.join(super.stop(), dashboard.close());
   }
 }

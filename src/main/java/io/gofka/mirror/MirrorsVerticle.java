@@ -8,7 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.mirror.api.MirrorAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.VertxLoop;
@@ -19,7 +19,6 @@ import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -27,21 +26,18 @@ import java.util.function.UnaryOperator;
  * Runs this broker's part of all mirrors, on a data loop. Until the first mirror is asked for, it
  * loads no other class of the mirrors, and none of the client.
  */
-public final class MirrorsVerticle extends VerticleBase {
+public final class MirrorsVerticle extends ImageVerticle {
   /** How mirrors reach both clusters. Opened with the first mirror. */
   public interface Network {
     MirrorLinks.Connector open(Context context, BrokerContext broker);
   }
 
-  private final Bus bus;
   private final int brokerId;
   private final LogShards shards;
   private final EffectiveConfigs configs;
   private final Clock clock;
   private final Network network;
   private VertxLoop loop;
-  private ClusterImage image = ClusterImage.EMPTY;
-  private boolean isStopped;
 
   /** Null before the first mirror. */
   private RunningMirrors running;
@@ -62,9 +58,9 @@ public final class MirrorsVerticle extends VerticleBase {
 
   public MirrorsVerticle(
       Bus bus, int brokerId, LogShards shards, BrokerConfig config, Clock clock, Network network) {
+    super(bus);
     this.clock = clock;
     this.network = network;
-    this.bus = bus;
     this.brokerId = brokerId;
     this.shards = shards;
     this.configs = new EffectiveConfigs(config, brokerId);
@@ -73,16 +69,12 @@ public final class MirrorsVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     loop = new VertxLoop(context, bus, clock);
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
-        .compose(
-            listening ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(this::onImage)
-        .compose(current -> bus.serve(MirrorAddresses.MIRROR_PROGRESS, this::progress))
-        .compose(served -> bus.serve(MirrorAddresses.CHECK_PROMOTION, this::check))
+    return followMetadata()
+        .compose(current -> handlers.serve(MirrorAddresses.MIRROR_PROGRESS, this::progress))
+        .compose(served -> handlers.serve(MirrorAddresses.CHECK_PROMOTION, this::check))
         .compose(
             served ->
-                bus.serve(
+                handlers.serve(
                     MirrorAddresses.MIRROR_SOURCE_ID, request -> running().sourceId(request)));
   }
 
@@ -99,7 +91,8 @@ public final class MirrorsVerticle extends VerticleBase {
   private RunningMirrors running() {
     if (running == null) {
       var broker =
-          new BrokerContext(vertx, bus, brokerId, shards, () -> image, () -> configs.broker(image));
+          new BrokerContext(
+              vertx, bus, brokerId, shards, this::image, () -> configs.broker(image()));
       running = new RunningMirrors(broker, loop, network.open(context, broker));
     }
     return running;
@@ -108,24 +101,21 @@ public final class MirrorsVerticle extends VerticleBase {
   private Future<DescribeMirrorsResponse> progress(DescribeMirrorsRequest request) {
     return running == null
         ? Future.succeededFuture(
-            new DescribeMirrorsResponse().metadataOffset(image.metadataOffset()))
+            new DescribeMirrorsResponse().metadataOffset(image().metadataOffset()))
         : running.progress(request);
   }
 
-  private void onImage(ClusterImage next) {
-    // The image requested at the start may be older than an announced one.
-    if (isStopped || next.metadataOffset() < image.metadataOffset()) {
-      return;
-    }
-    image = next;
-    if (running != null || !image.mirrors().byName().isEmpty()) {
-      running().onImage(image);
+  @Override
+  protected void onImage(ClusterImage next) {
+    if (running != null || !next.mirrors().byName().isEmpty()) {
+      running().onImage(next);
     }
   }
 
   @Override
   public Future<?> stop() {
-    isStopped = true;
-    return running == null ? Future.succeededFuture() : running.close().eventually(loop::close);
+    return Future.join(
+        super.stop(),
+        running == null ? Future.succeededFuture() : running.close().eventually(loop::close));
   }
 }

@@ -3,8 +3,8 @@ package io.gofka.node;
 import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
 
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.ConfigResource;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -19,11 +19,7 @@ final class MinIsrWarning {
    * @param own of the broker's file and environment
    */
   static Optional<String> of(BrokerConfig own, int brokerId, ClusterImage image) {
-    int holds =
-        own.withDynamic(
-                image.overrides(ConfigResource.ALL_BROKERS),
-                image.overrides(ConfigResource.broker(brokerId)))
-            .get(MIN_INSYNC_REPLICAS);
+    int holds = new EffectiveConfigs(own, brokerId).broker(image).get(MIN_INSYNC_REPLICAS);
     if (holds >= own.get(MIN_INSYNC_REPLICAS)) {
       return Optional.empty();
     }

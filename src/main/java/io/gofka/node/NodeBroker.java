@@ -62,6 +62,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /** The broker of a node: its registration, log shards, coordinators and listeners. */
@@ -178,32 +179,31 @@ final class NodeBroker {
         remote.isEmpty()
             ? Optional.empty()
             : Optional.of(LazyBucket.of(remote.get(), System.getenv()));
-    return bus.listen(
-            LogAddresses.LOG_DIRECTORIES_BROKEN, all -> node.broken().tryComplete(all.why()))
-        .compose(
-            next ->
+    List<Supplier<Future<?>>> parts =
+        List.of(
+            () ->
+                bus.listen(
+                    LogAddresses.LOG_DIRECTORIES_BROKEN,
+                    all -> node.broken().tryComplete(all.why())),
+            () ->
                 bucket.isEmpty()
                     ? Future.succeededFuture()
-                    : startTier(brokerId, brokerEpoch, bucket.get()))
-        .compose(next -> startShards(brokerId, brokerEpoch, dirs, bucket))
-        .compose(next -> others.followLeaders(brokerId))
-        .compose(next -> stages.control(new LogCleanerVerticle(bus, shards, brokerId, kafka)))
-        .compose(next -> stages.control(new IsrVerticle(bus, brokerId, node.incarnationId())))
-        .compose(next -> stages.control(new LeadershipVerticle(bus, shards, brokerEpoch)))
-        .compose(next -> stages.control(new ProducerIdVerticle(bus, brokerId)))
-        .compose(
-            next -> stages.control(new FailedReplicasVerticle(bus, brokerId, node.incarnationId())))
-        .compose(
-            next ->
+                    : startTier(brokerId, brokerEpoch, bucket.get()),
+            () -> startShards(brokerId, brokerEpoch, dirs, bucket),
+            () -> others.followLeaders(brokerId),
+            () -> stages.control(new LogCleanerVerticle(bus, shards, brokerId, kafka)),
+            () -> stages.control(new IsrVerticle(bus, brokerId, node.incarnationId())),
+            () -> stages.control(new LeadershipVerticle(bus, shards, brokerEpoch)),
+            () -> stages.control(new ProducerIdVerticle(bus, brokerId)),
+            () -> stages.control(new FailedReplicasVerticle(bus, brokerId, node.incarnationId())),
+            () ->
                 stages.control(
                     new GroupCoordinatorVerticle(
-                        bus, brokerId, shards, GroupSettings.of(kafka), node.clock())))
-        .compose(
-            next ->
+                        bus, brokerId, shards, GroupSettings.of(kafka), node.clock())),
+            () ->
                 stages.control(
-                    new ShareCoordinatorVerticle(bus, brokerId, shards, kafka, node.clock())))
-        .compose(
-            next ->
+                    new ShareCoordinatorVerticle(bus, brokerId, shards, kafka, node.clock())),
+            () ->
                 stages.control(
                     new ShareStateRouterVerticle(
                         bus,
@@ -211,9 +211,8 @@ final class NodeBroker {
                         node.clock(),
                         image ->
                             InternalTopicShell.create(
-                                bus, TopicImage.SHARE_GROUP_STATE, kafka, image))))
-        .compose(
-            next ->
+                                bus, TopicImage.SHARE_GROUP_STATE, kafka, image))),
+            () ->
                 stages.control(
                     new DeadLetterVerticle(
                         bus,
@@ -221,29 +220,24 @@ final class NodeBroker {
                         shards,
                         kafka,
                         node.clock(),
-                        (topic, now) -> InternalTopicShell.createForDeadLetters(bus, topic, now))))
-        .compose(next -> stages.control(new TransactionRouterVerticle(bus, brokerId, shards)))
-        .compose(
-            next ->
+                        (topic, now) -> InternalTopicShell.createForDeadLetters(bus, topic, now))),
+            () -> stages.control(new TransactionRouterVerticle(bus, brokerId, shards)),
+            () ->
                 stages.control(
                     new TransactionCoordinatorVerticle(
-                        bus, brokerId, shards, TransactionSettings.of(kafka), node.clock())))
-        .compose(
-            next -> stages.control(new OrphanVerticle(bus, brokerId, shards, kafka, node.clock())))
-        .compose(
-            next ->
+                        bus, brokerId, shards, TransactionSettings.of(kafka), node.clock())),
+            () -> stages.control(new OrphanVerticle(bus, brokerId, shards, kafka, node.clock())),
+            () ->
                 stages.data(
                     shards.count(),
                     at ->
                         new SharePartitionsVerticle(
-                            bus, at, shards, brokerId, kafka, node.clock(), sharePartitions)))
-        .compose(next -> stages.control(new InternalTopicGrowthVerticle(bus, brokerId, kafka)))
-        .compose(
-            next ->
-                stages.data(1, only -> new TelemetryVerticle(bus, kafka.get(TELEMETRY_MAX_BYTES))))
-        .compose(next -> stages.data(1, only -> new ShareSessionVerticle(bus, shards, kafka)))
-        .compose(
-            next ->
+                            bus, at, shards, brokerId, kafka, node.clock(), sharePartitions)),
+            () -> stages.control(new InternalTopicGrowthVerticle(bus, brokerId, kafka)),
+            () ->
+                stages.data(1, only -> new TelemetryVerticle(bus, kafka.get(TELEMETRY_MAX_BYTES))),
+            () -> stages.data(1, only -> new ShareSessionVerticle(bus, shards, kafka)),
+            () ->
                 stages.data(
                     1,
                     only ->
@@ -253,7 +247,12 @@ final class NodeBroker {
                             shards,
                             kafka,
                             Clock.SYSTEM,
-                            MirrorsVerticle.clients(config.mirrorReferences(), others.links()))))
+                            MirrorsVerticle.clients(config.mirrorReferences(), others.links()))));
+    Future<?> started = Future.succeededFuture();
+    for (Supplier<Future<?>> part : parts) {
+      started = started.compose(previous -> part.get());
+    }
+    return started
         .compose(next -> startRegistry(brokerId))
         .compose(this::startValidation)
         .compose(validation -> clients.listenForTools(brokerId).map(validation))

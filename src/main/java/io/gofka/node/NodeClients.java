@@ -7,6 +7,7 @@ import io.gofka.broker.api.LocalImage;
 import io.gofka.broker.api.audit.RequestAudit;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.broker.network.RequestRelay;
+import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.listener.BrokerListeners;
@@ -19,7 +20,6 @@ import io.gofka.node.login.ListenerWarnings;
 import io.gofka.node.login.NodePortWarning;
 import io.gofka.node.login.SaslListeners;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.quota.ClientQuotas;
 import io.vertx.core.Future;
@@ -116,10 +116,7 @@ final class NodeClients {
         .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .onSuccess(
             image -> {
-              BrokerConfig now =
-                  kafka.withDynamic(
-                      image.overrides(ConfigResource.ALL_BROKERS),
-                      image.overrides(ConfigResource.broker(id)));
+              BrokerConfig now = new EffectiveConfigs(kafka, id).broker(image);
               warnings.check(now, all, image);
               portWarning.check(now);
             });

@@ -10,8 +10,8 @@ import io.gofka.common.Principal;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageShell;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -99,10 +99,8 @@ final class NodePermissions {
   }
 
   private Future<Void> follow() {
-    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
-        .compose(
-            listening ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
+    return new ImageShell(bus)
+        .follow(first -> {}, this::onChange)
         .compose(
             image ->
                 vertx

@@ -6,12 +6,11 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.schema.NodeRegistry;
 import io.gofka.log.message.ContentCheck;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.SchemaValidation;
 import io.gofka.schema.SchemaCache;
 import io.netty.util.NettyRuntime;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.util.Map;
 import java.util.Optional;
@@ -19,20 +18,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Owns a broker's caches and worker threads for validation, and creates them at the first use. */
-public final class ValidationVerticle extends VerticleBase implements ContentCheck.Factory {
+public final class ValidationVerticle extends BusVerticle implements ContentCheck.Factory {
   private static final long MAX_LOOKUP_MS = 3_000;
 
   /** The largest record as a JSON tree takes up to a quarter of this. */
   private static final long HEAP_BYTES_PER_WORKER = 256 << 20;
 
-  private final BusHandlers handlers;
   private final NodeRegistry registry;
   private final Clock clock;
   private volatile Optional<Validator> validator = Optional.empty();
   private WorkerExecutor workers;
 
   public ValidationVerticle(Bus bus, NodeRegistry registry, Clock clock) {
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.registry = registry;
     this.clock = clock;
   }
@@ -51,7 +49,7 @@ public final class ValidationVerticle extends VerticleBase implements ContentChe
 
   @Override
   public Future<?> stop() {
-    return handlers.withdraw().eventually(() -> workers.close());
+    return super.stop().eventually(() -> workers.close());
   }
 
   @Override

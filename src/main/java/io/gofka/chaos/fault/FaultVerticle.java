@@ -7,19 +7,16 @@ import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.disk.DiskFaults;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.List;
 import org.slf4j.Logger;
 
 /** Begins and ends the faults of this node. Shell of {@link FaultList}, on the control loop. */
-public final class FaultVerticle extends VerticleBase {
+public final class FaultVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(FaultVerticle.class);
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final DiskFaults disks;
   private final FaultList faults = new FaultList();
   private NodeFaults announced = NodeFaults.NONE;
@@ -29,8 +26,7 @@ public final class FaultVerticle extends VerticleBase {
    * @param disks tells the node's disks what is broken
    */
   public FaultVerticle(Bus bus, DiskFaults disks) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.disks = disks;
   }
 
@@ -44,7 +40,7 @@ public final class FaultVerticle extends VerticleBase {
   public Future<?> stop() {
     faults.end(java.util.Optional.empty());
     apply();
-    return handlers.withdraw();
+    return super.stop();
   }
 
   private Future<List<RunningFault>> onCommand(FaultCommand command) {

@@ -28,9 +28,8 @@ import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +41,9 @@ import org.slf4j.Logger;
  * The gRPC server and clients of this node. Runs on the control loop; only deployed when there are
  * other nodes, so that a single node loads none of these classes.
  */
-public final class RpcVerticle extends VerticleBase {
+public final class RpcVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(RpcVerticle.class);
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final RpcSettings settings;
   private final Leaders leaders;
   private final Optional<ReplicaShards> shards;
@@ -62,8 +59,7 @@ public final class RpcVerticle extends VerticleBase {
    * @param shards the log shards of this broker; empty when the node isn't a broker
    */
   public RpcVerticle(Bus bus, RpcSettings settings, Optional<ReplicaShards> shards) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.settings = settings;
     this.shards = shards;
     this.leaders = new Leaders(!settings.followsMetadata());
@@ -125,11 +121,11 @@ public final class RpcVerticle extends VerticleBase {
     replicas = shards.map(map -> new ReplicaServer(vertx, bus, server, selfNodeId, map));
     return Future.all(
             List.of(
-                bus.listen(RaftAddresses.PEER_ADDRESSES, this::onAddresses),
-                bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults),
-                bus.listen(PlatformAddresses.NODES_FOUND, this::onFound),
-                bus.listen(RaftAddresses.LEADERSHIP_CHANGED, this::onLeadership),
-                bus.listen(RaftAddresses.COMMITTED_ENTRIES, metadata::onCommitted),
+                handlers.listen(RaftAddresses.PEER_ADDRESSES, this::onAddresses),
+                handlers.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults),
+                handlers.listen(PlatformAddresses.NODES_FOUND, this::onFound),
+                handlers.listen(RaftAddresses.LEADERSHIP_CHANGED, this::onLeadership),
+                handlers.listen(RaftAddresses.COMMITTED_ENTRIES, metadata::onCommitted),
                 handlers.serve(RaftAddresses.RAFT_SEND, links::send),
                 handlers.serve(RaftAddresses.HELLO, this::hello),
                 handlers.serve(RaftAddresses.ASK_PROMISE, promises::ask),
@@ -172,7 +168,7 @@ public final class RpcVerticle extends VerticleBase {
     links.close();
     return Future.join(
             List.of(
-                handlers.withdraw(),
+                super.stop(),
                 replicas.map(ReplicaServer::stop).orElseGet(Future::succeededFuture),
                 server.close()))
         .transform(done -> dialer.close());

@@ -2,6 +2,7 @@ package io.gofka.coordinator.runtime;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.WarningInterval;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -38,7 +39,7 @@ public final class CoordinatorMemory {
   private HeapUse measured = HeapUse.NONE;
   private long admittedBytes;
   private long nextMeasureMs = Long.MIN_VALUE;
-  private long nextWarningMs = Long.MIN_VALUE;
+  private final WarningInterval warningInterval = new WarningInterval(WARNING_INTERVAL_MS);
 
   /** For a kind that is alone on its heap. */
   public CoordinatorMemory(long limitBytes, Supplier<HeapUse> measure) {
@@ -102,8 +103,7 @@ public final class CoordinatorMemory {
       announceChange();
       return true;
     }
-    if (step.nowMs() >= nextWarningMs) {
-      nextWarningMs = step.nowMs() + WARNING_INTERVAL_MS;
+    if (warningInterval.tryBegin(step.nowMs())) {
       step.warn("Too little memory, " + refusal(what).getMessage());
     }
     return false;

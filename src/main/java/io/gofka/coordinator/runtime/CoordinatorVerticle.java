@@ -15,14 +15,13 @@ import io.gofka.log.replica.LeadershipClaim;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +51,7 @@ import org.slf4j.Logger;
  * @param <R> the records of the topic
  * @param <M> what is loaded for each partition
  */
-public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends VerticleBase {
+public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends ImageVerticle {
   private static final Logger LOG = Loggers.of(CoordinatorVerticle.class);
 
   /** How long a stop waits for an append, whose replicas may not answer. */
@@ -66,8 +65,6 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
   /** After this time without a fault, the next pause is the shortest again. */
   private static final int FAULTLESS_MS = 10_000;
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final int brokerId;
   private final LogShards shards;
   private final CoordinatorSettings settings;
@@ -85,9 +82,6 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
           this::announceMemory);
   private final List<Future<Void>> registrations = new ArrayList<>();
   private int numPartitions;
-  private boolean stopping;
-  private long metadataOffset = Long.MIN_VALUE;
-  private ClusterImage latestImage = ClusterImage.EMPTY;
 
   private record Led<R, M extends StateMachine<R>>(
       TopicIdPartition partition, int leaderEpoch, PartitionCoordinatorShell<R, M> coordinator) {
@@ -115,8 +109,7 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
       CoordinatorSettings settings,
       RecordCodec<R> codec,
       Clock clock) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.brokerId = brokerId;
     this.shards = shards;
     this.settings = settings;
@@ -133,11 +126,6 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
    * @param coordinatorEpoch the leader epoch of its partition
    */
   protected abstract M newStateMachine(TopicIdPartition partition, int coordinatorEpoch);
-
-  /** The latest image; in it, this broker leads the partitions of all state machines. */
-  protected final ClusterImage image() {
-    return latestImage;
-  }
 
   /** Calls {@link #serve} and its like for each kind of request. */
   protected abstract void serveRequests();
@@ -315,27 +303,22 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
   @Override
   public Future<?> start() {
     serveRequests();
-    registrations.add(bus.listen(ImageAddresses.BROKER_LEASE, leadership::onLease));
-    registrations.add(bus.listen(ImageAddresses.METADATA_CHANGED, this::onMetadataChanged));
-    registrations.add(bus.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved));
-    registrations.add(bus.listen(RuntimeAddresses.MEMORY_USED, this::onMemoryUsed));
-    return Future.all(registrations)
-        .compose(
-            done -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(this::onImage);
+    registrations.add(handlers.listen(ImageAddresses.BROKER_LEASE, leadership::onLease));
+    registrations.add(handlers.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved));
+    registrations.add(handlers.listen(RuntimeAddresses.MEMORY_USED, this::onMemoryUsed));
+    return Future.all(registrations).compose(done -> followMetadata());
   }
 
   /** Completes when the last appends have ended, or after {@link #MAX_APPEND_WAIT_MS}. */
   @Override
   public Future<?> stop() {
-    stopping = true;
     led.values().forEach(one -> one.coordinator.close(ErrorCode.NOT_COORDINATOR));
     Future<?> appended =
         Future.join(led.values().stream().map(one -> one.coordinator.lastAppend()).toList())
             .timeout(MAX_APPEND_WAIT_MS, TimeUnit.MILLISECONDS)
             .otherwiseEmpty();
     led.clear();
-    return handlers.withdraw().eventually(() -> appended);
+    return super.stop().eventually(() -> appended);
   }
 
   private void announceMemory(long bytes) {
@@ -356,19 +339,16 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
 
   // ---- leadership
 
-  private void onMetadataChanged(ImageChange change) {
+  @Override
+  protected final void onChange(ImageChange change) {
     onImage(change.image());
     for (Led<R, M> one : led.values()) {
       one.coordinator.tell((machine, step) -> machine.onMetadataChanged(step, change));
     }
   }
 
-  private void onImage(ClusterImage image) {
-    if (stopping || image.metadataOffset() < metadataOffset) {
-      return; // The image asked for at the start may be older than one that was announced.
-    }
-    metadataOffset = image.metadataOffset();
-    latestImage = image;
+  @Override
+  protected final void onImage(ClusterImage image) {
     Optional<TopicImage> topic = image.topic(settings.topic());
     numPartitions = topic.map(known -> known.partitions().size()).orElse(0);
     for (Led<R, M> one : List.copyOf(led.values())) {

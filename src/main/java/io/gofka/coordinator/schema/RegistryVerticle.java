@@ -22,7 +22,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicShell;
 import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
@@ -31,7 +31,6 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -46,7 +45,7 @@ import org.slf4j.Logger;
  * has been read to its end by a request that was sent after the call's arrival; calls that wait
  * together share that request. Reading records and deciding happen on a worker thread.
  */
-public final class RegistryVerticle extends VerticleBase {
+public final class RegistryVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(RegistryVerticle.class);
 
   static final int MAX_EXCHANGE_MS = 5_000;
@@ -58,8 +57,6 @@ public final class RegistryVerticle extends VerticleBase {
   private static final int FIRST_PAUSE_MS = 2;
   private static final int MAX_PAUSE_MS = 200;
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final BrokerBus brokers;
   private final int brokerId;
   private final Clock clock;
@@ -108,8 +105,7 @@ public final class RegistryVerticle extends VerticleBase {
    */
   public RegistryVerticle(
       Bus bus, int brokerId, BrokerConfig config, Clock clock, LongSupplier changeIds) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.brokers = new BrokerBus(bus, brokerId);
     this.brokerId = brokerId;
     this.clock = clock;
@@ -122,7 +118,7 @@ public final class RegistryVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange),
+        handlers.listen(ImageAddresses.METADATA_CHANGED, this::onChange),
         handlers.serve(
             SchemaAddresses.SCHEMAS_KNOWN_IDS, id -> image().map(image -> known.tell(id))));
   }
@@ -182,7 +178,7 @@ public final class RegistryVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     calls.forEach(call -> call.answer.tryFail(unavailable("the broker stops")));
-    return handlers.withdraw();
+    return super.stop();
   }
 
   /** For any thread. */

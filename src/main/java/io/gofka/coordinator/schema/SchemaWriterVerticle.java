@@ -42,7 +42,6 @@ public final class SchemaWriterVerticle extends CoordinatorVerticle<Entry, Schem
   /** The reads don't wait, so nobody needs their ids to end them. */
   private static final long READ_ID = -1;
 
-  private final Bus bus;
   private final LogShards shards;
 
   public SchemaWriterVerticle(Bus bus, int brokerId, LogShards shards, Clock clock) {
@@ -54,7 +53,6 @@ public final class SchemaWriterVerticle extends CoordinatorVerticle<Entry, Schem
             TopicImage.SCHEMAS, RegistryVerticle.MAX_EXCHANGE_MS, MAX_READ_BYTES, Codec.NONE),
         new EntryCodec(),
         clock);
-    this.bus = bus;
     this.shards = shards;
   }
 

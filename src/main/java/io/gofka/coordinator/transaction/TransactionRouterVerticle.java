@@ -15,9 +15,8 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +28,12 @@ import java.util.TreeMap;
  * coordinator of a transactional id, on whichever broker it is, and hands markers to the log shards
  * and to the group coordinator. Runs on a control loop, and tries nothing twice.
  */
-public final class TransactionRouterVerticle extends VerticleBase {
-  private final Bus bus;
-  private final BusHandlers handlers;
+public final class TransactionRouterVerticle extends BusVerticle {
   private final BrokerBus brokers;
   private final LogShards shards;
 
   public TransactionRouterVerticle(Bus bus, int brokerId, LogShards shards) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.brokers = new BrokerBus(bus, brokerId);
     this.shards = shards;
   }
@@ -47,11 +43,6 @@ public final class TransactionRouterVerticle extends VerticleBase {
     return Future.all(
         handlers.serve(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, this::askCoordinator),
         handlers.serve(TransactionAddresses.TRANSACTION_WRITE_MARKERS, this::write));
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
   }
 
   private Future<List<ErrorCode>> askCoordinator(PartitionsInTransaction asked) {

@@ -4,8 +4,8 @@ import static io.gofka.platform.config.BrokerLogKeys.PRODUCER_ID_EXPIRATION_MS;
 
 import io.gofka.common.ClockMoves;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,12 +15,9 @@ import java.util.function.Consumer;
  * once for all of its partitions: one change of the image may contain thousands.
  */
 public final class TopicLogConfigs {
-  private final int brokerId;
   private final Consumer<BrokerConfig> onBrokerConfig;
   private final ClockMoves moves;
-  private final BrokerConfig staticConfig;
-  private Map<String, String> ofAll = Map.of();
-  private Map<String, String> ofThis = Map.of();
+  private final EffectiveConfigs configs;
   private Map<String, String> ofTopic = Map.of();
   private BrokerConfig current;
   private long lastOffset = ClusterImage.EMPTY.metadataOffset();
@@ -34,8 +31,7 @@ public final class TopicLogConfigs {
       ClockMoves moves) {
     this.onBrokerConfig = onBrokerConfig;
     this.moves = moves;
-    this.brokerId = brokerId;
-    this.staticConfig = staticConfig;
+    this.configs = new EffectiveConfigs(staticConfig, brokerId);
     this.current = staticConfig;
   }
 
@@ -49,13 +45,10 @@ public final class TopicLogConfigs {
   }
 
   private LogConfig read(ClusterImage image, String topic) {
-    Map<String, String> all = image.overrides(ConfigResource.ALL_BROKERS);
-    Map<String, String> own = image.overrides(ConfigResource.broker(brokerId));
-    boolean sameBroker = all.equals(ofAll) && own.equals(ofThis);
+    BrokerConfig broker = configs.broker(image);
+    boolean sameBroker = broker == current;
     if (!sameBroker) {
-      ofAll = all;
-      ofThis = own;
-      current = staticConfig.withDynamic(all, own);
+      current = broker;
       onBrokerConfig.accept(current);
     }
     Map<String, String> overrides = InternalDurability.overrides(image, topic);

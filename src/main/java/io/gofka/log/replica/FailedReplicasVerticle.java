@@ -6,13 +6,12 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,18 +24,16 @@ import org.slf4j.Logger;
  * partitions and no leader waits for them. Repeats the report as long as such a replica is in an
  * ISR and another broker is in that ISR too, or in the ELR.
  */
-public final class FailedReplicasVerticle extends VerticleBase {
+public final class FailedReplicasVerticle extends ImageVerticle {
   private static final Logger LOG = Loggers.of(FailedReplicasVerticle.class);
 
   /** Pause before a report is repeated. */
   private static final long RETRY_MS = 2_000;
 
-  private final Bus bus;
   private final int brokerId;
   private final UUID incarnationId;
   private final long retryMs;
   private final SortedMap<Integer, List<TopicIdPartition>> unusable = new TreeMap<>();
-  private ClusterImage image = ClusterImage.EMPTY;
   private boolean pausing;
 
   /**
@@ -47,27 +44,21 @@ public final class FailedReplicasVerticle extends VerticleBase {
   }
 
   FailedReplicasVerticle(Bus bus, int brokerId, UUID incarnationId, long retryMs) {
+    super(bus);
     this.retryMs = retryMs;
-    this.bus = bus;
     this.brokerId = brokerId;
     this.incarnationId = incarnationId;
   }
 
   @Override
   public Future<?> start() {
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
-        .compose(
-            listening ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(this::onImage)
-        .compose(known -> bus.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable));
+    return followMetadata()
+        .compose(known -> handlers.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable));
   }
 
-  private void onImage(ClusterImage next) {
-    if (next.metadataOffset() >= image.metadataOffset()) {
-      image = next;
-      maybeTell();
-    }
+  @Override
+  protected void onImage(ClusterImage next) {
+    maybeTell();
   }
 
   private void onUnusable(ReplicasUnusable told) {
@@ -81,7 +72,7 @@ public final class FailedReplicasVerticle extends VerticleBase {
 
   private void maybeTell() {
     Optional<BrokerImage> self =
-        image.broker(brokerId).filter(broker -> broker.incarnationId().equals(incarnationId));
+        image().broker(brokerId).filter(broker -> broker.incarnationId().equals(incarnationId));
     if (pausing || unusable.isEmpty() || self.isEmpty()) {
       return;
     }
@@ -125,7 +116,7 @@ public final class FailedReplicasVerticle extends VerticleBase {
   }
 
   private boolean othersMayLead(TopicIdPartition partition) {
-    return Optional.ofNullable(image.topicsById().get(partition.topicId()))
+    return Optional.ofNullable(image().topicsById().get(partition.topicId()))
         .filter(topic -> partition.partition() < topic.partitions().size())
         .map(topic -> topic.partitions().get(partition.partition()))
         .filter(state -> state.isr().contains(brokerId))

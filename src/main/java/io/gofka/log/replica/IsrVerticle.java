@@ -10,12 +10,11 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.message.AlterPartitionCommand;
 import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandInSync;
 import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandPartition;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,12 +24,10 @@ import java.util.UUID;
  * this process: the controller refuses changes of an earlier or later process with the same broker
  * id.
  */
-public final class IsrVerticle extends VerticleBase {
+public final class IsrVerticle extends BusVerticle {
   /** After this time the leaders try again; another controller may be active by then. */
   static final int TIMEOUT_MS = 5_000;
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final int brokerId;
   private final UUID incarnationId;
 
@@ -38,8 +35,7 @@ public final class IsrVerticle extends VerticleBase {
    * @param incarnationId under which this process is registered
    */
   public IsrVerticle(Bus bus, int brokerId, UUID incarnationId) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.brokerId = brokerId;
     this.incarnationId = incarnationId;
   }
@@ -47,11 +43,6 @@ public final class IsrVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return handlers.serve(ReplicaAddresses.REPLICA_CHANGE_ISRS, this::change);
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
   }
 
   private Future<List<ErrorCode>> change(ChangeIsrs wanted) {

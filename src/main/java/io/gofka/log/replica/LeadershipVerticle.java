@@ -12,11 +12,10 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.bus.ToBroker;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,9 +27,7 @@ import java.util.SortedSet;
  * Confirms without a controller that this broker still leads its partitions, and answers the same
  * question of other brokers. Shell of {@link ClaimQuestions}, on a control loop.
  */
-public final class LeadershipVerticle extends VerticleBase {
-  private final Bus bus;
-  private final BusHandlers handlers;
+public final class LeadershipVerticle extends BusVerticle {
   private final LogShards shards;
   private final long brokerEpoch;
   private final ClaimQuestions questions = new ClaimQuestions();
@@ -41,8 +38,7 @@ public final class LeadershipVerticle extends VerticleBase {
    * @param brokerEpoch of the first registration of this process; 0 for a single broker
    */
   public LeadershipVerticle(Bus bus, LogShards shards, long brokerEpoch) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.shards = shards;
     this.brokerEpoch = brokerEpoch;
   }
@@ -53,11 +49,6 @@ public final class LeadershipVerticle extends VerticleBase {
         handlers.serve(ReplicaAddresses.CONFIRM_LEADERSHIP, this::confirm),
         handlers.serve(ReplicaAddresses.CONFIRM_ALL_LEADERSHIPS, all -> confirmAll()),
         handlers.serve(ReplicaAddresses.FIND_LEADER_EPOCHS, this::findLeaderEpochs));
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
   }
 
   // ---- partitions that this broker leads

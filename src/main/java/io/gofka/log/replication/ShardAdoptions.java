@@ -2,6 +2,7 @@ package io.gofka.log.replication;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
+import io.gofka.common.WarningInterval;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
@@ -64,7 +65,7 @@ final class ShardAdoptions {
   private final Consumer<ShardPartition> updateRole;
   private final LogTruncations truncations;
   private final Set<ShardPartition> preparing = new HashSet<>();
-  private long logFailuresFromMs = Long.MIN_VALUE;
+  private final WarningInterval warningInterval = new WarningInterval(FAILURE_LOG_INTERVAL_MS);
 
   ShardAdoptions(
       LogShard shard, Loop loop, ShardLeading leading, Consumer<ShardPartition> updateRole) {
@@ -118,8 +119,7 @@ final class ShardAdoptions {
   }
 
   private void warnOfWait(ShardPartition partition, Throwable failure) {
-    if (loop.nowMs() >= logFailuresFromMs) {
-      logFailuresFromMs = loop.nowMs() + FAILURE_LOG_INTERVAL_MS;
+    if (warningInterval.tryBegin(loop.nowMs())) {
       LOG.warn(
           "{}: this replica waits until the bucket can be read: {}",
           partition.id(),

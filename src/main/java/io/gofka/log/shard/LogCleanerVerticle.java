@@ -17,14 +17,13 @@ import io.gofka.log.message.FindDirtiestLog.DirtyLog;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.ConfigResource;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +35,7 @@ import org.slf4j.Logger;
  * log, and lets at most {@code log.cleaner.threads} logs be compacted at once. All settings but
  * {@code log.cleaner.enable} can be changed at runtime.
  */
-public final class LogCleanerVerticle extends VerticleBase {
+public final class LogCleanerVerticle extends ImageVerticle {
   private static final Logger LOG = Loggers.of(LogCleanerVerticle.class);
 
   /** The maps of keys use at most a quarter of the heap, whatever the settings say. */
@@ -51,15 +50,12 @@ public final class LogCleanerVerticle extends VerticleBase {
 
   private static final long HURRIED_PAUSE_MS = 20;
 
-  private final Bus bus;
   private final LogShards shards;
-  private final int brokerId;
-  private final BrokerConfig staticConfig;
+  private final EffectiveConfigs configs;
   private final Throttle throttle;
   private BrokerConfig config;
   private long timer = NO_TIMER;
   private boolean looking;
-  private boolean stopped;
   private int hurriedLooks;
   private int cleanings;
   private final List<Promise<Void>> waiting = new ArrayList<>();
@@ -68,10 +64,9 @@ public final class LogCleanerVerticle extends VerticleBase {
    * @param config of the broker, before any dynamic settings
    */
   public LogCleanerVerticle(Bus bus, LogShards shards, int brokerId, BrokerConfig config) {
-    this.bus = bus;
+    super(bus);
     this.shards = shards;
-    this.brokerId = brokerId;
-    this.staticConfig = config;
+    this.configs = new EffectiveConfigs(config, brokerId);
     this.config = config;
     this.throttle =
         new Throttle(config.get(LOG_CLEANER_IO_MAX_BYTES_PER_SECOND), System.nanoTime());
@@ -79,34 +74,20 @@ public final class LogCleanerVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    if (!staticConfig.get(LOG_CLEANER_ENABLE)) {
+    if (!config.get(LOG_CLEANER_ENABLE)) {
       return Future.succeededFuture();
     }
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> use(change.image()))
-        .compose(v -> bus.listen(LogAddresses.LOG_CLEANING_ENDED, ended -> onEnded()))
-        .compose(v -> bus.listen(PlatformAddresses.CLOCK_MOVED, moved -> onClockMoved()))
-        .compose(v -> bus.serve(LogAddresses.LOG_AWAIT_CLEAN, request -> awaitClean()))
-        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(
-            image -> {
-              use(image);
-              lookLater();
-            });
+    return followMetadata()
+        .compose(v -> handlers.listen(LogAddresses.LOG_CLEANING_ENDED, ended -> onEnded()))
+        .compose(v -> handlers.listen(PlatformAddresses.CLOCK_MOVED, moved -> onClockMoved()))
+        .compose(v -> handlers.serve(LogAddresses.LOG_AWAIT_CLEAN, request -> awaitClean()))
+        .onSuccess(v -> lookLater());
   }
 
-  /** The shards stop next, so answers that are still on their way must start nothing. */
   @Override
-  public Future<?> stop() {
-    stopped = true;
-    return Future.succeededFuture();
-  }
-
-  private void use(ClusterImage image) {
+  protected void onImage(ClusterImage image) {
     BrokerConfig before = config;
-    config =
-        staticConfig.withDynamic(
-            image.overrides(ConfigResource.ALL_BROKERS),
-            image.overrides(ConfigResource.broker(brokerId)));
+    config = configs.broker(image);
     throttle.bytesPerSecond(config.get(LOG_CLEANER_IO_MAX_BYTES_PER_SECOND), System.nanoTime());
     if (timer != NO_TIMER
         && !config.get(LOG_CLEANER_BACKOFF_MS).equals(before.get(LOG_CLEANER_BACKOFF_MS))) {
@@ -151,7 +132,7 @@ public final class LogCleanerVerticle extends VerticleBase {
   }
 
   private void lookLater() {
-    if (stopped) {
+    if (isStopped()) {
       return;
     }
     if (timer != NO_TIMER) {
@@ -173,7 +154,7 @@ public final class LogCleanerVerticle extends VerticleBase {
 
   /** Starts to compact the dirtiest log, then the next, as long as threads are available. */
   private void look() {
-    if (looking || stopped) {
+    if (looking || isStopped()) {
       return;
     }
     if (cleanings >= config.get(LOG_CLEANER_THREADS)) {
@@ -204,7 +185,7 @@ public final class LogCleanerVerticle extends VerticleBase {
   }
 
   private void clean(Optional<DirtyLog> dirtiest) {
-    if (stopped) {
+    if (isStopped()) {
       return;
     }
     if (dirtiest.isEmpty()) {
@@ -224,7 +205,7 @@ public final class LogCleanerVerticle extends VerticleBase {
                 return;
               }
               cleanings--;
-              if (begun.failed() && !stopped) {
+              if (begun.failed() && !isStopped()) {
                 LOG.warn(
                     "Failed to start the compaction of {}", request.partition(), begun.cause());
               }

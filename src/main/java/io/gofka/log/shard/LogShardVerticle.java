@@ -27,19 +27,17 @@ import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TieredPartition;
 import io.gofka.log.tier.Uploader;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FileBreakableDisk;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,11 +59,9 @@ import org.slf4j.Logger;
  *
  * <p>Its start completes when all logs are recovered; its stop, when everything is durable.
  */
-public final class LogShardVerticle extends VerticleBase {
+public final class LogShardVerticle extends ImageVerticle {
   private static final Logger LOG = Loggers.of(LogShardVerticle.class);
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final int shard;
   private final LogShards shards;
   private final int brokerId;
@@ -150,8 +146,7 @@ public final class LogShardVerticle extends VerticleBase {
       Clock clock,
       Supplier<UUID> uniqueIds,
       int pieceBytes) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.shard = shard;
     this.shards = shards;
     this.brokerId = brokerId;
@@ -172,15 +167,11 @@ public final class LogShardVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-
     loop = new VertxLoop(context, bus, clock);
-    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
-        .compose(v -> bus.listen(PlatformAddresses.CLOCK_MOVED, moved -> onClockMoved()))
+    return handlers
+        .listen(PlatformAddresses.CLOCK_MOVED, moved -> onClockMoved())
         .compose(v -> findDirectories())
-        .compose(
-            found ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
-                    .compose(image -> recover(found, image)))
+        .compose(found -> followMetadata().compose(image -> recover(found, image)))
         .compose(v -> serveAll())
         .onSuccess(v -> setPeriodicTidy());
   }
@@ -262,7 +253,8 @@ public final class LogShardVerticle extends VerticleBase {
     return recovered.future();
   }
 
-  private void onChange(ImageChange change) {
+  @Override
+  protected void onChange(ImageChange change) {
     if (started) {
       core.onChange(change);
     } else {
@@ -379,15 +371,14 @@ public final class LogShardVerticle extends VerticleBase {
   }
 
   private void setPeriodicTidy() {
-    vertx.setPeriodic(config.get(LOG_RETENTION_CHECK_INTERVAL_MS), id -> core.tidy());
-    vertx.setPeriodic(ShardMemory.CHECK_INTERVAL_MS, id -> core.memory().check());
+    every(config.get(LOG_RETENTION_CHECK_INTERVAL_MS), () -> core.tidy());
+    every(ShardMemory.CHECK_INTERVAL_MS, () -> core.memory().check());
   }
 
   @Override
   public Future<?> stop() {
     Promise<Void> stopped = Promise.promise();
-    return handlers
-        .withdraw()
+    return super.stop()
         .compose(
             v -> {
               core.stop(() -> onStopped(stopped));

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.Backoff;
 import io.gofka.common.Loggers;
+import io.gofka.common.WarningInterval;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.tier.ObjectCheck;
 import io.gofka.log.tier.ObjectCheck.Confirmation;
@@ -49,7 +50,7 @@ final class ShardConfirmations {
 
   private final Queue<Request> queue = new ArrayDeque<>();
   private int calls;
-  private long logFromMs = Long.MIN_VALUE;
+  private final WarningInterval warningInterval = new WarningInterval(LOG_INTERVAL_MS);
 
   ShardConfirmations(
       LogShard shard, ShardUploads uploads, Loop loop, Uploader tier, RandomGenerator random) {
@@ -146,8 +147,7 @@ final class ShardConfirmations {
   }
 
   private void warn(ShardPartition partition, long offset, String why) {
-    if (!shard.isStopping() && loop.nowMs() >= logFromMs) {
-      logFromMs = loop.nowMs() + LOG_INTERVAL_MS;
+    if (!shard.isStopping() && warningInterval.tryBegin(loop.nowMs())) {
       LOG.warn(
           "{}: uploaded records from offset {} on stay on this disk. {}",
           partition.id(),

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.HeapShare;
 import io.gofka.common.Loggers;
+import io.gofka.common.WarningInterval;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
@@ -31,7 +32,7 @@ final class ShardMemory {
   private final LogShard shard;
   private final Loop loop;
   private long rolledEarly;
-  private long nextWarningMs = Long.MIN_VALUE;
+  private final WarningInterval warningInterval = new WarningInterval(WARNING_INTERVAL_MS);
 
   ShardMemory(LogShard shard, Loop loop) {
     this.shard = shard;
@@ -52,7 +53,7 @@ final class ShardMemory {
           .forEach(partition -> partition.log().releaseIndexes(loop.nowMs() - CHECK_INTERVAL_MS));
       rollLargest(serving, limitBytes - limitBytes / 4);
     }
-    if (loop.nowMs() >= nextWarningMs) {
+    if (warningInterval.isOver(loop.nowMs())) {
       warn();
     }
   }
@@ -123,7 +124,7 @@ final class ShardMemory {
           rolledEarly);
     }
     rolledEarly = 0;
-    nextWarningMs = loop.nowMs() + WARNING_INTERVAL_MS;
+    warningInterval.begin(loop.nowMs());
   }
 
   /** Any thread. */

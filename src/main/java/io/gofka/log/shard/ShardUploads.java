@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.WarningInterval;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.tier.Uploader;
 import io.gofka.platform.bus.Loop;
@@ -38,9 +39,9 @@ final class ShardUploads {
   private final Set<PartitionUploads> queue = new LinkedHashSet<>();
   private final Set<PartitionUploads> inTurn = new LinkedHashSet<>();
   private final ShardConfirmations confirmations;
-  private long logLossesFromMs = Long.MIN_VALUE;
+  private final WarningInterval lossWarnings = new WarningInterval(PROBLEM_LOG_INTERVAL_MS);
   private boolean isTickDue;
-  private long logProblemsFromMs = Long.MIN_VALUE;
+  private final WarningInterval problemWarnings = new WarningInterval(PROBLEM_LOG_INTERVAL_MS);
 
   ShardUploads(LogShard shard, Loop loop, Uploader tier) {
     this.shard = shard;
@@ -55,8 +56,7 @@ final class ShardUploads {
   }
 
   void logLoss(TopicIdPartition id, String sentence) {
-    if (loop.nowMs() >= logLossesFromMs) {
-      logLossesFromMs = loop.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+    if (lossWarnings.tryBegin(loop.nowMs())) {
       LOG.warn("{}: {} The leader uploads again what it still has.", id, sentence);
     }
   }
@@ -88,10 +88,10 @@ final class ShardUploads {
   private void tick() {
     isTickDue = false;
     List.copyOf(led.keySet()).forEach(this::update);
-    if (loop.nowMs() >= logProblemsFromMs) {
+    if (problemWarnings.isOver(loop.nowMs())) {
       var failing = led.values().stream().filter(PartitionUploads::hasProblem).toList();
       if (!failing.isEmpty()) {
-        logProblemsFromMs = loop.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+        problemWarnings.begin(loop.nowMs());
         MeasureTiers.Partition first = failing.get(0).measure();
         LOG.warn(
             "Tiered storage fails for {} partition(s), such as {}: {}",

@@ -17,19 +17,17 @@ import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
 import io.gofka.protocol.message.UpdateTiersCommand;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.protocol.message.UpdateTiersReply;
 import io.gofka.protocol.message.UpdateTiersReply.TierRefusal;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +47,7 @@ import org.slf4j.Logger;
  * What a broker with a bucket does once for all shards: it checks the bucket, sends their commits
  * together, runs the {@link OwnerShell}, and gives the status. Its stop closes the bucket.
  */
-public final class TierVerticle extends VerticleBase {
+public final class TierVerticle extends ImageVerticle {
   private static final Logger LOG = Loggers.of(TierVerticle.class);
 
   /** The controller gets at most one command in this time. */
@@ -78,8 +76,6 @@ public final class TierVerticle extends VerticleBase {
 
   private record Key(UUID topicId, int partition) {}
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final int brokerId;
   private final LogShards shards;
   private final LazyBucket bucket;
@@ -88,8 +84,6 @@ public final class TierVerticle extends VerticleBase {
   private final OwnerShell owner;
   private final List<Asked> waiting = new ArrayList<>();
   private WorkerExecutor workers;
-  private ClusterImage image = ClusterImage.EMPTY;
-  private boolean isStopped;
   private boolean isAsking;
   private boolean hasAskedInTick;
   private Future<?> check = Future.succeededFuture();
@@ -105,8 +99,7 @@ public final class TierVerticle extends VerticleBase {
       LazyBucket bucket,
       Clock clock,
       RandomGenerator random) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.brokerId = brokerId;
     this.shards = shards;
     this.bucket = bucket;
@@ -118,9 +111,7 @@ public final class TierVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     workers = vertx.createSharedWorkerExecutor("tier", THREADS, MAX_WORK_MINUTES, TimeUnit.MINUTES);
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
-        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(this::onImage)
+    return followMetadata()
         .compose(v -> handlers.serve(LogAddresses.TIER_UPDATE, this::update))
         .compose(v -> handlers.serve(LogAddresses.TIER_STATUS, this::status))
         .compose(v -> handlers.serve(LogAddresses.TIER_CLAIM, asked -> owner.claim()))
@@ -128,31 +119,24 @@ public final class TierVerticle extends VerticleBase {
         .onSuccess(
             v -> {
               check();
-              vertx.setPeriodic(TICK_MS, id -> tick());
+              every(TICK_MS, this::tick);
               tickOwner();
             });
   }
 
   @Override
   public Future<?> stop() {
-    isStopped = true;
-    return handlers
-        .withdraw()
+    return super.stop()
         .eventually(() -> vertx.executeBlocking(Executors.callable(bucket::close)))
         .eventually(() -> workers.close());
   }
 
-  private void onImage(ClusterImage next) {
-    if (next.metadataOffset() >= image.metadataOffset()) {
-      image = next;
-      runOwner();
-    }
+  @Override
+  protected void onImage(ClusterImage next) {
+    runOwner();
   }
 
   private void tick() {
-    if (isStopped) {
-      return;
-    }
     hasAskedInTick = false;
     maybeAsk();
 
@@ -217,14 +201,14 @@ public final class TierVerticle extends VerticleBase {
   // ---- marks and deletions
 
   private void tickOwner() {
-    if (!isStopped) {
+    if (!isStopped()) {
       vertx.setTimer(owner.tickMs(), id -> tickOwner());
       runOwner();
     }
   }
 
   private void runOwner() {
-    if (!isStopped) {
+    if (!isStopped()) {
       owner.proceed();
       bucket.whyUploadsWait(owner.whyUploadsWait());
     }
@@ -233,7 +217,7 @@ public final class TierVerticle extends VerticleBase {
   private final class Host implements OwnerShell.Host {
     @Override
     public ClusterImage image() {
-      return image;
+      return TierVerticle.this.image();
     }
 
     @Override
@@ -259,11 +243,11 @@ public final class TierVerticle extends VerticleBase {
     /** After the stop, the future never completes, so that the owner's work just ends. */
     private <T> Future<T> unlessStopped(Supplier<Future<T>> work) {
       Promise<T> answer = Promise.promise();
-      if (!isStopped) {
+      if (!isStopped()) {
         work.get()
             .onComplete(
                 done -> {
-                  if (!isStopped) {
+                  if (!isStopped()) {
                     answer.handle(done);
                     bucket.whyUploadsWait(owner.whyUploadsWait());
                   }
@@ -279,7 +263,7 @@ public final class TierVerticle extends VerticleBase {
     if (!check.isComplete()) {
       return;
     }
-    String key = image.clusterId() + "/check-" + brokerId;
+    String key = image().clusterId() + "/check-" + brokerId;
     check =
         workers
             .executeBlocking(Executors.callable(() -> bucket.check(key), ""), false)
@@ -289,7 +273,7 @@ public final class TierVerticle extends VerticleBase {
   }
 
   private void onChecked(String found) {
-    if (!isStopped && !withoutRequestId(found).equals(withoutRequestId(problem))) {
+    if (!isStopped() && !withoutRequestId(found).equals(withoutRequestId(problem))) {
       if (found.isEmpty()) {
         LOG.info("The bucket can be used again");
       } else {
@@ -320,7 +304,7 @@ public final class TierVerticle extends VerticleBase {
                           bucket.failedCalls() + failedUpdates,
                           led,
                           owner.problem(),
-                          image.tiers().ownership().hasConflict()));
+                          image().tiers().ownership().hasConflict()));
         });
   }
 

@@ -30,14 +30,13 @@ import io.gofka.metadata.raft.SnapshotMeta;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.MetadataRecord;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -63,7 +62,7 @@ import org.slf4j.Logger;
  * <p>A reply without records waits until all earlier proposals are committed, since it may be based
  * on them; if there are none, until a majority has confirmed that this node is still the leader.
  */
-public final class ControllerVerticle extends VerticleBase implements ReplicatedLog.Listener {
+public final class ControllerVerticle extends BusVerticle implements ReplicatedLog.Listener {
   private static final Logger LOG = Loggers.of(ControllerVerticle.class);
 
   /** How often silent brokers are looked for. */
@@ -111,8 +110,6 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
     }
   }
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final ReplicatedLog log;
   private final BrokerConfig config;
   private final ControllerSettings settings;
@@ -171,8 +168,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
       ControllerSettings settings,
       RandomGenerator random,
       Supplier<UUID> newIds) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.log = log;
     this.config = config;
     this.settings = settings;
@@ -202,16 +198,14 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
             ready -> {
               endReplay();
               lastSnapshotMs = log.nowMs();
-              vertx.setPeriodic(TICK_MS, id -> onTick());
+              every(TICK_MS, this::onTick);
               startRebalancing();
             });
   }
 
   @Override
   public Future<?> stop() {
-    return handlers
-        .withdraw()
-        .compose(withdrawn -> Future.fromCompletionStage(log.close(), context));
+    return super.stop().compose(withdrawn -> Future.fromCompletionStage(log.close(), context));
   }
 
   // Events of the log
@@ -579,9 +573,9 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
 
   private void startRebalancing() {
     if (config.get(AUTO_LEADER_REBALANCE_ENABLE)) {
-      vertx.setPeriodic(
+      every(
           config.get(LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS) * 1_000,
-          id -> rebalance(broker -> true));
+          () -> rebalance(broker -> true));
     }
   }
 

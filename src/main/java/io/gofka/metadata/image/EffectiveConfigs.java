@@ -22,6 +22,7 @@ public final class EffectiveConfigs {
     this.effective = configured;
   }
 
+  /** Returns the same object until the dynamic settings change. */
   public BrokerConfig broker(ClusterImage image) {
     Map<String, String> ofAllNow = image.overrides(ConfigResource.ALL_BROKERS);
     Map<String, String> ownNow = image.overrides(self);

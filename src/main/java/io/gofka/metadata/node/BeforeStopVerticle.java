@@ -13,10 +13,9 @@ import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +26,7 @@ import org.slf4j.event.Level;
  * Lets those who are about to stop this node wait until that harms nobody: it asks the active
  * controller again and again. Shell of {@link StopWait}, on the control loop.
  */
-public final class BeforeStopVerticle extends VerticleBase {
+public final class BeforeStopVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(BeforeStopVerticle.class);
 
   /** Time between two questions. */
@@ -39,8 +38,6 @@ public final class BeforeStopVerticle extends VerticleBase {
   /** Limit of waiting requests. */
   static final int MAX_WAITING = 100;
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final String nodeId;
   private final Clock clock;
   private final Requests forPermit = new Requests(Kind.PERMIT);
@@ -48,8 +45,7 @@ public final class BeforeStopVerticle extends VerticleBase {
   private final LastAdvice advice = new LastAdvice();
 
   public BeforeStopVerticle(Bus bus, String nodeId, Clock clock) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.nodeId = nodeId;
     this.clock = clock;
   }
@@ -65,7 +61,7 @@ public final class BeforeStopVerticle extends VerticleBase {
   public Future<?> stop() {
     forPermit.letGo(); // It stops already.
     forAdvice.letGo();
-    return handlers.withdraw();
+    return super.stop();
   }
 
   private Future<Answer> await(AskToStop.Await request) {

@@ -16,6 +16,7 @@ import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle.Beat;
 import io.gofka.metadata.node.BrokerLifecycle.Effect;
@@ -29,7 +30,6 @@ import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,10 +47,9 @@ import org.slf4j.Logger;
  *
  * <p>Heartbeats go to the active controller, on this node or another.
  */
-public final class BrokerLifecycleVerticle extends VerticleBase {
+public final class BrokerLifecycleVerticle extends ImageVerticle {
   private static final Logger LOG = Loggers.of(BrokerLifecycleVerticle.class);
 
-  private final Bus bus;
   private final BrokerLifecycle.Settings settings;
   private final RandomGenerator random;
   private final Clock clock;
@@ -88,7 +87,7 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
       BrokerLifecycle.Settings settings,
       RandomGenerator random,
       Clock clock) {
-    this.bus = bus;
+    super(bus);
     this.command = command;
     this.settings = settings;
     this.random = random;
@@ -101,17 +100,11 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     lifecycle = new BrokerLifecycle(settings, random, nowMs());
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
+    return handlers
+        .listen(PlatformAddresses.FAULTS_CHANGED, faults -> silent = faults.brokerSilent())
+        .compose(listening -> followMetadata())
         .compose(
-            next ->
-                bus.listen(
-                    PlatformAddresses.FAULTS_CHANGED, faults -> silent = faults.brokerSilent()))
-        .compose(
-            listening ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .compose(
-            image -> {
-              onImage(image);
+            first -> {
               perform(lifecycle.onTick(nowMs()));
               return registered.future();
             });
@@ -122,7 +115,7 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
   public Future<?> stop() {
     over = true;
     vertx.cancelTimer(timer);
-    return Future.succeededFuture();
+    return super.stop();
   }
 
   /** The broker's current state. */
@@ -227,7 +220,8 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
     return done.future();
   }
 
-  private void onImage(ClusterImage image) {
+  @Override
+  protected void onImage(ClusterImage image) {
     lookForLosses(image);
     Optional<Boolean> fenced =
         lifecycle

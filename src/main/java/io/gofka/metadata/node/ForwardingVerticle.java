@@ -11,10 +11,9 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +28,7 @@ import java.util.Set;
  * is repeated until its timeout, because after a failure there is no active controller for a
  * moment. A command that may have been executed is never sent twice.
  */
-public final class ForwardingVerticle extends VerticleBase {
+public final class ForwardingVerticle extends BusVerticle {
   /** First pause before a retry; it doubles each time. A new active controller ends it early. */
   static final long FIRST_BACKOFF_MS = 10;
 
@@ -38,8 +37,6 @@ public final class ForwardingVerticle extends VerticleBase {
   /** Limit of unanswered commands to another node. */
   static final int MAX_FORWARDED = 512;
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final Clock clock;
 
   /** Commands that wait for their next attempt. */
@@ -69,8 +66,7 @@ public final class ForwardingVerticle extends VerticleBase {
   }
 
   public ForwardingVerticle(Bus bus, Clock clock) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.clock = clock;
   }
 
@@ -98,12 +94,7 @@ public final class ForwardingVerticle extends VerticleBase {
     return Future.all(
         handlers.serve(
             CommandAddresses.ASK_CONTROLLER, request -> bring(request).map(result -> result)),
-        bus.listen(CommandAddresses.ACTIVE_CONTROLLER_FOUND, found -> tryAllNow()));
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
+        handlers.listen(CommandAddresses.ACTIVE_CONTROLLER_FOUND, found -> tryAllNow()));
   }
 
   private <Q, R> Future<CommandResult<R>> bring(CommandRequest<Q, R> request) {

@@ -10,7 +10,7 @@ import io.gofka.common.Principal;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicGrowth.Move;
 import io.gofka.platform.bus.Bus;
@@ -20,7 +20,6 @@ import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.Reassignable
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,18 +29,16 @@ import org.slf4j.Logger;
  * Requests the reassignments of {@link InternalTopicGrowth} from the active controller, on a
  * control loop.
  */
-public final class InternalTopicGrowthVerticle extends VerticleBase {
+public final class InternalTopicGrowthVerticle extends ImageVerticle {
   private static final Logger LOG = Loggers.of(InternalTopicGrowthVerticle.class);
   private static final int TIMEOUT_MS = 30_000;
   private static final long RETRY_MS = 10_000;
 
-  private final Bus bus;
   private final InternalTopicGrowth growth;
-  private ClusterImage image = ClusterImage.EMPTY;
   private boolean asking;
 
   public InternalTopicGrowthVerticle(Bus bus, int brokerId, BrokerConfig config) {
-    this.bus = bus;
+    super(bus);
     this.growth =
         new InternalTopicGrowth(
             brokerId,
@@ -58,18 +55,11 @@ public final class InternalTopicGrowthVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
-        .compose(
-            listening ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(this::onImage);
+    return followMetadata();
   }
 
-  private void onImage(ClusterImage next) {
-    if (next.metadataOffset() < image.metadataOffset()) {
-      return; // The image requested at the start may be older than an announced one.
-    }
-    image = next;
+  @Override
+  protected void onImage(ClusterImage next) {
     maybeGrow();
   }
 
@@ -77,12 +67,12 @@ public final class InternalTopicGrowthVerticle extends VerticleBase {
     if (asking) {
       return; // After the current request, the latest image is checked.
     }
-    List<Move> moves = growth.onImage(image);
+    List<Move> moves = growth.onImage(image());
     if (moves.isEmpty()) {
       return;
     }
     asking = true;
-    long askedAtOffset = image.metadataOffset();
+    long askedAtOffset = image().metadataOffset();
     LOG.info("{} partitions of internal topics get more replicas: {}", moves.size(), moves);
     ForwardingVerticle.ask(
             bus,
@@ -97,7 +87,7 @@ public final class InternalTopicGrowthVerticle extends VerticleBase {
                 asking = false;
                 // The same image gives the same moves. The controller answers those at once, and
                 // the repeated requests would keep this loop from applying the next image.
-                if (image.metadataOffset() > askedAtOffset) {
+                if (image().metadataOffset() > askedAtOffset) {
                   maybeGrow();
                 }
               } else {

@@ -17,11 +17,10 @@ import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.message.MetadataRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,19 +32,16 @@ import org.slf4j.Logger;
  *
  * <p>Gets one message at a time: the sender waits for each answer.
  */
-public final class MetadataFollowerVerticle extends VerticleBase {
+public final class MetadataFollowerVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(MetadataFollowerVerticle.class);
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final MetadataStateMachine machine = new MetadataStateMachine();
 
   /** Completes when a fault made on purpose no longer keeps the metadata from this node. */
   private Promise<Void> heard = completed();
 
   public MetadataFollowerVerticle(Bus bus) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
   }
 
   private static Promise<Void> completed() {
@@ -58,12 +54,7 @@ public final class MetadataFollowerVerticle extends VerticleBase {
   public Future<?> start() {
     return handlers
         .serve(CommandAddresses.METADATA_FEED, this::onFeedUnlessSilent)
-        .compose(next -> bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults));
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
+        .compose(next -> handlers.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults));
   }
 
   private void onFaults(NodeFaults faults) {

@@ -8,10 +8,9 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -20,7 +19,7 @@ import java.util.TreeMap;
  * Holds this node's latest image and announces each change on the event bus. Deployed before
  * everything that follows the metadata log.
  */
-public final class MetadataVerticle extends VerticleBase {
+public final class MetadataVerticle extends BusVerticle {
   /** Limit of requests that wait for an image; further ones are refused. */
   static final int MAX_WAITING = 100_000;
 
@@ -32,15 +31,12 @@ public final class MetadataVerticle extends VerticleBase {
     }
   }
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final NavigableMap<Waiting, Promise<ClusterImage>> waiting = new TreeMap<>();
   private long nextSequence;
   private ClusterImage image = ClusterImage.EMPTY;
 
   public MetadataVerticle(Bus bus) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
   }
 
   @Override
@@ -49,11 +45,6 @@ public final class MetadataVerticle extends VerticleBase {
         handlers.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
         handlers.serve(CommandAddresses.METADATA_AWAIT, this::await),
         handlers.serve(ImageAddresses.METADATA_COMMITTED, this::onCommitted));
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
   }
 
   private Future<ClusterImage> await(AwaitMetadata asked) {

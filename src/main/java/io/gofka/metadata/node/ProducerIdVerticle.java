@@ -13,33 +13,30 @@ import io.gofka.metadata.node.ProducerIdSupply.Effect;
 import io.gofka.metadata.node.ProducerIdSupply.Given;
 import io.gofka.metadata.node.ProducerIdSupply.Refused;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.List;
 import org.slf4j.Logger;
 
 /** Assigns ids to this broker's producers, on a control loop. */
-public final class ProducerIdVerticle extends VerticleBase {
+public final class ProducerIdVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(ProducerIdVerticle.class);
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final int brokerId;
   private final ProducerIdSupply<Promise<Long>> supply = new ProducerIdSupply<>();
 
   public ProducerIdVerticle(Bus bus, int brokerId) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.brokerId = brokerId;
   }
 
   @Override
   public Future<?> start() {
     // No image is needed to begin with: a block is outdated only by a change after its allocation.
-    return bus.listen(
+    return handlers
+        .listen(
             ImageAddresses.METADATA_CHANGED,
             change -> perform(supply.onImage(change.image().nextProducerId())))
         .compose(listening -> serve());
@@ -54,11 +51,6 @@ public final class ProducerIdVerticle extends VerticleBase {
           perform(supply.onAsked(asker));
           return asker.future();
         });
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
   }
 
   private void perform(List<Effect<Promise<Long>>> effects) {

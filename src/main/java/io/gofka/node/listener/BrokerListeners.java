@@ -13,8 +13,8 @@ import io.gofka.metadata.command.Alteration.Change;
 import io.gofka.metadata.command.Alteration.Replacement;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageShell;
 import io.gofka.node.StartException;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -84,13 +84,10 @@ public final class BrokerListeners {
 
   /** Opens the listeners and then follows the metadata. Called on the event loop of this object. */
   public Future<Void> open() {
-    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
+    return new ImageShell(bus)
+        .follow(first -> image = first, this::onChange)
         .compose(
-            listening ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .compose(
-            current -> {
-              image = current.metadataOffset() >= image.metadataOffset() ? current : image;
+            first -> {
               List<Map<String, String>> stored = stored();
               return openFirst(config()).compose(opened -> catchUp(stored));
             })

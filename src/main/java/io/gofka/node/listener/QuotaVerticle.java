@@ -8,34 +8,32 @@ import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTION_CREATION
 
 import io.gofka.common.Clock;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.quota.ClientQuotas;
 import io.gofka.platform.quota.QuotaAddresses;
 import io.gofka.platform.quota.QuotaRules;
 import io.gofka.platform.quota.QuotaWindow;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** Keeps a node's {@link ClientQuotas} up to date with the metadata, and answers for metrics. */
-public final class QuotaVerticle extends VerticleBase {
+public final class QuotaVerticle extends ImageVerticle {
   private static final long FORGET_INTERVAL_MS = 10_000;
 
-  private final Bus bus;
-  private final int nodeId;
-  private final BrokerConfig configured;
+  private final EffectiveConfigs configs;
   private final ClientQuotas quotas;
-  private ClusterImage image = ClusterImage.EMPTY;
+  private BrokerConfig config;
+  private ClusterImage previous = ClusterImage.EMPTY;
 
   public QuotaVerticle(Bus bus, int nodeId, BrokerConfig configured, ClientQuotas quotas) {
-    this.bus = bus;
-    this.nodeId = nodeId;
-    this.configured = configured;
+    super(bus);
+    this.configs = new EffectiveConfigs(configured, nodeId);
+    this.config = configured;
     this.quotas = quotas;
   }
 
@@ -51,36 +49,29 @@ public final class QuotaVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    quotas.limitConnections(configured.get(MAX_CONNECTION_CREATION_RATE));
-    vertx.setPeriodic(FORGET_INTERVAL_MS, timer -> quotas.forgetIdle(Clock.SYSTEM.nowMs()));
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> use(change.image()))
+    quotas.limitConnections(config.get(MAX_CONNECTION_CREATION_RATE));
+    every(FORGET_INTERVAL_MS, () -> quotas.forgetIdle(Clock.SYSTEM.nowMs()));
+    return followMetadata()
         .compose(
-            listening ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .compose(
-            current -> {
-              if (current.metadataOffset() >= image.metadataOffset()) {
-                use(current);
-              }
-              return bus.serve(
-                  QuotaAddresses.QUOTA_MEASURE,
-                  asked -> Future.succeededFuture(quotas.measure(asked, Clock.SYSTEM.nowMs())));
-            });
+            first ->
+                handlers.serve(
+                    QuotaAddresses.QUOTA_MEASURE,
+                    asked -> Future.succeededFuture(quotas.measure(asked, Clock.SYSTEM.nowMs()))));
   }
 
   @SuppressWarnings("ReferenceEquality") // Images share their unchanged parts.
-  private void use(ClusterImage next) {
-    if (next.clientQuotas() != image.clientQuotas()) {
+  @Override
+  protected void onImage(ClusterImage next) {
+    if (next.clientQuotas() != previous.clientQuotas()) {
       Map<Map<String, Optional<String>>, Map<String, Double>> all = new HashMap<>();
       next.clientQuotas().forEach((entity, values) -> all.put(entity.names(), values));
       quotas.use(new QuotaRules(all));
     }
-    Map<String, String> ofAll = next.overrides(ConfigResource.ALL_BROKERS);
-    Map<String, String> own = next.overrides(ConfigResource.broker(nodeId));
-    if (!ofAll.equals(image.overrides(ConfigResource.ALL_BROKERS))
-        || !own.equals(image.overrides(ConfigResource.broker(nodeId)))) {
-      quotas.limitConnections(configured.withDynamic(ofAll, own).get(MAX_CONNECTION_CREATION_RATE));
+    BrokerConfig before = config;
+    config = configs.broker(next);
+    if (config != before) {
+      quotas.limitConnections(config.get(MAX_CONNECTION_CREATION_RATE));
     }
-    image = next;
+    previous = next;
   }
 }

@@ -6,10 +6,8 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.SaslConfig;
@@ -28,7 +26,6 @@ import io.gofka.platform.security.sasl.ScramExchange;
 import io.gofka.platform.security.sasl.TokenKey;
 import io.gofka.platform.security.sasl.Users;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -44,21 +41,18 @@ import java.util.function.Supplier;
  * takes milliseconds runs on threads of its own, so that a flood of logins delays neither requests
  * nor disks.
  */
-public final class LoginVerticle extends VerticleBase {
+public final class LoginVerticle extends ImageVerticle {
   /** Checks that may wait for a thread or for an issuer's keys: some seconds of work. */
   static final int MAX_WAITING = 1_000;
 
   private static final int THREADS = 2;
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final BrokerConfig config;
   private final Clock clock;
   private final Map<String, Passwords> passwordsByListener = new HashMap<>();
   private final Map<String, IssuerShell> issuersByListener = new HashMap<>();
   private final Map<SaslConfig.Bearer, IssuerShell> issuers = new HashMap<>();
 
-  private ClusterImage image = ClusterImage.EMPTY;
   private int waiting;
 
   /** Both are created for the first login, so that a node without logins starts no slower. */
@@ -70,8 +64,7 @@ public final class LoginVerticle extends VerticleBase {
    * @param config from the file and the environment; none of its SASL settings is dynamic
    */
   public LoginVerticle(Bus bus, BrokerConfig config, Clock clock) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.config = config;
     this.clock = clock;
   }
@@ -84,11 +77,7 @@ public final class LoginVerticle extends VerticleBase {
         issuer(listener);
       }
     }
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> image = change.image())
-        .compose(
-            listening ->
-                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(now -> image = now.metadataOffset() >= image.metadataOffset() ? now : image)
+    return followMetadata()
         .compose(next -> handlers.serve(LoginAddresses.SASL_STEP, this::evaluate))
         .compose(next -> handlers.serve(LoginAddresses.CHECK_PASSWORD, this::checkForAllListeners));
   }
@@ -96,7 +85,7 @@ public final class LoginVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     issuers.values().forEach(IssuerShell::close);
-    return handlers.withdraw();
+    return super.stop();
   }
 
   private List<String> saslListeners() {
@@ -135,7 +124,7 @@ public final class LoginVerticle extends VerticleBase {
   }
 
   private Future<LoginResult> check(PasswordCheck check, Passwords passwords) {
-    Users users = new StoredUsers(image);
+    Users users = new StoredUsers(image());
     return passwords
         .checkConfigured(check)
         .map(Future::succeededFuture)
@@ -143,7 +132,7 @@ public final class LoginVerticle extends VerticleBase {
   }
 
   private Future<LoginResult> scram(Scram scram, SaslStep step) {
-    Users users = new StoredUsers(image);
+    Users users = new StoredUsers(image());
     if (step.challenge().isEmpty()) {
       random = random == null ? new SecureRandom() : random;
       return Future.succeededFuture(

@@ -7,6 +7,7 @@ import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageShell;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.List;
@@ -52,12 +53,7 @@ final class ReadinessShell {
     sync = initialSync;
     return sync.isEmpty()
         ? Future.succeededFuture()
-        : bus.listen(ImageAddresses.METADATA_CHANGED, change -> sync.get().onImage(change.image()))
-            .compose(
-                next ->
-                    bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-            .onSuccess(sync.get()::onImage)
-            .mapEmpty();
+        : new ImageShell(bus).follow(sync.get()::onImage).mapEmpty();
   }
 
   /** Why the node isn't ready, as a sentence without the full stop; empty when it is. */

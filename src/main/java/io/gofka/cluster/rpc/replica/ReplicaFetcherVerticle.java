@@ -10,16 +10,13 @@ import io.gofka.common.NodeFaults;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ToLeader;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
@@ -31,9 +28,7 @@ import java.util.function.Supplier;
  * verticle per log shard, on the shard's data loop; a stream belongs to the verticle with the
  * number {@code leaderId % shards}.
  */
-public final class ReplicaFetcherVerticle extends VerticleBase {
-  private final Bus bus;
-  private final BusHandlers handlers;
+public final class ReplicaFetcherVerticle extends ImageVerticle {
   private final RpcSettings settings;
   private final int brokerId;
   private final int number;
@@ -42,7 +37,6 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
   private final SortedMap<Integer, LeaderStream> streams = new TreeMap<>();
   private NodeDialer dialer;
   private Supplier<Backoff> backoffs;
-  private Optional<ClusterImage> image = Optional.empty();
 
   /**
    * @param settings for connections to other nodes
@@ -50,8 +44,7 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
    */
   public ReplicaFetcherVerticle(
       Bus bus, RpcSettings settings, int brokerId, int number, ReplicaShards shards) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.settings = settings;
     this.brokerId = brokerId;
     this.number = number;
@@ -65,16 +58,16 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
     SplittableRandom random = new SplittableRandom();
     dialer = new NodeDialer(vertx, settings, new Greetings(bus, new Leaders(true)), random);
     backoffs = () -> new Backoff(Limits.REPLICA_BACKOFF_MS, Limits.MAX_REPLICA_BACKOFF_MS, random);
-    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
-        .compose(v -> bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults))
+    return handlers
+        .listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults)
         .compose(v -> handlers.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(number), this::send))
-        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(
-            current -> {
-              current.topicsByName().values().forEach(followed::onTopic);
-              image = Optional.of(current);
-              look();
-            });
+        .compose(v -> followMetadata());
+  }
+
+  @Override
+  protected void onImage(ClusterImage first) {
+    first.topicsByName().values().forEach(followed::onTopic);
+    look();
   }
 
   @Override
@@ -84,16 +77,13 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
     streams.clear();
     // Not removed: shards may still send messages for a stream until they know that it has ended.
     return Future.join(told)
-        .transform(all -> handlers.withdraw())
+        .transform(all -> super.stop())
         .transform(done -> dialer == null ? Future.succeededFuture() : dialer.close());
   }
 
-  private void onChange(ImageChange change) {
-    if (image.isEmpty()) {
-      return; // Older than the image that was requested at the start.
-    }
+  @Override
+  protected void onChange(ImageChange change) {
     followed.onChange(change);
-    image = Optional.of(change.image());
     look();
   }
 
@@ -109,7 +99,7 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
         streams.computeIfAbsent(leader, this::stream);
       }
     }
-    streams.forEach((leader, stream) -> stream.onImage(image.get(), leaders.contains(leader)));
+    streams.forEach((leader, stream) -> stream.onImage(image(), leaders.contains(leader)));
     streams.values().removeIf(LeaderStream::isOver);
   }
 

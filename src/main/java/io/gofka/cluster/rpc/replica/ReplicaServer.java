@@ -19,7 +19,7 @@ import io.gofka.log.replica.StreamChanged;
 import io.gofka.log.replica.ToFollower;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageShell;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.platform.bus.Bus;
@@ -58,17 +58,18 @@ public final class ReplicaServer {
   private final Vertx vertx;
   private final Bus bus;
   private final BusHandlers handlers;
+  private final ImageShell metadata;
   private final NodeServer server;
   private final String selfNodeId;
   private final ReplicaShards shards;
   private final Map<Integer, Session> sessions = new HashMap<>();
-  private ClusterImage image = ClusterImage.EMPTY;
 
   public ReplicaServer(
       Vertx vertx, Bus bus, NodeServer server, String selfNodeId, ReplicaShards shards) {
     this.vertx = vertx;
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
+    this.metadata = new ImageShell(bus);
     this.server = server;
     this.selfNodeId = selfNodeId;
     this.shards = shards;
@@ -76,27 +77,20 @@ public final class ReplicaServer {
 
   public Future<Void> start() {
     server.serve(NodeMethods.REPLICATE_PATH, Session::new);
-    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
-        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .compose(
-            current -> {
-              onImage(current);
-              return handlers.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER, this::send);
-            });
+    return metadata
+        .follow(this::onImage)
+        .compose(first -> handlers.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER, this::send));
   }
 
   public Future<Void> stop() {
     List.copyOf(sessions.values()).forEach(session -> session.close("this node stops"));
+    metadata.stop();
     return handlers.withdraw();
   }
 
   private void onImage(ClusterImage current) {
-    if (current.metadataOffset() < image.metadataOffset()) {
-      return;
-    }
-    image = current;
     for (Session session : List.copyOf(sessions.values())) {
-      if (image.broker(session.followerId).filter(session::isOf).isEmpty()) {
+      if (current.broker(session.followerId).filter(session::isOf).isEmpty()) {
         session.close("that broker has restarted or is no longer registered");
       }
     }
@@ -211,7 +205,7 @@ public final class ReplicaServer {
     }
 
     private void check(ReplicaHello hello) {
-      OptionalInt self = image.numericId(selfNodeId);
+      OptionalInt self = metadata.image().numericId(selfNodeId);
       if (self.isEmpty() || self.getAsInt() != hello.getToBrokerId()) {
         throw new ApiException(
             ErrorCode.BROKER_ID_NOT_REGISTERED,
@@ -221,7 +215,7 @@ public final class ReplicaServer {
                 selfNodeId,
                 hello.getToBrokerId()));
       }
-      BrokerImage broker = image.brokers().get(hello.getBrokerId());
+      BrokerImage broker = metadata.image().brokers().get(hello.getBrokerId());
       if (broker == null
           || broker.epoch() < hello.getBrokerEpoch()
           || !broker.nodeId().equals(node.nodeId())) {
@@ -273,13 +267,14 @@ public final class ReplicaServer {
       }
       state = State.OPEN;
       LOG.info("Broker {} ({}) replicates from this one", followerId, node.nodeId());
-      int selfId = image.numericId(selfNodeId).orElse(-1);
+      int selfId = metadata.image().numericId(selfNodeId).orElse(-1);
       output.write(
           ReplicaFrameWriter.hello(
               ALLOCATOR,
               ReplicaHello.newBuilder()
                   .setBrokerId(selfId)
-                  .setBrokerEpoch(image.broker(selfId).map(BrokerImage::epoch).orElse(-1L))
+                  .setBrokerEpoch(
+                      metadata.image().broker(selfId).map(BrokerImage::epoch).orElse(-1L))
                   .setToBrokerId(followerId)
                   .build()));
       request.resume();
@@ -289,7 +284,7 @@ public final class ReplicaServer {
       Map<Integer, List<FollowerMessage>> byShard = new TreeMap<>();
       for (ReplicaEntry entry : entries) {
         FollowerMessage message = ReplicaForms.followerMessage(entry);
-        TopicImage topic = image.topicsById().get(message.topicId());
+        TopicImage topic = metadata.image().topicsById().get(message.topicId());
         if (topic == null) {
           refuse(List.of(message), ErrorCode.UNKNOWN_TOPIC_ID);
         } else {

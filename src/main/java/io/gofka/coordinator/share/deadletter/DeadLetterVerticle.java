@@ -11,11 +11,10 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -28,7 +27,7 @@ import org.slf4j.Logger;
  * Writes the dead letters of this broker's share partitions, a few requests at a time, and appends
  * those that other brokers send. Runs on a control loop, and sends no batch twice.
  */
-public final class DeadLetterVerticle extends VerticleBase {
+public final class DeadLetterVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(DeadLetterVerticle.class);
 
   /** Bounds the memory for records. Each share partition has at most one request waiting. */
@@ -36,8 +35,6 @@ public final class DeadLetterVerticle extends VerticleBase {
 
   private static final int WARNING_INTERVAL_MS = 60_000;
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final int brokerId;
   private final LogShards shards;
   private final EffectiveConfigs configs;
@@ -60,8 +57,7 @@ public final class DeadLetterVerticle extends VerticleBase {
       BrokerConfig config,
       Clock clock,
       TopicCreator creator) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.brokerId = brokerId;
     this.shards = shards;
     this.configs = new EffectiveConfigs(config, brokerId);
@@ -74,11 +70,6 @@ public final class DeadLetterVerticle extends VerticleBase {
     return Future.all(
         handlers.serve(ShareAddresses.DEAD_LETTERS_WRITE, this::enqueue),
         handlers.serve(ShareAddresses.DEAD_LETTERS_APPEND, this::append));
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
   }
 
   private Future<Long> enqueue(WriteDeadLetters request) {

@@ -5,16 +5,13 @@ import io.gofka.common.MovableClock;
 import io.gofka.coordinator.share.ShareAddresses;
 import io.gofka.coordinator.share.partition.message.MeasureShares;
 import io.gofka.log.message.LogShards;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.Optional;
 
 /**
@@ -22,9 +19,7 @@ import java.util.Optional;
  * partitions of a group are in the same verticle, so that one request can wait for all of them and
  * share its limits among them. Until the first request it only keeps the latest image.
  */
-public final class SharePartitionsVerticle extends VerticleBase {
-  private final Bus bus;
-  private final BusHandlers handlers;
+public final class SharePartitionsVerticle extends ImageVerticle {
   private final int shard;
   private final LogShards shards;
   private final int brokerId;
@@ -32,7 +27,6 @@ public final class SharePartitionsVerticle extends VerticleBase {
   private final Clock clock;
   private final SharePartitionCount count;
   private Optional<ShareGroupsShell> groups = Optional.empty();
-  private Optional<ClusterImage> image = Optional.empty();
   private VertxLoop loop;
 
   /**
@@ -47,9 +41,8 @@ public final class SharePartitionsVerticle extends VerticleBase {
       BrokerConfig config,
       Clock clock,
       SharePartitionCount count) {
+    super(bus);
     this.count = count;
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
     this.shard = shard;
     this.shards = shards;
     this.brokerId = brokerId;
@@ -60,31 +53,27 @@ public final class SharePartitionsVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     loop = new VertxLoop(context, bus, clock);
-    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onMetadataChanged)
-        .compose(next -> bus.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved))
+    return followMetadata()
         .compose(
-            next -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .compose(
-            first -> {
-              image = image.or(() -> Optional.of(first));
-              return Future.all(
-                  handlers.serve(
-                      ShareAddresses.SHARE_ACQUIRE.at(shard), one -> groups().acquire(one)),
-                  handlers.serve(
-                      ShareAddresses.SHARE_END_WAIT.at(shard), one -> groups().endWait(one)),
-                  handlers.serve(
-                      ShareAddresses.SHARE_ACKNOWLEDGE.at(shard), one -> groups().acknowledge(one)),
-                  handlers.serve(
-                      ShareAddresses.SHARE_RELEASE.at(shard), one -> groups().release(one)),
-                  handlers.serve(ShareAddresses.SHARE_MEASURE.at(shard), any -> measure()));
-            });
+            first ->
+                Future.all(
+                    handlers.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved),
+                    handlers.serve(
+                        ShareAddresses.SHARE_ACQUIRE.at(shard), one -> groups().acquire(one)),
+                    handlers.serve(
+                        ShareAddresses.SHARE_END_WAIT.at(shard), one -> groups().endWait(one)),
+                    handlers.serve(
+                        ShareAddresses.SHARE_ACKNOWLEDGE.at(shard),
+                        one -> groups().acknowledge(one)),
+                    handlers.serve(
+                        ShareAddresses.SHARE_RELEASE.at(shard), one -> groups().release(one)),
+                    handlers.serve(ShareAddresses.SHARE_MEASURE.at(shard), any -> measure())));
   }
 
   @Override
   public Future<?> stop() {
-
     groups.ifPresent(shell -> shell.close());
-    return Future.join(loop.close(), handlers.withdraw());
+    return Future.join(loop.close(), super.stop());
   }
 
   private Future<MeasureShares.Measures> measure() {
@@ -95,14 +84,14 @@ public final class SharePartitionsVerticle extends VerticleBase {
   private ShareGroupsShell groups() {
     if (groups.isEmpty()) {
       BrokerShell broker = new BrokerShell(loop, bus, brokerId, shards, config, clock, count);
-      broker.onImage(image.orElseThrow());
+      broker.onImage(image());
       groups = Optional.of(new ShareGroupsShell(broker));
     }
     return groups.get();
   }
 
-  private void onMetadataChanged(ImageChange change) {
-    image = Optional.of(change.image());
+  @Override
+  protected void onChange(ImageChange change) {
     groups.ifPresent(shell -> shell.onMetadataChanged(change));
   }
 

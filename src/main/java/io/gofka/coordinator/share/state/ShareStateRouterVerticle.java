@@ -11,10 +11,9 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +26,7 @@ import java.util.stream.IntStream;
  * Takes each {@link StateOperation} to its coordinator, on whichever broker that is, and repeats it
  * until it has a final result; see {@link ShareStateAddresses#SHARE_STATE}. Runs on a control loop.
  */
-public final class ShareStateRouterVerticle extends VerticleBase {
+public final class ShareStateRouterVerticle extends BusVerticle {
   /** No attempt begins later than this after the request. Longer than a change of leader takes. */
   static final int REPEAT_FOR_MS = 15_000;
 
@@ -37,8 +36,6 @@ public final class ShareStateRouterVerticle extends VerticleBase {
   private static final int FIRST_PAUSE_MS = 5;
   private static final int MAX_PAUSE_MS = 250;
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final BrokerBus brokers;
   private final Clock clock;
   private final Function<ClusterImage, Future<?>> createTopic;
@@ -50,8 +47,7 @@ public final class ShareStateRouterVerticle extends VerticleBase {
    */
   public ShareStateRouterVerticle(
       Bus bus, int brokerId, Clock clock, Function<ClusterImage, Future<?>> createTopic) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.brokers = new BrokerBus(bus, brokerId);
     this.clock = clock;
     this.createTopic = createTopic;
@@ -60,11 +56,6 @@ public final class ShareStateRouterVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return handlers.serve(ShareStateAddresses.SHARE_STATE, this::route);
-  }
-
-  @Override
-  public Future<?> stop() {
-    return handlers.withdraw();
   }
 
   private Future<List<StateResult>> route(StateRequest request) {

@@ -3,6 +3,7 @@ package io.gofka.log.tier.owner;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
+import io.gofka.common.WarningInterval;
 import io.gofka.log.message.ClaimBucket;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.decision.Features;
@@ -68,7 +69,7 @@ public final class OwnerShell {
   private final class Job {
     private boolean isRunning;
     private long nextAtMs = Long.MIN_VALUE;
-    private long logFromMs = Long.MIN_VALUE;
+    private final WarningInterval warningInterval = new WarningInterval(PROBLEM_LOG_INTERVAL_MS);
     private String problem = "";
 
     void maybeRun(long pauseMs, Supplier<Future<?>> work) {
@@ -82,8 +83,7 @@ public final class OwnerShell {
           done -> {
             isRunning = false;
             problem = done.failed() ? sentence(done.cause()) : "";
-            if (done.failed() && host.nowMs() >= logFromMs) {
-              logFromMs = host.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+            if (done.failed() && warningInterval.tryBegin(host.nowMs())) {
               LOG.warn("The upkeep of the bucket fails: {}", problem);
             }
           });

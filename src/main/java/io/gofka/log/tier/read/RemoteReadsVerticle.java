@@ -4,26 +4,22 @@ import io.gofka.common.Clock;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
-import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.function.BiConsumer;
 
 /**
  * Runs a broker's {@link RemoteReads}, with workers of its own: a bucket that hangs must not delay
  * the disks.
  */
-public final class RemoteReadsVerticle extends VerticleBase {
-  private final Bus bus;
-  private final BusHandlers handlers;
+public final class RemoteReadsVerticle extends ImageVerticle {
   private final EffectiveConfigs effective;
   private final Clock clock;
   private final Bucket bucket;
@@ -50,8 +46,7 @@ public final class RemoteReadsVerticle extends VerticleBase {
       RemoteConfig initial,
       Bucket bucket,
       Clock clock) {
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.effective = new EffectiveConfigs(configured, brokerId);
     this.clock = clock;
     this.config = initial;
@@ -63,10 +58,7 @@ public final class RemoteReadsVerticle extends VerticleBase {
     loop = new VertxLoop(context, bus, clock);
     reads = new RemoteReads(bucket, () -> config, loop);
     return Future.all(
-        bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
-            .compose(
-                v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-            .onSuccess(this::onImage),
+        followMetadata(),
         serve(LogAddresses.LOG_READ_REMOTE, (asked, reply) -> reply.complete(reads.read(asked))),
         serve(LogAddresses.LOG_AWAIT_REMOTE, (asked, reply) -> reads.await(asked, reply::complete)),
         serve(
@@ -80,10 +72,11 @@ public final class RemoteReadsVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     reads.close();
-    return handlers.withdraw().eventually(() -> loop.close());
+    return super.stop().eventually(() -> loop.close());
   }
 
-  private void onImage(ClusterImage image) {
+  @Override
+  protected void onImage(ClusterImage image) {
     config = RemoteConfig.of(effective.broker(image)).orElseThrow();
   }
 

@@ -12,10 +12,9 @@ import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.message.RestoreTopicResponse.RestorableFolder;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,7 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Searches the bucket on workers of its own, several folders and partitions at a time. */
-public final class RestoreVerticle extends VerticleBase {
+public final class RestoreVerticle extends BusVerticle {
   /** The remedy when nothing is found. */
   public static final String SAME_BUCKET =
       "For another cluster's topics, the brokers' gofka.remote.bucket and gofka.remote.prefix must be the old cluster's.";
@@ -67,14 +66,13 @@ public final class RestoreVerticle extends VerticleBase {
   /** For each folder of a list. */
   private static final int MAX_NOTES = 3;
 
-  private final BusHandlers handlers;
   private final Bucket bucket;
   private final Clock clock;
   private WorkerExecutor workers;
   private int searches;
 
   public RestoreVerticle(Bus bus, Bucket bucket, Clock clock) {
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.bucket = bucket;
     this.clock = clock;
   }
@@ -91,7 +89,7 @@ public final class RestoreVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return handlers.withdraw().eventually(() -> workers.close());
+    return super.stop().eventually(() -> workers.close());
   }
 
   private Future<List<String>> borrow(Borrowing asked) {

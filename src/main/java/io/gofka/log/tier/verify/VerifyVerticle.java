@@ -9,13 +9,12 @@ import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 
 /** Checks objects on workers of its own, so that neither uploads nor consumers wait for a check. */
-public final class VerifyVerticle extends VerticleBase {
+public final class VerifyVerticle extends BusVerticle {
   /** Errors: KAFKA_STORAGE_ERROR; THROTTLING_QUOTA_EXCEEDED while too many pages wait. */
   public static final Address<VerifyQuery, VerifiedPage> VERIFY_PAGE =
       new Address<>("tier.verify-page");
@@ -26,14 +25,13 @@ public final class VerifyVerticle extends VerticleBase {
   private static final int THREADS = 2;
   private static final int MAX_PENDING_PAGES = 16;
 
-  private final BusHandlers handlers;
   private final Bucket bucket;
   private final Clock clock;
   private WorkerExecutor workers;
   private int pendingPages;
 
   public VerifyVerticle(Bus bus, Bucket bucket, Clock clock) {
-    this.handlers = new BusHandlers(bus);
+    super(bus);
     this.bucket = bucket;
     this.clock = clock;
   }
@@ -46,7 +44,7 @@ public final class VerifyVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return handlers.withdraw().eventually(() -> workers.close());
+    return super.stop().eventually(() -> workers.close());
   }
 
   private Future<VerifiedPage> verify(VerifyQuery query) {

@@ -24,11 +24,10 @@ import io.gofka.metadata.raft.storage.PromiseFile;
 import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.disk.Disk;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -44,7 +43,7 @@ import org.slf4j.Logger;
  * Answers requests for this node's status, and decides whether a new controller forms a quorum or
  * joins a cluster. The only writer of the identity file. Shell of {@link Formation}.
  */
-public final class FormationVerticle extends VerticleBase {
+public final class FormationVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(FormationVerticle.class);
 
   /** How to make a controller a voter again after its directory was emptied. */
@@ -85,8 +84,6 @@ public final class FormationVerticle extends VerticleBase {
     }
   }
 
-  private final Bus bus;
-  private final BusHandlers handlers;
   private final Disk disk;
   private final Start self;
   private final Clock clock;
@@ -110,7 +107,6 @@ public final class FormationVerticle extends VerticleBase {
   private boolean looked;
   private boolean hasFound;
   private Future<Void> noNamesake = Future.succeededFuture();
-  private boolean stopped;
 
   /**
    * @param identity as stored on disk
@@ -129,10 +125,9 @@ public final class FormationVerticle extends VerticleBase {
       ReplicaIdentity identity,
       Clock clock,
       SplittableRandom random) {
+    super(bus);
     this.clock = clock;
     this.random = random;
-    this.bus = bus;
-    this.handlers = new BusHandlers(bus);
     this.disk = disk;
     this.self = self;
     this.contacts = new TreeMap<>(self.peers());
@@ -195,10 +190,8 @@ public final class FormationVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    stopped = true;
     formation.ifPresent(FormationShell::stop);
-    return handlers
-        .withdraw()
+    return super.stop()
         .eventually(() -> promises.map(PromiseShell::stop).orElseGet(Future::succeededFuture))
         .eventually(() -> written);
   }
@@ -307,7 +300,7 @@ public final class FormationVerticle extends VerticleBase {
   }
 
   private Future<Void> giveWay(String why) {
-    return strayed.isEmpty() && !stopped
+    return strayed.isEmpty() && !isStopped()
         ? standAside(new ApiException(ErrorCode.DUPLICATE_BROKER_REGISTRATION, why))
             .otherwiseEmpty()
         : Future.succeededFuture();

@@ -1,6 +1,7 @@
 package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
+import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
 import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
 
 import io.gofka.common.ApiException;
@@ -12,6 +13,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.BrokerDirectories;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
@@ -26,6 +28,7 @@ import io.gofka.node.config.NodeKeys;
 import io.gofka.platform.bucket.BucketAddress;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.CordonedDirs;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.RemoteConfig;
 import io.vertx.core.Future;
@@ -80,7 +83,7 @@ final class NodeRegistration {
             config.kafka().find(BROKER_RACK),
             List.of(),
             OptionalLong.empty(),
-            featuresWithBucket().orElse(Map.of()));
+            brokerFeatures());
     return ask(
             Commands.REGISTER_BROKER,
             onlyBrokerEpoch.isEmpty() ? first : first.after(onlyBrokerEpoch.getAsLong()))
@@ -140,8 +143,7 @@ final class NodeRegistration {
             config.kafka().find(BROKER_RACK),
             logDirs,
             cleanEpoch,
-            security(listeners, config.kafka())
-                .addedTo(featuresWithBucket().orElse(Features.supported())));
+            security(listeners, config.kafka()).addedTo(brokerFeatures()));
     return new BrokerLifecycleVerticle(
         bus,
         command,
@@ -221,6 +223,22 @@ final class NodeRegistration {
             .map(Listener::name)
             .filter(kafka::needsLogin)
             .collect(Collectors.toSet()));
+  }
+
+  private Map<String, VersionRange> brokerFeatures() {
+    List<String> directories =
+        config.server().logDirs().stream()
+            .map(path -> path.toAbsolutePath().normalize().toString())
+            .toList();
+    CordonedDirs cordoned = config.kafka().get(CORDONED_LOG_DIRS);
+    cordoned
+        .mistake(directories)
+        .ifPresent(
+            mistake -> {
+              throw new StartException(mistake);
+            });
+    return BrokerDirectories.addedTo(
+        featuresWithBucket().orElse(Features.supported()), directories, cordoned);
   }
 
   /** Empty for a broker without a bucket. */

@@ -96,7 +96,8 @@ public final class BrokerApis {
     apis.register(ApiKey.DELETE_RECORDS, new DeleteRecordsHandler(broker));
     apis.register(ApiKey.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(broker));
     apis.register(ApiKey.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(broker, logDirectories));
-    apis.register(ApiKey.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(broker));
+    apis.register(
+        ApiKey.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(broker, logDirectories));
     apis.register(ApiKey.INIT_PRODUCER_ID, new InitProducerIdHandler(broker));
     apis.register(ApiKey.ADD_PARTITIONS_TO_TXN, new AddPartitionsToTxnHandler(broker));
     apis.register(ApiKey.ADD_OFFSETS_TO_TXN, new AddOffsetsToTxnHandler(broker));

@@ -136,6 +136,7 @@ final class BalanceReport {
     return switch (broker.participation()) {
       case BALANCED -> "shares";
       case FENCED -> "fenced";
+      case CORDONED -> "cordoned";
       case DRAINED -> "drained";
     };
   }
@@ -144,7 +145,7 @@ final class BalanceReport {
   private static String jsonPart(Member broker) {
     return switch (broker.participation()) {
       case BALANCED -> "shares";
-      case FENCED -> "keeps";
+      case FENCED, CORDONED -> "keeps";
       case DRAINED -> "leaves";
     };
   }

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Asks the brokers what lies in their log directories. A broker that doesn't answer, or doesn't
@@ -34,6 +36,28 @@ public final class LogDirectories {
   Future<List<LogDirectory>> of(int brokerId) {
     return ask(brokerId, Optional.empty())
         .map(results -> results.stream().map(LogDirectories::directory).toList());
+  }
+
+  /** The ids of the brokers whose directories are all cordoned. */
+  public Future<Set<Integer>> cordonedBrokers() {
+    return calls.brokers().compose(this::cordonedAmong);
+  }
+
+  private Future<Set<Integer>> cordonedAmong(List<MetadataResponseBroker> brokers) {
+    Set<Integer> cordoned = new TreeSet<>();
+    List<Future<?>> answers = new ArrayList<>();
+    for (MetadataResponseBroker broker : brokers) {
+      answers.add(
+          send(broker.nodeId(), new DescribeLogDirsRequest().topics(List.of()))
+              .onSuccess(
+                  results -> {
+                    if (!results.isEmpty()
+                        && results.stream().allMatch(DescribeLogDirsResult::isCordoned)) {
+                      cordoned.add(broker.nodeId());
+                    }
+                  }));
+    }
+    return Future.all(answers).map(cordoned);
   }
 
   private static LogDirectory directory(DescribeLogDirsResult result) {
@@ -101,6 +125,10 @@ public final class LogDirectories {
                                     .topic(asked.getKey())
                                     .partitions(asked.getValue())))
                     .orElse(null));
+    return send(brokerId, request);
+  }
+
+  private Future<List<DescribeLogDirsResult>> send(int brokerId, DescribeLogDirsRequest request) {
     return calls
         .send(brokerId, Call.of(request))
         .map(DescribeLogDirsResponse::results)

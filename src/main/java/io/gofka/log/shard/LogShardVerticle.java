@@ -3,6 +3,7 @@ package io.gofka.log.shard;
 import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS;
 import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_LAG_TIME_MAX_MS;
 import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_MAX_TIMEOUT_MS;
+import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
 import static io.gofka.platform.config.BrokerLogKeys.LOG_RETENTION_CHECK_INTERVAL_MS;
 
 import io.gofka.common.Clock;
@@ -220,6 +221,11 @@ public final class LogShardVerticle extends ImageVerticle {
         .orElse(disk);
   }
 
+  private void onBrokerConfig(BrokerConfig changed) {
+    throttles.use(changed, clock.nowMs());
+    core.directories().cordon(changed.get(CORDONED_LOG_DIRS));
+  }
+
   private Future<Void> recover(Found found, ClusterImage image) {
     core =
         new LogShard(
@@ -228,18 +234,14 @@ public final class LogShardVerticle extends ImageVerticle {
             shards,
             found.directories(),
             found.offline(),
-            new TopicLogConfigs(
-                    brokerId,
-                    config,
-                    changed -> throttles.use(changed, clock.nowMs()),
-                    clock.moves())
-                ::of,
+            new TopicLogConfigs(brokerId, config, this::onBrokerConfig, clock.moves())::of,
             new ReplicaSettings(
                 brokerEpoch,
                 config.get(REPLICA_LAG_TIME_MAX_MS),
                 config.get(REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS)),
             loop,
             resources());
+    core.directories().cordon(config.get(CORDONED_LOG_DIRS));
     Promise<Void> recovered = Promise.promise();
     core.start(
         image,

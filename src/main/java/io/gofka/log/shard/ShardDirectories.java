@@ -4,6 +4,7 @@ import io.gofka.log.message.LogDirState;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.MoveCount;
+import io.gofka.platform.config.CordonedDirs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,6 +28,7 @@ public final class ShardDirectories {
   private final int firstChoice;
   private final Map<String, Unusable> unusable = new HashMap<>();
   private final Map<String, Integer> counts = new HashMap<>();
+  private CordonedDirs cordoned = CordonedDirs.NONE;
 
   /**
    * @param directories the log directories that could be opened, at least one
@@ -62,6 +64,14 @@ public final class ShardDirectories {
 
   Optional<LogDirectory> named(String name) {
     return directories.stream().filter(each -> each.name().equals(name)).findFirst();
+  }
+
+  void cordon(CordonedDirs current) {
+    cordoned = current;
+  }
+
+  boolean isCordoned(LogDirectory directory) {
+    return cordoned.contains(directory.name());
   }
 
   boolean isKnown(String name) {
@@ -120,7 +130,8 @@ public final class ShardDirectories {
   }
 
   /**
-   * Chooses the directory with the fewest partitions, as Kafka does; a usable one if possible.
+   * Chooses the directory with the fewest partitions, as Kafka does; if possible, a usable
+   * directory that is not cordoned.
    *
    * @param isFree whether the new folder's name is free in a directory; such directories are
    *     preferred
@@ -132,6 +143,7 @@ public final class ShardDirectories {
         inTurn,
         Comparator.comparing((LogDirectory each) -> !isFree.test(each))
             .thenComparing(each -> !isUsable(each))
+            .thenComparing(this::isCordoned)
             .thenComparingInt(this::count));
   }
 

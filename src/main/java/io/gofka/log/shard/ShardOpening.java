@@ -231,7 +231,7 @@ final class ShardOpening {
           shard
               .moves()
               .preferred(partition.id())
-              .filter(wanted -> folders.isFree(wanted, folder))
+              .filter(wanted -> folders.isFree(wanted, folder) && !directories.isCordoned(wanted))
               .orElseGet(() -> directories.place(each -> folders.isFree(each, folder))));
       opened(partition, newLog(partition));
       shard.appends().proceed(partition);

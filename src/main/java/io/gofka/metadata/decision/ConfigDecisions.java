@@ -126,6 +126,7 @@ public final class ConfigDecisions {
         }
         List<MetadataRecord> changes = decide(current, alteration);
         MirrorOwnership.checkSettings(image, resource, changes);
+        checkPolicy(current, alteration);
         records.addAll(changes);
         current = TierSettings.after(current, changes);
         results.add(new Result(resource, ErrorCode.NONE, Optional.empty()));
@@ -199,8 +200,24 @@ public final class ConfigDecisions {
       records.addAll(ValidationSettings.following(image, resource.name(), after));
     } else if (resource.type() == ConfigResource.Type.BROKER) {
       TierSettings.checkDefaults(image, holds, resource, after);
+      records.addAll(TopicPolicy.following(image, resource, after));
+      TopicPolicy.checkDefaults(image, holds, resource, after);
+      records.addAll(Cordons.following(image, resource, after));
     }
     return records;
+  }
+
+  /** Not part of {@link #decide}, because a mirrored topic follows its source. */
+  private void checkPolicy(ClusterImage image, Alteration alteration) {
+    ConfigResource resource = alteration.resource();
+    if (resource.type() == ConfigResource.Type.TOPIC) {
+      BrokerConfig cluster = config.under(image);
+      Map<String, String> before = image.overrides(resource);
+      TopicPolicy.of(cluster, resource.name())
+          .checkSettings(
+              Optional.of(TopicConfig.of(cluster, before)),
+              TopicConfig.of(cluster, altered(image, alteration, before)));
+    }
   }
 
   private Map<String, String> altered(

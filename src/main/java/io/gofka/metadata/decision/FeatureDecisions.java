@@ -336,6 +336,7 @@ final class FeatureDecisions {
   private static ApiException refused(String feature, short level, String why) {
     return new ApiException(
         ErrorCode.INVALID_UPDATE_VERSION,
-        String.format(Locale.ROOT, "invalid level %d for feature %s: %s", level, feature, why));
+        String.format(
+            Locale.ROOT, "Invalid update version %d for feature %s: %s", level, feature, why));
   }
 }

@@ -62,6 +62,8 @@ public final class Features {
   static final short FIRST_GOFKA_VERSION_WITH_MIRRORS = 2;
   static final short FIRST_GOFKA_VERSION_WITH_MARKS = 3;
   static final short FIRST_GOFKA_VERSION_WITH_VALIDATION = 3;
+  static final short FIRST_GOFKA_VERSION_WITH_TOPIC_POLICY = 3;
+  static final short FIRST_GOFKA_VERSION_WITH_CORDONS = 3;
 
   private static final SortedMap<String, VersionRange> SUPPORTED =
       Collections.unmodifiableSortedMap(supportedRanges());

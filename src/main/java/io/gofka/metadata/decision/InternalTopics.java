@@ -15,6 +15,7 @@ import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_T
 import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES;
 import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
 
+import io.gofka.metadata.image.BrokerDirectories;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
@@ -54,11 +55,12 @@ public final class InternalTopics {
    */
   public static CreatableTopic newTopic(String name, BrokerConfig config, ClusterImage image) {
     int brokers = Math.max(1, image.brokers().size());
+    int open = Math.max(1, BrokerDirectories.openBrokers(image).size());
     if (name.equals(TopicImage.CONSUMER_OFFSETS)) {
       return topic(
           name,
           config.get(OFFSETS_TOPIC_NUM_PARTITIONS),
-          Math.min(brokers, config.get(OFFSETS_TOPIC_REPLICATION_FACTOR)),
+          Math.min(open, config.get(OFFSETS_TOPIC_REPLICATION_FACTOR)),
           Map.of(
               "cleanup.policy",
               "compact",
@@ -71,7 +73,7 @@ public final class InternalTopics {
       return topic(
           name,
           config.get(TRANSACTION_STATE_LOG_NUM_PARTITIONS),
-          Math.min(brokers, config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR)),
+          Math.min(open, config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR)),
           Map.of(
               "cleanup.policy",
               "compact",
@@ -89,7 +91,7 @@ public final class InternalTopics {
       return topic(
           name,
           config.get(SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS),
-          Math.min(brokers, config.get(SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR)),
+          Math.min(open, config.get(SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR)),
           Map.of(
               "cleanup.policy",
               "delete",
@@ -117,7 +119,8 @@ public final class InternalTopics {
     Map<String, String> settings = new HashMap<>(SCHEMAS_SETTINGS);
     int minIsr = Math.min(replicas, config.get(TRANSACTION_STATE_LOG_MIN_ISR));
     settings.put("min.insync.replicas", Integer.toString(minIsr));
-    return topic(TopicImage.SCHEMAS, 1, replicas, settings);
+    int open = Math.max(1, BrokerDirectories.openBrokers(image).size());
+    return topic(TopicImage.SCHEMAS, 1, Math.min(open, replicas), settings);
   }
 
   /**

@@ -299,13 +299,13 @@ final class LeaderDecisions {
               ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE,
               String.format(
                   Locale.ROOT,
-                  "the preferred leader %d of %s is not in sync; in sync are %s",
+                  "The preferred leader was not available: broker %d of %s is not in sync; in sync are %s",
                   state.preferredLeader(),
                   topic.partition(partition),
                   state.isr()))
           : new ApiException(
               ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-              "no replica of %s is alive, of %s"
+              "Eligible topic partition leaders are not available: no replica of %s is alive, of %s"
                   .formatted(topic.partition(partition), state.replicas()));
     }
     return next.get();

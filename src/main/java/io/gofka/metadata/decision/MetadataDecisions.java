@@ -52,7 +52,7 @@ public final class MetadataDecisions {
   public MetadataDecisions(BrokerConfig config, RandomGenerator random, Supplier<UUID> topicIds) {
     clusterConfig = new ClusterConfig(config);
     topicRules = new TopicRules(clusterConfig);
-    partitions = new PartitionDecisions(random);
+    partitions = new PartitionDecisions(clusterConfig, random);
     topics = new TopicDecisions(clusterConfig, partitions, topicIds);
     configs = new ConfigDecisions(clusterConfig, topicIds);
     leaders = new LeaderDecisions(topicRules);

@@ -22,9 +22,11 @@ import java.util.random.RandomGenerator;
 
 /** Decisions about new partitions: their replicas and first state. */
 public final class PartitionDecisions {
+  private final ClusterConfig config;
   private final ReplicaPlacement placement;
 
-  public PartitionDecisions(RandomGenerator random) {
+  public PartitionDecisions(ClusterConfig config, RandomGenerator random) {
+    this.config = config;
     this.placement = new ReplicaPlacement(random);
   }
 
@@ -51,10 +53,12 @@ public final class PartitionDecisions {
         if (timesGiven.get(growth.name()) > 1) {
           throw new ApiException(
               ErrorCode.INVALID_REQUEST,
-              "topic '" + growth.name() + "' occurs twice in the request");
+              "Duplicate topic name: topic '" + growth.name() + "' occurs twice in the request");
         }
         MirrorOwnership.checkPartitions(image, growth.name());
-        records.addAll(grow(image, growth));
+        List<MetadataRecord> added = grow(image, growth);
+        TopicPolicy.of(config.under(image), growth.name()).checkPartitions(growth.count());
+        records.addAll(added);
         response.results().add(new CreatePartitionsTopicResult().name(growth.name()));
       } catch (ApiException refused) {
         response
@@ -77,7 +81,7 @@ public final class PartitionDecisions {
    * @throws ApiException INVALID_REPLICATION_FACTOR when there are not enough brokers
    */
   List<List<Integer>> place(ClusterImage image, int count, int replicationFactor) {
-    return placement.place(image.brokers().values(), count, replicationFactor);
+    return placement.place(Cordons.openBrokers(image, replicationFactor), count, replicationFactor);
   }
 
   /**
@@ -102,6 +106,7 @@ public final class PartitionDecisions {
           throw notAssignable("no broker " + brokerId + " of " + replicas + " is registered");
         }
       }
+      Cordons.checkAssignable(image, replicas);
       if (replicas.size() != expected) {
         throw notAssignable(
             String.format(
@@ -183,6 +188,8 @@ public final class PartitionDecisions {
   }
 
   private static ApiException notAssignable(String message) {
-    return new ApiException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message);
+    return new ApiException(
+        ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+        "The manual partition assignment is invalid: " + message);
   }
 }

@@ -95,7 +95,7 @@ final class ReassignmentDecisions {
     return next.map(after -> ToRecord.partitionChange(topic.id(), partition.partition(), after));
   }
 
-  private static Optional<PartitionImage> begin(
+  private Optional<PartitionImage> begin(
       ClusterImage image,
       TopicPartition partition,
       PartitionImage state,
@@ -109,11 +109,15 @@ final class ReassignmentDecisions {
           ErrorCode.INVALID_REPLICATION_FACTOR,
           String.format(
               Locale.ROOT,
-              "%s has the replication factor %d; %s would change it",
+              "The replication factor is changed: %s has the replication factor %d; %s would change it",
               partition,
               original.size(),
               target));
     }
+    Cordons.checkAssignable(image, withoutAll(target, state.replicas()));
+    topicRules
+        .policy(image, partition.topic())
+        .checkReplicationFactor(Optional.of((long) original.size()), target.size());
     // Replicas that only an earlier reassignment wanted are removed like old ones: they may be in
     // sync by now, or even leader.
     List<Integer> adding = withoutAll(target, original);
@@ -137,7 +141,9 @@ final class ReassignmentDecisions {
       }
     }
     if (why != null) {
-      throw new ApiException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, partition + ": " + why);
+      throw new ApiException(
+          ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+          "The manual partition assignment is invalid for " + partition + ": " + why);
     }
   }
 
@@ -145,7 +151,8 @@ final class ReassignmentDecisions {
       TopicPartition partition, PartitionImage state, PartitionChange change) {
     if (!state.isReassigning()) {
       throw new ApiException(
-          ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, partition + " is not being reassigned");
+          ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
+          "No partition reassignment is in progress: " + partition + " is not being reassigned");
     }
     List<Integer> original = withoutAll(state.replicas(), state.addingReplicas());
     if (withoutAll(state.isr(), state.addingReplicas()).isEmpty()) {

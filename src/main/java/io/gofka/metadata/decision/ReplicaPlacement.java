@@ -45,7 +45,11 @@ final class ReplicaPlacement {
                       + " registered,",
                   replicationFactor,
                   brokers.size())
-              + String.format(Locale.ROOT, " %d of them active", active));
+              + String.format(
+                  Locale.ROOT,
+                  " %d of them active. Unable to replicate the partition %d time(s).",
+                  active,
+                  replicationFactor));
     }
     List<BrokerImage> ring = byTurns(brokers.stream().filter(BrokerImage::isActive).toList());
     if (ring.isEmpty()) {
@@ -53,7 +57,7 @@ final class ReplicaPlacement {
           ErrorCode.INVALID_REPLICATION_FACTOR,
           String.format(
               Locale.ROOT,
-              "all %d brokers are fenced or in controlled shutdown at the moment",
+              "All brokers are currently fenced or in controlled shutdown: none of %d can lead a new partition",
               brokers.size()));
     }
     List<BrokerImage> fenced =

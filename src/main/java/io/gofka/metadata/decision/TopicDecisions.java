@@ -86,9 +86,13 @@ public final class TopicDecisions {
         if (twice.contains(topic.name())) {
           throw new ApiException(
               ErrorCode.INVALID_REQUEST,
-              "topic '" + topic.name() + "' occurs twice in the request");
+              "Duplicate topic name: topic '" + topic.name() + "' occurs twice in the request");
         }
         List<MetadataRecord> own = createOne(soFar, topic);
+        // Not in createOne: mirrors and restores would lose records with a shorter retention.
+        TopicPolicy.of(config.under(image), topic.name())
+            .checkSettings(
+                Optional.empty(), TopicConfig.of(config.under(image), overrides(image, topic)));
         // The next topic of the request must not collide with this one.
         soFar = ImageUpdate.apply(soFar, image.metadataOffset(), own).image();
         TopicImage created = soFar.topicsByName().get(topic.name());
@@ -188,7 +192,8 @@ public final class TopicDecisions {
             () ->
                 new ApiException(
                     ErrorCode.UNKNOWN_TOPIC_ID,
-                    "there is no topic with the id " + Uuids.toBase64(id)));
+                    "This server does not host this topic ID: there is no topic with the id "
+                        + Uuids.toBase64(id)));
   }
 
   List<MetadataRecord> createOne(ClusterImage image, CreatableTopic topic) {
@@ -198,6 +203,8 @@ public final class TopicDecisions {
     List<MetadataRecord> records = new ArrayList<>();
     records.add(new TopicRecord().topicId(id).name(topic.name()));
     List<List<Integer>> placed = place(image, topic);
+    TopicPolicy.of(config.under(image), topic.name())
+        .checkNew(topic.name(), placed.size(), placed.get(0).size());
     for (int i = 0; i < placed.size(); i++) {
       records.add(ToRecord.partition(id, i, partitions.firstState(image, i, placed.get(i))));
     }

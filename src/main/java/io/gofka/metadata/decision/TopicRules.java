@@ -19,6 +19,10 @@ public final class TopicRules {
     this.config = config;
   }
 
+  TopicPolicy policy(ClusterImage image, String topic) {
+    return TopicPolicy.of(config.under(image), topic);
+  }
+
   ElectionRules of(ClusterImage image, String topic) {
     var overrides = image.overrides(ConfigResource.topic(topic));
     String minIsr = overrides.get(TopicConfigs.MIN_INSYNC_REPLICAS.name());

@@ -127,7 +127,9 @@ final class UserDecisions {
       ScramCredentialImage.Key key = new ScramCredentialImage.Key(deletion.name(), scram.code());
       if (!image.scramCredentials().containsKey(key)) {
         throw new ApiException(
-            ErrorCode.RESOURCE_NOT_FOUND, "the user has no credential for " + scram.mechanism());
+            ErrorCode.RESOURCE_NOT_FOUND,
+            "Attempt to delete a user credential that does not exist: the user has no credential for "
+                + scram.mechanism());
       }
       records.add(new ScramCredentialRemovalRecord().user(key.user()).mechanism(key.mechanism()));
     }
@@ -184,7 +186,7 @@ final class UserDecisions {
   private static ApiException alteredTwice() {
     return new ApiException(
         ErrorCode.DUPLICATE_RESOURCE,
-        "one request can't alter a credential twice, or both set and delete those of one user");
+        "A user credential cannot be altered twice in the same request, and a request can't both set and delete a user's credentials");
   }
 
   private static ApiException unacceptable(String why) {

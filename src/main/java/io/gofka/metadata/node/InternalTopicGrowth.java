@@ -2,6 +2,7 @@ package io.gofka.metadata.node;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.decision.InternalTopics;
+import io.gofka.metadata.image.BrokerDirectories;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -94,7 +95,7 @@ final class InternalTopicGrowth {
 
   private void add(TopicImage topic, int wanted, ClusterImage image, List<Move> moves) {
     List<BrokerImage> active =
-        image.brokers().values().stream().filter(BrokerImage::isActive).toList();
+        BrokerDirectories.openBrokers(image).stream().filter(BrokerImage::isActive).toList();
     boolean allAreThere = active.size() == image.brokers().size();
     Map<Integer, Integer> load = new HashMap<>();
     for (PartitionImage partition : topic.partitions()) {

@@ -1,6 +1,6 @@
 package io.gofka.mirror.plan;
 
-import io.gofka.metadata.image.NamePattern;
+import io.gofka.platform.config.NamePattern;
 import java.util.List;
 import java.util.function.Predicate;
 

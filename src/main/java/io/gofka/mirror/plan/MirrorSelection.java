@@ -2,8 +2,8 @@ package io.gofka.mirror.plan;
 
 import io.gofka.metadata.decision.TopicNames;
 import io.gofka.metadata.image.MirrorImage;
-import io.gofka.metadata.image.NamePattern;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.NamePattern;
 import io.gofka.platform.security.ResourceType;
 
 /** What a mirror copies. Its patterns are in the syntax of RE2, and match whole names. */

@@ -13,6 +13,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.eventbus.impl.MessageConsumerImpl;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +118,7 @@ public class Bus {
     if (owners.containsKey(address.name())) {
       throw new IllegalStateException(address.name() + " has a handler already");
     }
-    MessageConsumer<Q> consumer = eventBus.localConsumer(address.name());
+    MessageConsumer<Q> consumer = consumerOf(address.name());
     owners.put(address.name(), new Local<>(context, handler, consumer));
     consumer.handler(message -> answer(message, handler));
     return consumer.completion();
@@ -159,9 +160,23 @@ public class Bus {
           .computeIfAbsent(announcement.name(), name -> ConcurrentHashMap.newKeySet())
           .add(context.nettyEventLoop());
     }
-    return eventBus
-        .<T>localConsumer(announcement.name(), message -> listener.accept(message.body()))
+    return this.<T>consumerOf(announcement.name())
+        .handler(message -> listener.accept(message.body()))
         .completion();
+  }
+
+  /** A message that is on its way when its handler ends is normal at a stop; Vert.x would warn. */
+  private <T> MessageConsumer<T> consumerOf(String address) {
+    MessageConsumer<T> consumer = eventBus.localConsumer(address);
+    if (consumer instanceof MessageConsumerImpl<T> actual) {
+      actual.discardHandler(
+          message -> {
+            if (consumer.isRegistered()) {
+              LOG.warn("A message to {} is discarded: too many are waiting", address);
+            }
+          });
+    }
+    return consumer;
   }
 
   @SuppressWarnings(

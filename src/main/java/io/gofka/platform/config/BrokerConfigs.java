@@ -25,6 +25,7 @@ public final class BrokerConfigs {
           BrokerClusterKeys.IDENTITY_KEYS,
           BrokerClusterKeys.CONTROLLER_KEYS,
           BrokerClusterKeys.TOPIC_KEYS,
+          TopicPolicyKeys.SECTION,
           BrokerLogKeys.CLEANUP_KEYS,
           BrokerLogKeys.RECORD_KEYS,
           BrokerLogKeys.SEGMENT_KEYS,
@@ -138,7 +139,9 @@ public final class BrokerConfigs {
 
   /** Whether neither this release nor Kafka has a setting with this name. */
   static boolean isUnknown(String name) {
-    return definition(name).type() == ConfigType.UNKNOWN && !RefusedKeys.isRefused(name);
+    return definition(name).type() == ConfigType.UNKNOWN
+        && !RefusedKeys.isRefused(name)
+        && !TopicPolicyKeys.hasPrefix(name);
   }
 
   /** Whether the values of a setting must not be shown. */

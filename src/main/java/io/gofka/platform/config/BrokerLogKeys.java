@@ -42,6 +42,12 @@ public final class BrokerLogKeys {
           "Directories of the partitions, separated by commas. A new partition is placed in"
               + " the one with the fewest partitions. Default: server.data_dir.");
 
+  public static final ConfigKey<CordonedDirs> CORDONED_LOG_DIRS =
+      SEGMENT_KEYS.add(
+          ofList("cordoned.log.dirs", "", CordonedDirs.RULE).as(CordonedDirs::new).perBroker(),
+          "Absolute paths of log directories that get no new partitions; * for all. A broker whose"
+              + " directories are all cordoned gets no new replicas.");
+
   public static final ConfigKey<Integer> LOG_SEGMENT_BYTES =
       SEGMENT_KEYS.add(
           ofInt("log.segment.bytes", 1 << 30, atLeast(MIN_SEGMENT_BYTES)).clusterWide(),

@@ -44,6 +44,12 @@ final class BrokerRules {
   static List<ConfigError> checkElsewhere(BrokerConfig config) {
     BrokerRules rules = new BrokerRules(config);
     rules.checkIdentity();
+    if (config.isSet(TopicPolicyKeys.MIN_REPLICATION_FACTOR)
+        && config.isSet(TopicPolicyKeys.MAX_REPLICATION_FACTOR)) {
+      rules.checkOrder(
+          TopicPolicyKeys.MIN_REPLICATION_FACTOR.name(),
+          TopicPolicyKeys.MAX_REPLICATION_FACTOR.name());
+    }
     rules.checkOrder("group.min.session.timeout.ms", "group.max.session.timeout.ms");
     rules.checkOrder("log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms");
     rules.checkOrder("replica.fetch.wait.max.ms", "replica.socket.timeout.ms");

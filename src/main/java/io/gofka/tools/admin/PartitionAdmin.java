@@ -81,6 +81,11 @@ public final class PartitionAdmin {
                         }));
   }
 
+  /** The ids of the brokers that take no new replicas. */
+  public Uni<Set<Integer>> cordonedBrokers() {
+    return cluster.loop().uniWithCause(directories::cordonedBrokers);
+  }
+
   /** The partitions that are being moved. */
   public Uni<Set<TopicPartition>> moving() {
     return addingReplicas().map(Map::keySet);

@@ -17,6 +17,8 @@ public record ClusterLoad(List<Member> brokers, List<Placement> partitions) {
     BALANCED,
     /** It is fenced: its replicas stay, and it gets no others. */
     FENCED,
+    /** Its log directories are all cordoned: its replicas stay, and it gets no others. */
+    CORDONED,
     /** All its replicas are moved away. */
     DRAINED
   }

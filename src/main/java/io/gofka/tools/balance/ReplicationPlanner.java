@@ -75,6 +75,12 @@ final class ReplicationPlanner {
     if (!state.hasLeader()) {
       return Optional.of(state.partition() + " has no leader; start a broker that has a replica");
     }
+    if (current + candidates(partition).size() < factor
+        && !state.replicas().containsAll(survey.cordoned())) {
+      return Optional.of(
+          "Too few brokers can give %s %s replicas; change cordoned.log.dirs of the brokers %s"
+              .formatted(state.partition(), factor, survey.cordoned()));
+    }
     if (current < factor) {
       return current + candidates(partition).size() >= factor
           ? Optional.empty()

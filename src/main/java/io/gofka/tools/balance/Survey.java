@@ -24,6 +24,7 @@ import java.util.TreeMap;
  * @param brokers by id, also fenced ones
  * @param sizes bytes of the largest replica; missing if unknown
  * @param moving partitions that are being reassigned
+ * @param cordoned brokers that take no new replicas
  * @param topic present if the goal is about one topic
  */
 public record Survey(
@@ -31,6 +32,7 @@ public record Survey(
     List<PartitionLayout> partitions,
     Map<TopicPartition, Long> sizes,
     Set<TopicPartition> moving,
+    Set<Integer> cordoned,
     Optional<TopicFacts> topic) {
   /** What limits the replication factor of a topic. */
   public record TopicFacts(boolean internal, int minIsr) {}
@@ -48,10 +50,12 @@ public record Survey(
                         tools.partitions().list(),
                         tools.partitions().sizes(),
                         tools.partitions().moving(),
+                        tools.partitions().cordonedBrokers(),
                         facts(tools, goal))
                     .with(
-                        (partitions, sizes, moving, topic) ->
-                            new Survey(brokers(cluster), partitions, sizes, moving, topic)));
+                        (partitions, sizes, moving, cordoned, topic) ->
+                            new Survey(
+                                brokers(cluster), partitions, sizes, moving, cordoned, topic)));
   }
 
   private static Uni<Optional<TopicFacts>> facts(Tools tools, Goal goal) {
@@ -101,8 +105,9 @@ public record Survey(
             .toList());
   }
 
-  private static Member member(int id, Broker broker, Set<Integer> drained) {
-    Participation state = broker.fenced() ? Participation.FENCED : Participation.BALANCED;
+  private Member member(int id, Broker broker, Set<Integer> drained) {
+    Participation running = cordoned.contains(id) ? Participation.CORDONED : Participation.BALANCED;
+    Participation state = broker.fenced() ? Participation.FENCED : running;
     return new Member(id, broker.rack(), drained.contains(id) ? Participation.DRAINED : state);
   }
 }

@@ -83,7 +83,7 @@ class MetadataReplayTest {
 
     Leader(long seed) {
       random = new Random(seed);
-      partitions = new PartitionDecisions(random);
+      partitions = new PartitionDecisions(new ClusterConfig(BrokerConfig.DEFAULTS), random);
       topics =
           new TopicDecisions(
               new ClusterConfig(BrokerConfig.DEFAULTS),

@@ -10,6 +10,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.gofka.protocol.message.CreatePartitionsResponse;
 import io.gofka.support.Requests;
@@ -24,7 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PartitionDecisionsTest {
   private static final ClusterImage CLUSTER = withTopic(cluster(1, 2, 3), "t", 2, 1, 2);
 
-  private final PartitionDecisions decisions = new PartitionDecisions(new Random(1));
+  private final PartitionDecisions decisions =
+      new PartitionDecisions(new ClusterConfig(BrokerConfig.DEFAULTS), new Random(1));
 
   private static CreatePartitionsTopic to(int count) {
     return Requests.to("t", count);

@@ -48,7 +48,8 @@ class TopicDecisionsTest {
 
   private TopicDecisions decisions(Map<String, String> config) {
     ClusterConfig broker = new ClusterConfig(BrokerConfig.of(config));
-    PartitionDecisions partitions = new PartitionDecisions(new Random(1));
+    PartitionDecisions partitions =
+        new PartitionDecisions(new ClusterConfig(BrokerConfig.DEFAULTS), new Random(1));
     return new TopicDecisions(broker, partitions, () -> new UUID(1, lastId.incrementAndGet()));
   }
 

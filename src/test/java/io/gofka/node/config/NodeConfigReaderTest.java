@@ -499,11 +499,12 @@ class NodeConfigReaderTest {
   @Test
   void whatKafkaHasAndThisReleaseRefusesIsRefusedInTheEnvironmentToo() {
     List<String> mistakes =
-        mistakes(write(""), Map.of("KAFKA_CORDONED_LOG_DIRS", "/m", "KAFKA_SASL_X", "s"));
+        mistakes(
+            write(""), Map.of("KAFKA_CLIENT_QUOTA_CALLBACK_CLASS", "a.B", "KAFKA_SASL_X", "s"));
     assertEquals(
         List.of(
-            "environment variable KAFKA_CORDONED_LOG_DIRS: kafka.cordoned.log.dirs is not accepted:"
-                + " log directories can't be cordoned in this release",
+            "environment variable KAFKA_CLIENT_QUOTA_CALLBACK_CLASS: kafka.client.quota.callback.class is not accepted:"
+                + " Gofka loads no classes of Kafka's plug-in interfaces",
             "environment variable KAFKA_SASL_X: kafka.sasl.x is not accepted: there is no such"
                 + " security setting"),
         mistakes);

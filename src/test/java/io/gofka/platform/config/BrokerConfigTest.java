@@ -148,6 +148,7 @@ class BrokerConfigTest {
     "remote.log.reader.threads,many,a whole number",
     "controller.quorum.voters,1@localhost:9093,server.cluster.peers",
     "metric.reporters,a.B,loads no classes",
+    "create.topic.policy.class.name,a.B,gofka.topic.policy.name.pattern",
     "metadata.log.dir,/m,server.data_dir",
     "listener.name.x.ssl.engine.factory.class,a.B,loads no classes",
     "listener.name.x.plain.sasl.jaas.config,secret,PlainLoginModule",

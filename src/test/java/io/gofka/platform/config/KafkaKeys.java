@@ -22,6 +22,14 @@ final class KafkaKeys {
   static final Set<String> ONLY_OURS =
       Set.of(
           "gofka.durability",
+          "gofka.topic.policy.name.pattern",
+          "gofka.topic.policy.min.replication.factor",
+          "gofka.topic.policy.max.replication.factor",
+          "gofka.topic.policy.max.partitions",
+          "gofka.topic.policy.min.insync.replicas",
+          "gofka.topic.policy.max.retention.ms",
+          "gofka.topic.policy.max.retention.bytes",
+          "gofka.topic.policy.exempt.pattern",
           "gofka.schema.validation.mode",
           "gofka.key.schema.validation",
           "confluent.key.schema.validation",

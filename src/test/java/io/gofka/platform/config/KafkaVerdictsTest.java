@@ -90,6 +90,7 @@ class KafkaVerdictsTest {
   /** Kafka's brokers take negative or empty values here that mean nothing. */
   private static final Set<String> STRICTER_HERE =
       Set.of(
+          "cordoned.log.dirs",
           "controller.quorum.election.timeout.ms",
           "advertised.listeners",
           "authorizer.class.name",
@@ -152,6 +153,7 @@ class KafkaVerdictsTest {
    */
   private static final Set<String> MEANT_DIFFERENCES =
       Set.of(
+          "cordoned.log.dirs=delete,delete is accepted by us only",
           "controller.listener.names=delete,delete is accepted by us only",
           "follower.replication.throttled.replicas=, is accepted by only Kafka",
           "follower.replication.throttled.replicas=0:1, is accepted by only Kafka",

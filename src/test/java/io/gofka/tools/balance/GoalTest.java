@@ -23,6 +23,7 @@ class GoalTest {
   private final SortedMap<Integer, Broker> brokers = new TreeMap<>();
   private final List<PartitionLayout> partitions = new ArrayList<>();
   private final Set<TopicPartition> moving = new HashSet<>();
+  private Set<Integer> cordoned = Set.of();
   private int minIsr = 1;
 
   /** Brokers from 1 on; one whose rack is "down" is fenced. */
@@ -46,7 +47,7 @@ class GoalTest {
 
   private Proposal propose(Goal goal) {
     var facts = Optional.of(new Survey.TopicFacts(false, minIsr));
-    return goal.propose(new Survey(brokers, partitions, Map.of(), moving, facts));
+    return goal.propose(new Survey(brokers, partitions, Map.of(), moving, cordoned, facts));
   }
 
   private Proposal withFactor(int factor) {
@@ -133,5 +134,18 @@ class GoalTest {
         List.of("Broker 3 can't take over 1 partition: it is down or not in sync"),
         all.obstacles());
     assertEquals(List.of(), targets(propose(new Goal.PreferredLeaders(Optional.of("other")))));
+  }
+
+  @Test
+  void cordonedBrokerGetsNoReplicaAndCanBeDrained() {
+    brokersIn("a", "a", "a");
+    cordoned = Set.of(2);
+    inSync(1);
+    inSync(1);
+    inSync(2);
+    assertEquals(List.of(List.of(3), List.of(3)), targets(propose(new Goal.Balance(Set.of(1)))));
+    assertEquals(List.of(List.of(3)), targets(propose(new Goal.Balance(Set.of(2)))));
+    assertRefused(
+        3, "Too few brokers can give t-0 3 replicas; change cordoned.log.dirs of the brokers [2]");
   }
 }

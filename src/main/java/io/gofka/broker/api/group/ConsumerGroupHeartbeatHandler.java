@@ -15,7 +15,7 @@ import io.gofka.coordinator.group.epoch.MemberHeartbeat;
 import io.gofka.coordinator.group.epoch.Profile;
 import io.gofka.coordinator.group.epoch.RecordSizes;
 import io.gofka.coordinator.group.message.GroupAddresses;
-import io.gofka.metadata.image.NamePattern;
+import io.gofka.platform.config.NamePattern;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;

@@ -1,5 +1,7 @@
 package io.gofka.broker.api.topic;
 
+import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
@@ -10,9 +12,11 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.MoveLogs;
 import io.gofka.log.message.MoveLogs.Move;
 import io.gofka.log.message.MoveLogs.Moved;
+import io.gofka.platform.config.CordonedDirs;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AlterReplicaLogDirsRequest;
@@ -26,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * AlterReplicaLogDirs, key 34, versions 1 and 2: move partitions to other log directories of this
@@ -40,14 +45,24 @@ public final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplica
   private static final UUID ANY_TOPIC_ID = new UUID(0, 0);
 
   private final BrokerContext broker;
+  private final LogDirs directories;
 
-  public AlterReplicaLogDirsHandler(BrokerContext broker) {
+  public AlterReplicaLogDirsHandler(BrokerContext broker, LogDirs directories) {
+    this.directories = directories;
     this.broker = broker;
   }
 
   @Override
   public Future<Reply> handle(AlterReplicaLogDirsRequest request, RequestContext context) {
     broker.requireOnCluster(context, Operation.ALTER);
+    CordonedDirs cordoned = broker.config().get().get(CORDONED_LOG_DIRS);
+    Map<Boolean, List<Move>> byCordon =
+        moves(request).values().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    move ->
+                        directories.usable().contains(move.directory())
+                            && cordoned.contains(move.directory())));
     return new ShardRequests<Move, MoveLogs, Moved>(
             broker,
             LogAddresses.LOG_MOVE,
@@ -56,12 +71,15 @@ public final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplica
                     ANY_TOPIC_ID, move.partition().topic(), move.partition().partition()),
             MoveLogs::new,
             (move, error) -> new Moved(move.partition(), error.errorCode()))
-        .ask(List.copyOf(moves(request).values()))
+        .ask(byCordon.get(false))
         .map(
             moved -> {
               AlterReplicaLogDirsResponse response = new AlterReplicaLogDirsResponse();
               Map<String, AlterReplicaLogDirTopicResult> topics = new LinkedHashMap<>();
               moved.forEach(each -> add(response, topics, each.partition(), each.error()));
+              for (Move refused : byCordon.get(true)) {
+                add(response, topics, refused.partition(), ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+              }
               return Reply.of(response);
             });
   }

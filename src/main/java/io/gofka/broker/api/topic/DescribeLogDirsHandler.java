@@ -1,5 +1,7 @@
 package io.gofka.broker.api.topic;
 
+import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
@@ -73,7 +75,7 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
                             response(asked.stream().map(Future::result).toList(), wanted, space))));
   }
 
-  private static DescribeLogDirsResponse response(
+  private DescribeLogDirsResponse response(
       List<LogDescriptions> shards,
       Optional<Set<TopicPartition>> wanted,
       Map<String, Disks.Space> volumes) {
@@ -93,6 +95,7 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
         (name, result) -> {
           Optional<Disks.Space> volume = Optional.ofNullable(volumes.get(name));
           result
+              .isCordoned(broker.config().get().get(CORDONED_LOG_DIRS).contains(name))
               .totalBytes(volume.map(Disks.Space::totalBytes).orElse(UNKNOWN_VOLUME_BYTES))
               .usableBytes(volume.map(Disks.Space::usableBytes).orElse(UNKNOWN_VOLUME_BYTES));
           result.topics().addAll(topics(name, shards, wanted));

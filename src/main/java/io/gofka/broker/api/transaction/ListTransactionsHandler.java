@@ -9,7 +9,7 @@ import io.gofka.coordinator.transaction.ListTransactions;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.coordinator.transaction.TransactionDescription;
 import io.gofka.coordinator.transaction.TransactionState;
-import io.gofka.metadata.image.NamePattern;
+import io.gofka.platform.config.NamePattern;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;

@@ -2,7 +2,7 @@ package io.gofka.coordinator.group.consumer;
 
 import io.gofka.coordinator.group.epoch.RecordSizes;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.NamePattern;
+import io.gofka.platform.config.NamePattern;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -27,7 +27,7 @@ record Preview(
   private static final int MAX_MOVES_SHOWN = 1_000;
 
   /**
-   * @param state balanced, fenced or drained
+   * @param state balanced, fenced, cordoned or drained
    */
   record Broker(int id, Optional<String> rack, String state, Share before, Share after) {}
 

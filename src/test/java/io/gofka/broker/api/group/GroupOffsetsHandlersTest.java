@@ -120,12 +120,13 @@ class GroupOffsetsHandlersTest extends GroupBroker {
       request.groups().add(new OffsetFetchRequestGroup().groupId("other").topics(null));
       OffsetFetchResponse response = fetch(request, version);
       var topics = response.groups().get(0).topics();
-      assertEquals(5, topics.get(1).partitions().get(0).committedOffset());
-      assertEquals(-1, topics.get(1).partitions().get(1).committedOffset());
-      assertEquals(-1, topics.get(0).partitions().get(0).committedOffset());
+      int known = version >= 10 ? 0 : 1; // Topics with an error come last.
+      assertEquals(5, topics.get(known).partitions().get(0).committedOffset());
+      assertEquals(-1, topics.get(known).partitions().get(1).committedOffset());
+      assertEquals(-1, topics.get(1 - known).partitions().get(0).committedOffset());
       assertEquals(
           version >= 10 ? ErrorCode.UNKNOWN_TOPIC_ID.code() : NONE,
-          topics.get(0).partitions().get(0).errorCode());
+          topics.get(1 - known).partitions().get(0).errorCode());
       assertEquals("other", response.groups().get(1).groupId());
       assertEquals(List.of(), response.groups().get(1).topics());
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.broker.api.AdminBroker;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.MoveLogs;
 import io.gofka.log.message.MoveLogs.Move;
 import io.gofka.log.message.MoveLogs.Moved;
@@ -74,7 +75,7 @@ class AlterReplicaLogDirsHandlerTest {
     request.dirs().addAll(List.of(directories));
     AlterReplicaLogDirsResponse response =
         broker.ask(
-            new AlterReplicaLogDirsHandler(broker.context),
+            new AlterReplicaLogDirsHandler(broker.context, LogDirs.of("/a")),
             request,
             version,
             AlterReplicaLogDirsResponse::read);

@@ -1,4 +1,4 @@
-package io.gofka.metadata.image;
+package io.gofka.platform.config;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;

@@ -1,4 +1,4 @@
-package io.gofka.metadata.image;
+package io.gofka.platform.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

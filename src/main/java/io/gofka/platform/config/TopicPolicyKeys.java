@@ -1,0 +1,65 @@
+package io.gofka.platform.config;
+
+import io.gofka.common.ApiException;
+
+/** The settings with which a cluster restricts its topics. A rule without a value is off. */
+public final class TopicPolicyKeys {
+  private static final String PREFIX = "gofka.topic.policy.";
+
+  static final KeySection SECTION = new KeySection("Rules for topics");
+
+  public static final ConfigKey<NamePattern> NAME_PATTERN =
+      pattern("name.pattern", "The whole name of a new topic must match this pattern.");
+  public static final ConfigKey<Long> MIN_REPLICATION_FACTOR =
+      bound("min.replication.factor", "The fewest replicas that a partition may have.");
+  public static final ConfigKey<Long> MAX_REPLICATION_FACTOR =
+      bound("max.replication.factor", "The most replicas that a partition may have.");
+  public static final ConfigKey<Long> MAX_PARTITIONS =
+      bound("max.partitions", "The most partitions that a topic may have.");
+  public static final ConfigKey<Long> MIN_INSYNC_REPLICAS =
+      bound("min.insync.replicas", "The lowest min.insync.replicas that a topic may have.");
+  public static final ConfigKey<Long> MAX_RETENTION_MS =
+      bound(
+          "max.retention.ms",
+          "The highest retention.ms that a topic may have, unless it is only compacted.");
+  public static final ConfigKey<Long> MAX_RETENTION_BYTES =
+      bound(
+          "max.retention.bytes",
+          "The highest retention.bytes that a topic may have, unless it is only compacted.");
+  public static final ConfigKey<NamePattern> EXEMPT_PATTERN =
+      pattern(
+          "exempt.pattern", "No rule applies to a topic whose whole name matches this pattern.");
+
+  private TopicPolicyKeys() {}
+
+  /** Whether a name has the prefix of these settings, even if the rest is misspelled. */
+  public static boolean hasPrefix(String name) {
+    return name.startsWith(PREFIX);
+  }
+
+  private static ConfigKey<Long> bound(String name, String documentation) {
+    return add(KeyBuilder.ofLong(PREFIX + name, ValueRule.atLeast(1)), documentation);
+  }
+
+  private static ConfigKey<NamePattern> pattern(String name, String documentation) {
+    var rule =
+        new ValueRule("a regular expression (RE2), not empty", text -> isPattern((String) text));
+    return add(
+        KeyBuilder.ofText(PREFIX + name, null, rule).as(text -> new NamePattern(text, "topics")),
+        documentation);
+  }
+
+  private static boolean isPattern(String text) {
+    try {
+      NamePattern.check(text, "topics");
+      return !text.isEmpty();
+    } catch (ApiException invalid) {
+      return false;
+    }
+  }
+
+  private static <T> ConfigKey<T> add(KeyBuilder<T> key, String documentation) {
+    return SECTION.add(
+        key.clusterWide().hidden(), documentation + " Not a setting of Apache Kafka.");
+  }
+}

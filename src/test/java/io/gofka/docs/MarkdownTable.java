@@ -64,7 +64,7 @@ public final class MarkdownTable {
   }
 
   /** The cells of all rows below a heading that begins with this cell, in all tables of a page. */
-  static List<List<String>> rows(String page, String firstHeading) {
+  public static List<List<String>> rows(String page, String firstHeading) {
     List<List<String>> rows = new ArrayList<>();
     boolean inside = false;
     for (String line : page.lines().toList()) {

@@ -54,13 +54,23 @@ public final class WireClient implements AutoCloseable {
    * @throws EOFException when the broker closes the connection instead of an answer
    */
   public <R> R ask(ApiMessage request, int version, Class<R> answer) throws IOException {
+    return answer.cast(receive(send(request, version)));
+  }
+
+  /** Sends a request without waiting, and returns the header for {@link #receive}. */
+  public RequestHeader send(ApiMessage request, int version) throws IOException {
     RequestHeader header =
         new RequestHeader(
             ApiKeys.forId(request.apiKey()), (short) version, "wire-client", ++lastCorrelationId);
     ByteBuffer bytes =
         RequestUtils.serialize(header.data(), header.headerVersion(), request, (short) version);
-    ByteBuffer response = exchange(bytes);
-    return answer.cast(AbstractResponse.parseResponse(response, header).data());
+    writeFrame(bytes);
+    return header;
+  }
+
+  /** Waits for the answer to the oldest open request. */
+  public ApiMessage receive(RequestHeader request) throws IOException {
+    return AbstractResponse.parseResponse(readFrame(socket), request).data();
   }
 
   /** Asks with Gofka's message classes, which also have the APIs that Kafka lacks. */
@@ -96,9 +106,13 @@ public final class WireClient implements AutoCloseable {
   }
 
   private ByteBuffer exchange(ByteBuffer request) throws IOException {
+    writeFrame(request);
+    return readFrame(socket);
+  }
+
+  private void writeFrame(ByteBuffer request) throws IOException {
     ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + request.remaining());
     socket.getOutputStream().write(frame.putInt(request.remaining()).put(request).array());
-    return readFrame(socket);
   }
 
   /**

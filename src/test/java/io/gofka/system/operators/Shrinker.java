@@ -1,7 +1,7 @@
 package io.gofka.system.operators;
 
+import io.gofka.support.Shrinking;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,22 +41,7 @@ final class Shrinker {
     for (Step create : steps().stream().filter(Step.Create.class::isInstance).toList()) {
       attempt(shortest.scenario().with(steps().stream().filter(it -> !it.equals(create)).toList()));
     }
-    for (int length = steps().size() / 3; length > 1; length /= 2) {
-      removeRuns(length);
-    }
-    int before;
-    do {
-      before = steps().size();
-      removeRuns(1);
-    } while (steps().size() < before);
-  }
-
-  private void removeRuns(int length) {
-    for (int end = steps().size(); end > 0; end = Math.min(end - length, steps().size())) {
-      List<Step> fewer = new ArrayList<>(steps());
-      fewer.subList(Math.max(0, end - length), end).clear();
-      attempt(shortest.scenario().with(fewer));
-    }
+    Shrinking.removeSteps(this::steps, fewer -> attempt(shortest.scenario().with(fewer)));
   }
 
   private void attempt(Scenario candidate) {

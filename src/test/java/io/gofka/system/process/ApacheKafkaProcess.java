@@ -105,7 +105,8 @@ public final class ApacheKafkaProcess extends BrokerProcess {
         <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
           <encoder><pattern>%d %level %logger{0} %msg%n</pattern></encoder>
         </appender>
-        <root level="INFO"><appender-ref ref="console"/></root>
+        <logger name="kafka.server.KafkaRaftServer" level="INFO"/>
+        <root level="${kafka.log.level:-INFO}"><appender-ref ref="console"/></root>
       </configuration>
       """;
 

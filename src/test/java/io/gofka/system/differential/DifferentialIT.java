@@ -1,0 +1,127 @@
+package io.gofka.system.differential;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
+import io.gofka.support.Shrinking;
+import io.gofka.system.process.Cluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Gofka answers as Apache Kafka does. The options are in docs/testing.md. */
+class DifferentialIT {
+  private static final Path REPORT = Path.of("target", "differential.txt");
+  private static final boolean IS_SURVEY = Boolean.getBoolean("gofka.diff.survey");
+  private static final Duration DURATION =
+      Duration.ofMinutes(Integer.getInteger("gofka.diff.minutes", 0));
+  private static final Duration SHRINK_LIMIT =
+      Duration.ofMinutes(Integer.getInteger("gofka.sim.shrink.minutes", Amount.of(2, 10)));
+
+  private final Optional<List<String>> runningKafka = option("gofka.diff.kafka");
+  private final List<Family> families =
+      option("gofka.diff.families")
+          .map(names -> names.stream().map(Family::named).toList())
+          .orElse(Family.ALL);
+  private final Optional<List<String>> chosenShapes =
+      option("gofka.diff.shapes").or(() -> runningKafka.map(nodes -> List.of(nodes.size() + "x8")));
+  private final List<Shape> shapes =
+      chosenShapes
+          .orElse(
+              List.of("1x8", "3x1", "1x1", "3x8")
+                  .subList(0, DURATION.isZero() ? Amount.of(2, 4) : 4))
+          .stream()
+          .map(Shape::parse)
+          .toList();
+  private final Seeds seeds = Seeds.of(1, 6, 100);
+  private final Survey survey = new Survey();
+  private long nextSeed = seeds.stream().findFirst().orElseThrow();
+
+  private static Optional<List<String>> option(String name) {
+    return Optional.ofNullable(System.getProperty(name)).map(list -> List.of(list.split(",", -1)));
+  }
+
+  @Test
+  void answersDifferOnlyAsTheProtocolPageSays() throws IOException {
+    try {
+      shapes.forEach(this::startAndCompare);
+    } finally {
+      Files.writeString(REPORT, survey.toString());
+    }
+    assertEquals(0, survey.kindsOfDifferences().size(), "kinds of differences in " + REPORT);
+    if (seeds.isFullSample() && families.equals(Family.ALL) && chosenShapes.isEmpty()) {
+      assertEquals(List.of(), survey.missingVersions(), "versions that no family has drawn");
+    }
+  }
+
+  private void startAndCompare(Shape shape) {
+    try (Cluster kafkaNodes = shape.kafka();
+        Cluster gofkaNodes = shape.gofka()) {
+      if (runningKafka.isEmpty()) {
+        kafkaNodes.start();
+      }
+      gofkaNodes.start();
+      try (var kafka =
+              new ComparedCluster(
+                  runningKafka.map(it -> String.join(",", it)).orElseGet(kafkaNodes::bootstrap));
+          var gofka = new ComparedCluster(gofkaNodes.bootstrap())) {
+        compare(shape, sequence -> SequenceRun.run(sequence, kafka, gofka));
+      }
+    }
+  }
+
+  /** Each shape goes on with new seeds. */
+  private void compare(Shape shape, Function<Sequence, SequenceRun.Result> run) {
+    long deadlineNanos = System.nanoTime() + DURATION.toNanos() / shapes.size();
+    for (int done = 0; DURATION.isZero() ? done < seeds.count() : isBefore(deadlineNanos); done++) {
+      long seed = Seeds.isReplay() ? nextSeed : nextSeed++;
+      for (Family family : families) {
+        SequenceRun.Result result = run.apply(Sequence.of(family, seed));
+        survey.add(shape, result);
+        if (Seeds.isReplay()) {
+          System.out.println(result.trace());
+        }
+        if (!result.differences().isEmpty() && !IS_SURVEY) {
+          Seeds.begin(seed);
+          throw new AssertionError(
+              "-Dgofka.diff.shapes="
+                  + shape
+                  + " "
+                  + result.performed()
+                  + "\n"
+                  + shrink(result, run));
+        }
+      }
+    }
+  }
+
+  /** Describes the first difference, after the fewest steps that still show it. */
+  private static String shrink(
+      SequenceRun.Result failed, Function<Sequence, SequenceRun.Result> run) {
+    long deadlineNanos = System.nanoTime() + SHRINK_LIMIT.toNanos();
+    String kind = failed.differences().get(0).kind();
+    var shortest = new AtomicReference<>(failed);
+    Shrinking.removeSteps(
+        () -> shortest.get().performed().steps(),
+        fewer -> {
+          if (isBefore(deadlineNanos)) {
+            SequenceRun.Result result = run.apply(failed.performed().with(fewer));
+            result.find(kind).ifPresent(found -> shortest.set(result));
+          }
+        });
+    return shortest.get().find(kind).orElseThrow()
+        + "\nThe shortest sequence:\n"
+        + shortest.get().trace();
+  }
+
+  private static boolean isBefore(long deadlineNanos) {
+    return System.nanoTime() - deadlineNanos < 0;
+  }
+}

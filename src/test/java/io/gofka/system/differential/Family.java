@@ -1,0 +1,32 @@
+package io.gofka.system.differential;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Requests that work on the same state, with the deviations that their answers may show. */
+record Family(String name, Function<Session, Requests> requests, List<Deviation> deviations) {
+  static final List<Family> ALL =
+      List.of(new Family("topics", TopicRequests::new, TopicRequests.DEVIATIONS));
+
+  static Family named(String name) {
+    return ALL.stream()
+        .filter(family -> family.name.equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "Unknown family "
+                        + name
+                        + ". Known are "
+                        + ALL.stream().map(Family::name).toList()));
+  }
+
+  /** A deviation applies in all families, because they share APIs. */
+  static Optional<Deviation> deviationFor(Difference difference) {
+    return ALL.stream()
+        .flatMap(family -> family.deviations.stream())
+        .filter(deviation -> deviation.covers().test(difference))
+        .findFirst();
+  }
+}

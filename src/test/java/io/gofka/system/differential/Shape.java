@@ -1,0 +1,76 @@
+package io.gofka.system.differential;
+
+import io.gofka.support.Hang;
+import io.gofka.system.process.ApacheKafkaProcess;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import java.time.Duration;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
+
+/** The size of the compared clusters. Only Gofka has log shards. */
+record Shape(int nodes, int shards) {
+  /** Reads a shape such as {@code 3x8}. */
+  static Shape parse(String text) {
+    String[] numbers = text.split("x", 2);
+    return new Shape(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
+  }
+
+  Cluster kafka() {
+    BrokerSettings settings =
+        common("differential-kafka")
+            .withJvmOption("-Dkafka.log.level=WARN")
+            .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
+            .with("inter.broker.listener.name", "PLAINTEXT")
+            .with("sasl.mechanism.inter.broker.protocol", "PLAIN")
+            .with(
+                "super.users", "User:admin;User:ANONYMOUS") // Brokers don't log in at controllers.
+            .with("controller.quorum.append.linger.ms", "0")
+            .with("controller.quorum.fetch.timeout.ms", "" + Hang.LIMIT_MS)
+            .with("controller.quorum.request.timeout.ms", "" + Hang.LIMIT_MS)
+            .with("replica.fetch.backoff.ms", "10")
+            .with("replica.fetch.wait.max.ms", "50")
+            .with("log.cleaner.dedupe.buffer.size", "2000000")
+            .with("log.initial.task.delay.ms", NEVER_MS);
+    return Cluster.combined(nodes, settings, ApacheKafkaProcess::new);
+  }
+
+  Cluster gofka() {
+    return Cluster.combined(
+        nodes,
+        common("differential-gofka")
+            .withJvmOption("-XX:ActiveProcessorCount=" + shards)
+            .allowingInLog(" WARN ") // Wrong requests are the purpose. Errors still fail the test.
+            .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT")
+            .with("super.users", "User:admin"));
+  }
+
+  private static final String NEVER_MS = Long.toString(Duration.ofDays(7).toMillis());
+
+  /** Nothing may happen by the clock: no retention, no compaction, no change of a leader. */
+  private BrokerSettings common(String name) {
+    return BrokerSettings.ofCluster(name, "768m")
+        .withJvmOption("-XX:+UseSerialGC")
+        .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+        .with("sasl.enabled.mechanisms", "PLAIN")
+        .with(
+            "listener.name.plaintext.plain.sasl.jaas.config",
+            PlainLoginModule.class.getName()
+                + " required username=admin password=admin user_admin=admin user_limited=limited;")
+        .with("log.retention.check.interval.ms", NEVER_MS)
+        .with("log.cleaner.backoff.ms", NEVER_MS)
+        .with("broker.session.timeout.ms", "" + Hang.LIMIT_MS)
+        .with("replica.lag.time.max.ms", "" + Hang.LIMIT_MS)
+        .with("auto.leader.rebalance.enable", "false")
+        .with("group.initial.rebalance.delay.ms", "0")
+        .with("offsets.topic.num.partitions", "" + ComparedCluster.INTERNAL_PARTITIONS)
+        .with("transaction.state.log.num.partitions", "" + ComparedCluster.INTERNAL_PARTITIONS)
+        .with(
+            "share.coordinator.state.topic.num.partitions",
+            "" + ComparedCluster.INTERNAL_PARTITIONS);
+  }
+
+  @Override
+  public String toString() {
+    return nodes + "x" + shards;
+  }
+}

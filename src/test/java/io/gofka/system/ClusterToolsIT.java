@@ -186,8 +186,12 @@ class ClusterToolsIT {
         tool(QUORUM, "--command-config", config.toString(), "add-controller"));
     assertEquals("voter", role(describe(), id));
 
+    assertMatches("is a voter", refusal(CLUSTER, "unregister-controller", "--id", id));
     gofka("cluster", "remove-controller", id);
     assertEquals("observer", role(describe(), id));
+    assertMatches("no longer registered", tool(CLUSTER, "unregister-controller", "--id", id));
+    assertMatches(
+        "ControllerIdNotRegistered", refusal(CLUSTER, "unregister-controller", "--id", id));
     gofka("cluster", "add-controller", id);
     assertEquals("voter", role(describe(), id));
   }

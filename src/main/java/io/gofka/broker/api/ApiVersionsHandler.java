@@ -1,5 +1,6 @@
 package io.gofka.broker.api;
 
+import io.gofka.broker.api.cluster.EndpointType;
 import io.gofka.broker.api.group.GroupApis;
 import io.gofka.broker.api.transaction.TransactionApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
@@ -17,9 +18,9 @@ import io.vertx.core.Future;
 import java.util.regex.Pattern;
 
 /**
- * ApiVersions, key 18, versions 0 to 4: which APIs this node offers in which versions. v1 throttle
+ * ApiVersions, key 18, versions 0 to 5: which APIs this node offers in which versions. v1 throttle
  * time; v3 the client's name and version (KIP-511), supported and finalized features (KIP-584); v4
- * features that begin at level 0.
+ * features that begin at level 0; v5 the cluster and node that the client expects (KIP-1242).
  *
  * <p>Produce is listed from version 0, although only 3 and later are served: older librdkafka takes
  * a broker without Produce v0 for one that knows no newer compression (KAFKA-18659).
@@ -29,6 +30,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
       Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
   private static final short FIRST_VERSION_WITH_SOFTWARE = 3;
   private static final short FIRST_WITH_LEVEL_ZERO = 4;
+  private static final int NO_NODE = -1;
 
   private final ApiRegistry registry;
   private final BrokerContext broker;
@@ -48,6 +50,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
               ErrorCode.INVALID_REQUEST,
               "client software name and version must match " + SOFTWARE.pattern()));
     }
+    checkDestination(request);
     // Clients that don't find these APIs send no requests about metrics at all.
     boolean wantsMetrics = TelemetryVerticle.hasSubscriptions(broker.image().get());
     if (wantsMetrics && context.apiVersion() >= FIRST_VERSION_WITH_SOFTWARE) {
@@ -76,6 +79,22 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     }
     addFeatures(response, context.apiVersion());
     return Future.succeededFuture(Reply.of(response));
+  }
+
+  /** An address that now belongs to another node or cluster must not get the client's records. */
+  private void checkDestination(ApiVersionsRequest request) {
+    if ((request.clusterId() == null) != (request.nodeId() == NO_NODE)) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST, "name both the cluster id and the node id, or neither");
+    }
+    if (request.clusterId() == null || broker.endpointType() != EndpointType.BROKERS) {
+      return;
+    }
+    if (request.nodeId() != broker.brokerId()
+        || !request.clusterId().equals(broker.image().get().clusterId())) {
+      throw new ApiException(
+          ErrorCode.REBOOTSTRAP_REQUIRED, "the client expects another broker at this address");
+    }
   }
 
   private void addFeatures(ApiVersionsResponse response, short version) {

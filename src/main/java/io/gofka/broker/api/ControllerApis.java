@@ -53,6 +53,7 @@ public final class ControllerApis {
     apis.register(ApiKey.ADD_RAFT_VOTER, ForwardingHandler.addRaftVoter(node));
     apis.register(ApiKey.REMOVE_RAFT_VOTER, ForwardingHandler.removeRaftVoter(node));
     apis.register(ApiKey.UNREGISTER_BROKER, ForwardingHandler.unregisterBroker(node));
+    apis.register(ApiKey.UNREGISTER_CONTROLLER, ForwardingHandler.unregisterController(node));
     UserApis.register(apis, node);
     apis.register(ApiKey.UPDATE_FEATURES, new UpdateFeaturesHandler(node));
     apis.register(ApiKey.ELECT_LEADERS, new ElectLeadersHandler(node));

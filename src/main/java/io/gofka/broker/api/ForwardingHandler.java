@@ -18,6 +18,8 @@ import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterBrokerResponse;
+import io.gofka.protocol.message.UnregisterControllerRequest;
+import io.gofka.protocol.message.UnregisterControllerResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,6 +141,19 @@ public final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler
         request -> Command.DEFAULT_TIMEOUT_MS,
         (request, error) ->
             new UnregisterBrokerResponse()
+                .errorCode(error.errorCode().code())
+                .errorMessage(error.getMessage()));
+  }
+
+  /** UnregisterController, key 94, version 0: forget a controller that has left the quorum. */
+  public static ApiHandler<UnregisterControllerRequest> unregisterController(BrokerContext broker) {
+    return new ForwardingHandler<>(
+        broker,
+        Operation.ALTER,
+        Commands.UNREGISTER_CONTROLLER,
+        request -> Command.DEFAULT_TIMEOUT_MS,
+        (request, error) ->
+            new UnregisterControllerResponse()
                 .errorCode(error.errorCode().code())
                 .errorMessage(error.getMessage()));
   }

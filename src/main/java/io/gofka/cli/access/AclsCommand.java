@@ -144,7 +144,7 @@ public final class AclsCommand implements Callable<Integer> {
         names = "--host",
         paramLabel = "ADDRESS",
         defaultValue = Acl.ALL,
-        description = "Only for connections from this IP address.")
+        description = "Only for connections from this IP address or subnet.")
     private String host;
 
     abstract boolean allows();

@@ -112,7 +112,11 @@ final class OffsetCommits {
   private void append(
       Step<GroupRecord> step, long requestId, ProducerIdAndEpoch producer, CommitOffsets commit) {
     try {
-      groups.get(commit.groupId()).checkCommitInTransaction(commit);
+      Group group =
+          commit.knowsMemberEpochs() && commit.generationId() >= 0
+              ? groups.existing(commit.groupId())
+              : groups.get(commit.groupId());
+      group.checkCommitInTransaction(commit);
     } catch (ApiException refused) {
       step.answerUnlessLate(requestId, sameForAll(commit, refused.errorCode()));
       return;

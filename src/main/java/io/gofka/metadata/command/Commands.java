@@ -51,6 +51,8 @@ import io.gofka.protocol.message.RestoreTopicCommand;
 import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterBrokerResponse;
+import io.gofka.protocol.message.UnregisterControllerRequest;
+import io.gofka.protocol.message.UnregisterControllerResponse;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesResponse;
 import io.gofka.protocol.message.UpdateMirrorCommand;
@@ -129,6 +131,10 @@ public final class Commands {
   /** Unregister a broker that won't come back. BROKER_ID_NOT_REGISTERED. */
   public static final Command<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_BROKER =
       ofClients(ApiKey.UNREGISTER_BROKER, 0);
+
+  /** Unregister a controller that has no vote. CONTROLLER_ID_NOT_REGISTERED. */
+  public static final Command<UnregisterControllerRequest, UnregisterControllerResponse>
+      UNREGISTER_CONTROLLER = ofClients(ApiKey.UNREGISTER_CONTROLLER, 0);
 
   /**
    * Change finalized feature levels (KIP-584, KIP-1022), all or none. The error is that of the

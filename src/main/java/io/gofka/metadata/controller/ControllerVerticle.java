@@ -381,6 +381,12 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     decide(
         Commands.REMOVE_RAFT_VOTER,
         voter -> quorum.remove(machine.committed(), voter).map(this::asResult));
+    decide(
+        Commands.UNREGISTER_CONTROLLER,
+        asked ->
+            perform(
+                decisions.unregisterController(
+                    asked.controllerId(), log.state().voters().voters().keySet())));
     decide(Commands.ASK_TO_STOP, asked -> readIndex().map(read -> mayStop(asked)));
     for (Command<?, ?> command : Commands.all()) {
       if (!byCommand.containsKey(command)) {

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * Clears the features of controllers that have left the cluster with another release. A
- * controller's registration is never removed, so its features would hold back new feature levels
- * for ever. A controller that starts again registers its features again.
+ * controller's registration stays until somebody unregisters it, and its features would hold back
+ * new feature levels. A controller that starts again registers its features again.
  *
  * <p>Confined to one thread, without I/O or clock; {@code nowMs} is monotonic.
  */

@@ -8,6 +8,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.platform.security.acl.AclFilter;
+import io.gofka.platform.security.acl.Subnet;
 import io.gofka.protocol.message.AclRemovalRecord;
 import io.gofka.protocol.message.CreateAclsRequest;
 import io.gofka.protocol.message.CreateAclsRequest.AclCreation;
@@ -21,12 +22,10 @@ import io.gofka.protocol.message.DeleteAclsResponse.DeleteAclsMatchingAcl;
 import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 
 /** Decisions about ACLs. The valid parts of a request take effect together. */
 final class AclDecisions {
@@ -39,20 +38,41 @@ final class AclDecisions {
   static Decision<CreateAclsResponse> create(ClusterImage image, CreateAclsRequest request) {
     RequestLimits.check(request.creations().size());
     CreateAclsResponse response = new CreateAclsResponse();
-    Map<UUID, MetadataRecord> records = new LinkedHashMap<>();
+    Set<MetadataRecord> records = new LinkedHashSet<>();
     for (AclCreation wanted : request.creations()) {
       AclCreationResult result = new AclCreationResult().errorMessage(null);
       response.results().add(result);
       try {
         AclImage acl = AclImage.of(AclMessages.acl(wanted));
         if (!image.acls().containsKey(acl.id())) {
-          records.put(acl.id(), ToRecord.acl(acl));
+          records.addAll(allowingHost(image, acl.acl()));
+          records.add(ToRecord.acl(acl));
         }
       } catch (ApiException invalid) {
         result.errorCode(invalid.errorCode().code()).errorMessage(invalid.getMessage());
       }
     }
-    return new Decision<>(List.copyOf(records.values()), response);
+    return new Decision<>(List.copyOf(records), response);
+  }
+
+  /** Release 0.2.0 matches no subnet, so its brokers would ignore an ACL that denies. */
+  private static List<MetadataRecord> allowingHost(ClusterImage image, Acl acl) {
+    if (acl.host().isEmpty()) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "the host is empty; give an IP address, a subnet, or * for all hosts");
+    }
+    if (!acl.isForSubnet()) {
+      return List.of();
+    }
+    if (Subnet.parse(acl.host()).isEmpty()) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "Invalid CIDR notation '%.100s': write a subnet as 10.0.0.0/8 or 2001:db8::/32"
+              .formatted(acl.host()));
+    }
+    return FeatureDecisions.allowing(
+        image, "subnets in ACLs", Features.FIRST_GOFKA_VERSION_WITH_KAFKA_4_4);
   }
 
   private record Selection(AclFilter filter, DeleteAclsFilterResult result) {}

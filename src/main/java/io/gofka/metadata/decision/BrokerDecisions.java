@@ -18,13 +18,16 @@ import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.ControllerRemovalRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterBrokerResponse;
+import io.gofka.protocol.message.UnregisterControllerResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -86,6 +89,32 @@ public final class BrokerDecisions {
     return new Decision<>(
         List.of(new BrokerRemovalRecord().brokerId(broker.id()).brokerEpoch(broker.epoch())),
         new UnregisterBrokerResponse().errorMessage(null));
+  }
+
+  /**
+   * @param voters the names of the nodes that have a vote
+   * @throws ApiException CONTROLLER_ID_NOT_REGISTERED; INVALID_REQUEST for a voter
+   */
+  static Decision<UnregisterControllerResponse> unregisterController(
+      ClusterImage image, int id, Set<String> voters) {
+    ControllerImage controller = image.controllers().get(id);
+    if (controller == null) {
+      throw new ApiException(
+          ErrorCode.CONTROLLER_ID_NOT_REGISTERED,
+          "Controller ID %s is not registered; the controllers are %s"
+              .formatted(id, image.controllers().keySet()));
+    }
+    if (voters.contains(controller.nodeId())) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "controller %s is a voter; remove it from the quorum first".formatted(id));
+    }
+    List<MetadataRecord> records =
+        new ArrayList<>(
+            FeatureDecisions.allowing(
+                image, "UnregisterController", Features.FIRST_GOFKA_VERSION_WITH_KAFKA_4_4));
+    records.add(new ControllerRemovalRecord().controllerId(id));
+    return new Decision<>(records, new UnregisterControllerResponse().errorMessage(null));
   }
 
   /** No records when the broker has registered again since, or is already in that state. */

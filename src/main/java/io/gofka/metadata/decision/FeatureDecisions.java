@@ -34,14 +34,17 @@ final class FeatureDecisions {
     this.topicRules = topicRules;
   }
 
-  /** The levels of a new cluster: the highest supported ones, except for the release. */
+  /** The levels of a new cluster: the highest that keep no node of release 0.2.0 out. */
   static List<MetadataRecord> firstLevels() {
     List<MetadataRecord> records = new ArrayList<>();
     Features.supported()
         .forEach(
             (feature, range) -> {
               if (!feature.equals(Features.GOFKA_VERSION)) {
-                records.add(new FeatureLevelRecord().feature(feature).level(range.max()));
+                records.add(
+                    new FeatureLevelRecord()
+                        .feature(feature)
+                        .level(Features.HIGHEST_FIRST_LEVELS.getOrDefault(feature, range.max())));
               }
             });
     return records;

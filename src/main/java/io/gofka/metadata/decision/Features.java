@@ -5,13 +5,14 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * The features (KIP-584, KIP-1022) that this release supports: {@link #GOFKA_VERSION}, and those of
- * a Kafka 4.3 broker that are implemented, with its ranges, because clients rely on them.
+ * a Kafka 4.4 broker that are implemented, with its ranges, because clients rely on them.
  */
 public final class Features {
   /**
@@ -20,8 +21,8 @@ public final class Features {
    *
    * <p>0: all that speak a version of the protocol between nodes which this release speaks, too. 1:
    * only those that speak version 4 of it. 2: only those that know mirrors and tiered storage. 3:
-   * only those that mark the bucket, delay its deletions, and validate records against schemas.
-   * Levels from 2 on are never lowered.
+   * only those that mark the bucket, delay its deletions, validate records against schemas, and
+   * know the features of Kafka 4.4. Levels from 2 on are never lowered.
    *
    * <p>Unlike the other features, it isn't at its highest level in a new cluster, so that its nodes
    * can go back to an earlier release when the other features are lowered.
@@ -62,6 +63,12 @@ public final class Features {
   static final short FIRST_GOFKA_VERSION_WITH_MIRRORS = 2;
   static final short FIRST_GOFKA_VERSION_WITH_MARKS = 3;
   static final short FIRST_GOFKA_VERSION_WITH_VALIDATION = 3;
+  static final short FIRST_GOFKA_VERSION_WITH_KAFKA_4_4 = 3;
+
+  /** A new cluster begins no higher than release 0.2.0 can follow, so that its nodes can join. */
+  static final Map<String, Short> HIGHEST_FIRST_LEVELS =
+      Map.of(METADATA_VERSION, (short) 30, SHARE_VERSION, (short) 1);
+
   static final short FIRST_GOFKA_VERSION_WITH_TOPIC_POLICY = 3;
   static final short FIRST_GOFKA_VERSION_WITH_CORDONS = 3;
 
@@ -73,7 +80,7 @@ public final class Features {
   private static SortedMap<String, VersionRange> supportedRanges() {
     SortedMap<String, VersionRange> ranges = new TreeMap<>();
     ranges.put(GOFKA_VERSION, new VersionRange((short) 0, FIRST_GOFKA_VERSION_WITH_MARKS));
-    ranges.put(METADATA_VERSION, new VersionRange((short) 7, (short) 30)); // 3.3-IV3 to 4.3-IV0
+    ranges.put(METADATA_VERSION, new VersionRange((short) 7, (short) 33)); // 3.3-IV3 to 4.4-IV2
     ranges.put(KRAFT_VERSION, new VersionRange((short) 0, (short) 1));
     ranges.put(ELIGIBLE_LEADER_REPLICAS, new VersionRange((short) 0, (short) 1));
     ranges.put(TRANSACTION_VERSION, new VersionRange((short) 0, (short) 2));

@@ -14,6 +14,7 @@ import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.UnregisterControllerResponse;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -137,6 +138,13 @@ public final class MetadataDecisions {
    */
   public Steps<RegisterBroker.Registration> register(RegisterBroker broker) {
     return new BrokerRegistration(broker, topicRules);
+  }
+
+  /**
+   * @param voters the names of the nodes that have a vote
+   */
+  public Steps<UnregisterControllerResponse> unregisterController(int id, Set<String> voters) {
+    return atOnce((image, asked) -> BrokerDecisions.unregisterController(image, asked, voters), id);
   }
 
   /** Updates all partitions, after a change that they depend on. */

@@ -28,6 +28,7 @@ import io.gofka.protocol.message.ClientQuotaRecord;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.ControllerRecord;
+import io.gofka.protocol.message.ControllerRemovalRecord;
 import io.gofka.protocol.message.DelegationTokenRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
@@ -184,6 +185,8 @@ public final class ImageUpdate {
       ControllerImage controller = ToImage.controller(registered);
       assignId(controller.nodeId(), controller.id(), registered);
       controllers = controllers.plus(controller.id(), controller);
+    } else if (record instanceof ControllerRemovalRecord gone) {
+      controllers = controllers.minus(gone.controllerId());
     } else if (record instanceof ProducerIdsRecord ids) {
       require(ids.nextProducerId() > nextProducerId, record, "producer ids go back");
       nextProducerId = ids.nextProducerId();

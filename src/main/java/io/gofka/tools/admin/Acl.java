@@ -7,7 +7,7 @@ import java.util.Comparator;
  * their codes in Kafka's protocol.
  *
  * @param principal with its type, such as {@code User:ann}
- * @param host an IP address, or {@link #ALL}
+ * @param host an IP address, a subnet in CIDR notation, or {@link #ALL}
  * @param isPrefix whether it is for all resources whose names begin with {@code name}
  */
 public record Acl(

@@ -79,7 +79,8 @@ class CommandPrincipalTest {
             "UpdateFeatures",
             "UnregisterBroker",
             "AddRaftVoter",
-            "RemoveRaftVoter"),
+            "RemoveRaftVoter",
+            "UnregisterController"),
         commands.stream().map(request -> request.command().toString()).toList());
     commands.forEach(request -> assertEquals(ALICE, request.principal(), request.toString()));
   }

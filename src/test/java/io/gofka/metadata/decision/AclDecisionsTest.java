@@ -20,6 +20,7 @@ import io.gofka.protocol.message.DeleteAclsRequest;
 import io.gofka.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -82,6 +83,20 @@ class AclDecisionsTest {
                 ErrorCode.of(result.errorCode()).name()
                     + result.matchingAcls().stream().map(a -> a.resourceName()).sorted().toList())
         .toList();
+  }
+
+  @Test
+  void subnetIsCheckedAndKeepsOutReleasesThatWouldIgnoreIt() {
+    assertEquals(
+        List.of(ErrorCode.INVALID_REQUEST, ErrorCode.INVALID_REQUEST, ErrorCode.NONE),
+        create(
+            read("a", LITERAL).host("10.0.0.0/33"),
+            read("a", LITERAL).host(""),
+            read("a", LITERAL)));
+    assertEquals(Map.of(), image.featureLevels());
+
+    assertEquals(List.of(ErrorCode.NONE), create(read("a", LITERAL).host("10.0.0.0/8")));
+    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), image.featureLevels());
   }
 
   @Test

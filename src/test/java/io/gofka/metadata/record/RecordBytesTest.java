@@ -32,6 +32,7 @@ import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.BucketMarkRecord;
 import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.ControllerRemovalRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
 import io.gofka.protocol.message.DeletedFolderRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
@@ -226,6 +227,7 @@ class RecordBytesTest {
                     List.of("f")))),
         arguments(
             "tier.loan", new FolderLoanRecord().folder("f").unusedSinceQuietMs(1).returned(true)),
+        arguments("controller.removed", new ControllerRemovalRecord().controllerId(3)),
         arguments("tier.folder", new DeletedFolderRecord().folder("f").emptied(true)));
   }
 

@@ -80,6 +80,7 @@ OffsetCommit:
   refusal: {topics: [{name: topic, partitions: [{errorCode: GROUP_AUTHORIZATION_FAILED}]}]}
 
 TxnOffsetCommit:
+  version: 5
   request: {transactionalId: id, groupId: group, topics: [{name: topic, partitions: [{committedOffset: 5}]}]}
   asks: [WRITE TRANSACTIONAL_ID id]
   refusal: {topics: [{name: topic, partitions: [{errorCode: TRANSACTIONAL_ID_AUTHORIZATION_FAILED}]}]}
@@ -499,6 +500,11 @@ RemoveRaftVoter:
 
 UnregisterBroker:
   request: {brokerId: 1}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+UnregisterController:
+  request: {controllerId: 1}
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 

@@ -37,6 +37,7 @@ import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RestoreTopicRequest;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
+import io.gofka.protocol.message.UnregisterControllerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.WriteTxnMarkersRequest;
 import java.util.ArrayList;
@@ -85,6 +86,8 @@ final class AdminRequests {
                   update -> update.feature() + " to " + update.maxVersionLevel());
           case ADD_RAFT_VOTER -> "node " + ((AddRaftVoterRequest) request).voterId();
           case REMOVE_RAFT_VOTER -> "node " + ((RemoveRaftVoterRequest) request).voterId();
+          case UNREGISTER_CONTROLLER ->
+              "node " + ((UnregisterControllerRequest) request).controllerId();
           case UNREGISTER_BROKER -> "node " + ((UnregisterBrokerRequest) request).brokerId();
           case DELETE_GROUPS -> list(((DeleteGroupsRequest) request).groupsNames(), name -> name);
           case OFFSET_DELETE -> offsets((OffsetDeleteRequest) request);

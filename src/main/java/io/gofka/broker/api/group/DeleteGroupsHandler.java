@@ -20,8 +20,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /**
- * DeleteGroups, key 42, versions 0 to 2: forgets groups without members, with their offsets
- * (KIP-229). v2 flexible.
+ * DeleteGroups, key 42, versions 0 to 3: forgets groups without members, with their offsets
+ * (KIP-229). v2 flexible; v3 error messages.
  */
 public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest> {
   private final BrokerContext broker;
@@ -65,12 +65,20 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
   public ApiMessage errorResponse(DeleteGroupsRequest request, ApiException error) {
     DeleteGroupsResponse response = new DeleteGroupsResponse();
     for (String groupId : new LinkedHashSet<>(request.groupsNames())) {
-      response.results().add(result(groupId, error.errorCode()));
+      response.results().add(result(groupId, error.errorCode()).errorMessage(error.getMessage()));
     }
     return response;
   }
 
   private static DeletableGroupResult result(String groupId, ErrorCode error) {
-    return new DeletableGroupResult().groupId(groupId).errorCode(error.code());
+    return new DeletableGroupResult()
+        .groupId(groupId)
+        .errorCode(error.code())
+        .errorMessage(
+            switch (error) {
+              case NON_EMPTY_GROUP -> "The group is not empty. Stop its members first.";
+              case GROUP_ID_NOT_FOUND -> "The group id does not exist.";
+              default -> null;
+            });
   }
 }

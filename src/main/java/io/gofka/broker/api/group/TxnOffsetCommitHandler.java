@@ -33,14 +33,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * TxnOffsetCommit, key 28, versions 0 to 5. v2 leader epoch; v3 flexible, member and generation
+ * TxnOffsetCommit, key 28, versions 0 to 6. v2 leader epoch; v3 flexible, member and generation
  * (KIP-447); v4 the error TRANSACTION_ABORTABLE; v5 the broker adds the group's partition of {@code
- * __consumer_offsets} to the transaction, instead of the client with AddOffsetsToTxn (KIP-890).
+ * __consumer_offsets} to the transaction, instead of the client with AddOffsetsToTxn (KIP-890); v6
+ * topic ids instead of names, and the errors GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (KIP-1319).
  */
 public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest> {
   private static final short FIRST_THAT_RETRIES_WHILE_LOADING = 2;
   private static final short FIRST_WITH_ABORTABLE = 4;
   private static final short FIRST_THAT_ADDS = 5;
+  private static final short FIRST_WITH_TOPIC_IDS = 6;
+  private static final short FIRST_WITH_MEMBER_EPOCH = 6;
 
   private final BrokerContext broker;
 
@@ -59,14 +62,18 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
         context, Operation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactionalId());
     broker.require(context, Operation.READ, ResourceType.GROUP, request.groupId());
     checkProducer(request);
+    boolean byId = context.apiVersion() >= FIRST_WITH_TOPIC_IDS;
     TxnOffsetCommitResponse response = new TxnOffsetCommitResponse();
     List<CommitOffsets.Offset> offsets = new ArrayList<>();
     List<TxnOffsetCommitResponsePartition> awaiting = new ArrayList<>();
     for (TxnOffsetCommitRequestTopic topic : request.topics()) {
-      TxnOffsetCommitResponseTopic answer = new TxnOffsetCommitResponseTopic().name(topic.name());
+      TxnOffsetCommitResponseTopic answer =
+          new TxnOffsetCommitResponseTopic().name(topic.name()).topicId(topic.topicId());
       response.topics().add(answer);
-      Optional<TopicImage> known = broker.image().get().topic(topic.name());
-      boolean allowed = broker.may(context, Operation.READ, ResourceType.TOPIC, topic.name());
+      Optional<TopicImage> known =
+          PartitionLookup.topic(broker.image().get(), topic.name(), topic.topicId());
+      boolean allowed =
+          PartitionLookup.may(broker, context, Operation.READ, known, topic.name(), byId);
       for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
         int index = partition.partitionIndex();
         TxnOffsetCommitResponsePartition partAnswer =
@@ -74,7 +81,9 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
         answer.partitions().add(partAnswer);
         if (!allowed) {
           partAnswer.errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
-        } else if (known.flatMap(image -> PartitionLookup.partition(image, index)).isEmpty()) {
+        } else if (known.isEmpty()) {
+          partAnswer.errorCode(PartitionLookup.unknown(byId).code());
+        } else if (PartitionLookup.partition(known.get(), index).isEmpty()) {
           partAnswer.errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
         } else {
           offsets.add(offset(known.get(), partition));
@@ -118,7 +127,8 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
                 request.memberId(),
                 Optional.ofNullable(request.groupInstanceId()),
                 OptionalLong.empty(),
-                offsets));
+                offsets,
+                version >= FIRST_WITH_MEMBER_EPOCH));
     return broker
         .bus()
         .request(GroupAddresses.GROUP_COMMIT_IN_TRANSACTION, commit)
@@ -168,7 +178,8 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
   public ApiMessage errorResponse(TxnOffsetCommitRequest request, ApiException error) {
     TxnOffsetCommitResponse response = new TxnOffsetCommitResponse();
     for (TxnOffsetCommitRequestTopic topic : request.topics()) {
-      TxnOffsetCommitResponseTopic answer = new TxnOffsetCommitResponseTopic().name(topic.name());
+      TxnOffsetCommitResponseTopic answer =
+          new TxnOffsetCommitResponseTopic().name(topic.name()).topicId(topic.topicId());
       response.topics().add(answer);
       for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
         answer

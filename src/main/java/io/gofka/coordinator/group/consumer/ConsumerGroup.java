@@ -239,6 +239,11 @@ public final class ConsumerGroup extends EpochGroup<ConsumerProfile, PartitionId
     }
   }
 
+  @Override
+  protected boolean knowsEpochs(String memberId) {
+    return !isClassic(memberId);
+  }
+
   private boolean isClassic(String memberId) {
     return members().find(memberId).flatMap(member -> member.profile().classic()).isPresent();
   }

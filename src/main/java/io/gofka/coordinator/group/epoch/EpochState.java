@@ -187,8 +187,17 @@ public abstract class EpochState<P extends Profile, U> implements Group {
   public void checkCommitInTransaction(CommitOffsets commit) {
     if (commit.namesMember()) {
       commits()
-          .check(commit, ErrorCode.ILLEGAL_GENERATION); // Producers know no other error for it.
+          .check(
+              commit,
+              commit.knowsMemberEpochs() && knowsEpochs(commit.memberId())
+                  ? ErrorCode.STALE_MEMBER_EPOCH
+                  : ErrorCode.ILLEGAL_GENERATION);
     }
+  }
+
+  /** False for a member of the classic protocol, which has generations. */
+  protected boolean knowsEpochs(String memberId) {
+    return true;
   }
 
   @Override

@@ -11,8 +11,8 @@ import java.net.InetAddress;
  * One access control rule.
  *
  * @param principal {@link #EVERYBODY} for all
- * @param host an address in the form of {@link java.net.InetAddress#getHostAddress}, or {@link
- *     #WILDCARD}
+ * @param host an address in the form of {@link java.net.InetAddress#getHostAddress}, a {@link
+ *     Subnet}, or {@link #WILDCARD}
  */
 public record Acl(
     ResourceType type,
@@ -79,7 +79,17 @@ public record Acl(
   /** Whether it allows or denies this operation to a client at this address. */
   boolean decides(Operation asked, InetAddress client) {
     return (operation == asked || operation == Operation.ALL || implies(asked))
-        && (host.equals(WILDCARD) || host.equals(client.getHostAddress()));
+        && appliesTo(client);
+  }
+
+  private boolean appliesTo(InetAddress client) {
+    return isForSubnet()
+        ? Subnet.parse(host).filter(subnet -> subnet.contains(client)).isPresent()
+        : host.equals(WILDCARD) || host.equals(client.getHostAddress());
+  }
+
+  public boolean isForSubnet() {
+    return host.indexOf('/') >= 0;
   }
 
   /** Only permissions imply others: denying READ doesn't deny DESCRIBE. */

@@ -104,6 +104,20 @@ class TxnOffsetCommitHandlerTest extends GroupBroker {
   }
 
   @Test
+  void version6NamesTopicsByTheirIds() throws Exception {
+    TxnOffsetCommitRequest request = request(5, 1, 2);
+    assertEquals(List.of(ErrorCode.UNKNOWN_TOPIC_ID, ErrorCode.UNKNOWN_TOPIC_ID), send(request, 6));
+
+    request.topics().get(0).topicId(broker.context.image().get().topic("topic").orElseThrow().id());
+    assertEquals(List.of(ErrorCode.NONE, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION), send(request, 6));
+    assertEquals("-1 UNSTABLE_OFFSET_COMMIT", stable(9));
+
+    request.groupId("unknown").memberId("m").generationIdOrMemberEpoch(1);
+    assertEquals(ErrorCode.ILLEGAL_GENERATION, send(request, 5).get(0));
+    assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, send(request, 6).get(0));
+  }
+
+  @Test
   void clientsGetOnlyErrorsThatTheirVersionKnows() throws Exception {
     answer = ErrorCode.TRANSACTION_ABORTABLE;
     assertEquals(List.of(ErrorCode.INVALID_TXN_STATE), send(request(5, 0), 3));

@@ -163,7 +163,7 @@ final class SimulatedReplicas {
     }
   }
 
-  /** Only the ordered disk tasks keep their order: the shard may rely on no other order. */
+  /** Only the ordered disk tasks keep their order. In a node, reads share their queue. */
   private Future<Object> work(String pool, Callable<Object> work) {
     Promise<Object> done = Promise.promise();
     Runnable task = () -> turn(() -> SimulatedLoop.run(work, done));

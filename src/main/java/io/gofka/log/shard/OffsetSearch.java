@@ -104,9 +104,11 @@ final class OffsetSearch {
   }
 
   private static boolean mustKnowTheEnd(long timestamp) {
-    return timestamp == FindOffsets.LATEST
-        || timestamp == FindOffsets.MAX_TIMESTAMP
-        || timestamp >= 0;
+    return timestamp == FindOffsets.LATEST || readsRecords(timestamp);
+  }
+
+  private static boolean readsRecords(long timestamp) {
+    return timestamp == FindOffsets.MAX_TIMESTAMP || timestamp >= 0;
   }
 
   /** A new leader may know a lower high watermark than its predecessor has reported (KIP-207). */
@@ -276,9 +278,14 @@ final class OffsetSearch {
 
   private PartitionLog askedLog() {
     ShardPartition current = shard.readable(query.partition());
-    return query.replica() == Replica.ANY
-        ? current.localLog(query.currentLeaderEpoch())
-        : current.leaderLog(query.currentLeaderEpoch());
+    if (query.replica() == Replica.LEADER) {
+      return current.leaderLog(query.currentLeaderEpoch());
+    }
+    if (current.isBeingTruncated() && readsRecords(query.timestamp())) {
+      throw new ApiException(
+          ErrorCode.NOT_LEADER_OR_FOLLOWER, current.id() + " is being truncated");
+    }
+    return current.localLog(query.currentLeaderEpoch());
   }
 
   // ---- answers

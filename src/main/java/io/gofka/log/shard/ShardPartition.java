@@ -373,16 +373,20 @@ public final class ShardPartition {
       return leaderLog(currentLeaderEpoch);
     }
     checkEpoch(currentLeaderEpoch);
-    boolean follows =
-        followed
-            .filter(role -> role.leaderEpoch() == leaderEpoch() && role.replica().isFollowing())
-            .isPresent();
     return openLog()
-        .filter(open -> follows)
+        .filter(open -> isReadableAsFollower())
         .orElseThrow(
             () ->
                 new ApiException(
                     ErrorCode.NOT_LEADER_OR_FOLLOWER, id + " doesn't follow its leader now"));
+  }
+
+  /** False during a truncation, because a read would report the shorter segment as damaged. */
+  boolean isReadableAsFollower() {
+    return !isBeingTruncated()
+        && followed
+            .filter(role -> role.leaderEpoch() == leaderEpoch() && role.replica().isFollowing())
+            .isPresent();
   }
 
   /**

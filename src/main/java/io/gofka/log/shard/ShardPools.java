@@ -7,7 +7,8 @@ import io.netty.util.NettyRuntime;
  * The worker threads of a shard. The static pools are shared by all shards of a node.
  *
  * @param ordered for disk tasks that must run in order; most of them wait for syncs
- * @param reads for reads from disk and searches, which don't wait for the ordered tasks
+ * @param reads for reads from disk and searches. They share the queue of the ordered tasks: if a
+ *     truncation overtook a read, the read would report the segment as damaged.
  * @param writes for syncs, and for writes that must not block the event loop
  */
 record ShardPools(Pool ordered, Pool reads, Pool writes) {
@@ -28,7 +29,7 @@ record ShardPools(Pool ordered, Pool reads, Pool writes) {
     String name = "log-shard-" + shard;
     return new ShardPools(
         Pool.ordered(name),
-        Pool.parallel(name + "-unordered", 1),
+        Pool.ordered(name + "-unordered"),
         Pool.parallel(name + "-writes", WRITE_THREADS));
   }
 

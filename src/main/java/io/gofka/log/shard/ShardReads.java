@@ -539,7 +539,9 @@ public final class ShardReads {
     return needed;
   }
 
+  /** Whether a worker may load data for the request. */
   static boolean mayRead(ShardPartition partition, ReadRecords request) {
-    return partition.led().isPresent() || request.source() == Source.ANY_REPLICA;
+    return partition.led().isPresent()
+        || (request.source() == Source.ANY_REPLICA && partition.isReadableAsFollower());
   }
 }

@@ -219,9 +219,9 @@ public final class ShardWork {
   }
 
   /**
-   * Runs work for a partition that changes nothing on disk, in parallel with the ordered work. An
-   * {@link IOException} counts as a failed read of the partition; any other failure, such as a lack
-   * of memory, concerns only this work.
+   * Runs work for a partition that changes nothing on disk, in {@link ShardPools#reads}. An {@link
+   * IOException} counts as a failed read of the partition; any other failure, such as a lack of
+   * memory, concerns only this work.
    */
   public <T> void unordered(
       ShardPartition partition, Callable<T> work, Consumer<T> done, Runnable otherwise) {
@@ -254,7 +254,7 @@ public final class ShardWork {
     loop.work(pools.ordered(), work, counted(done), counted(otherwise));
   }
 
-  /** Runs work in parallel with the ordered work; the caller handles its failure. */
+  /** Runs work in {@link ShardPools#reads}; the caller handles its failure. */
   <T> void unordered(Callable<T> work, Consumer<T> done, Consumer<Throwable> otherwise) {
     underWay++;
     loop.work(pools.reads(), work, counted(done), counted(otherwise));

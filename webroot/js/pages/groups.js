@@ -76,7 +76,7 @@ export function open(main, place) {
   const isLong = () => list.groups > SHORT_LIST;
 
   function draw() {
-    application.follow(group?.streams ? group.group : undefined, query.tasks);
+    application.follow(group, query.tasks);
     if (failure) render(html`${health('bad', 'This list can’t be shown.', failure)}<p><a class="btn" href="/groups">Show all groups</a></p>`, main);
     else if (list?.known && (group?.known || !chosen)) render(page(), main);
     if (reveal && group?.known) {

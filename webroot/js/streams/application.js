@@ -1,4 +1,5 @@
 // The application of Gofka Streams that a group belongs to: its graph, who holds time back, and its tasks.
+// An application of Kafka Streams has only the graph.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { watch } from '../feed.js';
 import { ago, count, span } from '../format.js';
@@ -19,7 +20,7 @@ const holderLevels = { unassigned: 'bad', stuck: 'bad', paused: 'warn', restorin
 
 export class StreamsApp {
   #draw;
-  #wanted = '[null,null]';
+  #wanted = '';
   #group;
   #stop = () => {};
   #app;
@@ -29,15 +30,18 @@ export class StreamsApp {
     addEventListener('resize', draw);
   }
 
-  /** Shows the application of this group, or none, with this page of its tasks. */
-  follow(group, page) {
-    const wanted = JSON.stringify([group, group && page]);
+  /** Shows the application of this state of the view `group`, if it has any, with this page of its tasks. */
+  follow(shown, page) {
+    const ofKafka = shown?.type === 'streams';
+    const group = ofKafka || shown?.streams ? shown.group : undefined;
+    const wanted = JSON.stringify([group, ofKafka, group && page]);
     if (wanted === this.#wanted) return;
     if (group !== this.#group) this.#app = undefined;
     this.#wanted = wanted;
     this.#group = group;
     this.#stop();
-    if (group) this.#watch(rights.commands ? 'streams.problems' : 'streams', { group, page });
+    if (ofKafka) this.#watch('streams.topology', { group });
+    else if (group) this.#watch(rights.commands ? 'streams.problems' : 'streams', { group, page });
   }
 
   /** Why a task is stuck may quote a record. Where the page may show none, the view without problems is left. */
@@ -47,7 +51,7 @@ export class StreamsApp {
       this.#draw();
     };
     this.#stop = watch(view, query, show, refused => {
-      if (view === 'streams') return show({ failure: refused.message });
+      if (view !== 'streams.problems') return show({ failure: refused.message });
       this.#stop();
       this.#watch('streams', query);
     });
@@ -86,7 +90,7 @@ const restored = task => `${task.restoredPercent} %${task.restoreLeftMs === unde
 const figures = task => [task.instance && `It is on ${task.instance}.`, task.restoredPercent !== undefined && `Restored: ${restored(task)}.`,
   task.behindMs !== undefined && `Its time is ${span(task.behindMs / 1000)} behind the clock.`].filter(Boolean).join(' ');
 
-function remarks({ silentInstances: silent, notes }) {
+function remarks({ silentInstances: silent = [], notes }) {
   const all = [...silent.slice(0, MAX_SILENT).map(one => `Instance ${one.id} last reported ${ago(one.reportAgeMs / 1000)} ago.`),
     ...(silent.length > MAX_SILENT ? [`${count(silent.length - MAX_SILENT)} more have stopped reporting.`] : []), ...notes];
   return all.length ? html`<p class="quiet small">${all.join(' ')}</p>` : nothing;

@@ -184,6 +184,7 @@ class RequiredPermissionsTest {
         shell FIGURES, personal: nothing
         streams FIGURES, personal: DESCRIBE GROUP g, READ TOPIC g.streams
         streams.problems RECORDS, personal: DESCRIBE GROUP g, READ TOPIC g.streams
+        streams.topology FIGURES, personal: DESCRIBE GROUP g
         tail RECORDS, personal: READ TOPIC t
         topic FIGURES, personal: DESCRIBE TOPIC t
         topics FIGURES, personal: nothing

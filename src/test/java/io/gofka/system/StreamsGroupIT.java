@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -45,9 +46,11 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeStreamsGroupsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment;
+import org.apache.kafka.clients.admin.StreamsGroupTopologyDescription;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
@@ -93,6 +96,58 @@ class StreamsGroupIT {
                   ConfigResource.Type.TOPIC, APPLICATION_ID + "-" + COUNT_STORE + "-changelog");
           var configs = get(admin.describeConfigs(List.of(changelog)).all()).get(changelog);
           assertEquals("compact", configs.get("cleanup.policy").value());
+        });
+  }
+
+  @Test
+  void topologyIsDescribedAlsoByTheNextCoordinator() throws Exception {
+    try (Broker broker = Broker.create(quick(BrokerSettings.named("streams-description")))) {
+      broker.start();
+      try (Admin admin = KafkaClients.admin(broker.bootstrap())) {
+        createTopics(admin, 1);
+        start(settings(broker.bootstrap()));
+        awaitStable(admin, 1, 0);
+        await("there is a description", () -> description(admin).isPresent());
+        var first = description(admin);
+        assertEquals(3, first.orElseThrow().subtopologies().size());
+
+        broker.kill();
+        broker.start();
+        await("the description is back", () -> description(admin).equals(first));
+      } finally {
+        instances.forEach(StreamsGroupIT::close);
+      }
+    }
+  }
+
+  private static Optional<StreamsGroupTopologyDescription> description(Admin admin)
+      throws Exception {
+    var options = new DescribeStreamsGroupsOptions().includeTopologyDescription(true);
+    return get(admin.describeStreamsGroups(List.of(APPLICATION_ID), options).all())
+        .get(APPLICATION_ID)
+        .topologyDescription();
+  }
+
+  @Test
+  @InLongRuns
+  void staticInstanceIsRestartedWithoutARebalance() throws Exception {
+    onOneNode(
+        (bootstrap, admin) -> {
+          Map<String, String> settings = exactlyOnce(bootstrap);
+          settings.put("group.instance.id", "only");
+          settings.remove("dsl.store.suppliers.class"); // Only state on disk keeps the process id.
+          send(bootstrap, 0, FEW_STEPS);
+          KafkaStreams first = start(settings);
+          assertResults(bootstrap, FEW_STEPS);
+          int epoch = describe(admin).groupEpoch();
+          first.close();
+
+          start(settings);
+          send(bootstrap, FEW_STEPS, 2 * FEW_STEPS);
+          assertResults(bootstrap, 2 * FEW_STEPS);
+          StreamsGroupDescription group = describe(admin);
+          assertEquals(epoch, group.groupEpoch());
+          assertEquals(Optional.of("only-1"), group.members().iterator().next().instanceId());
         });
   }
 

@@ -44,6 +44,7 @@ import io.gofka.broker.api.share.ShareMembers;
 import io.gofka.broker.api.share.WriteShareGroupStateHandler;
 import io.gofka.broker.api.streams.StreamsGroupDescribeHandler;
 import io.gofka.broker.api.streams.StreamsGroupHeartbeatHandler;
+import io.gofka.broker.api.streams.StreamsGroupTopologyDescriptionUpdateHandler;
 import io.gofka.broker.api.telemetry.GetTelemetrySubscriptionsHandler;
 import io.gofka.broker.api.telemetry.PushTelemetryHandler;
 import io.gofka.broker.api.topic.AlterReplicaLogDirsHandler;
@@ -151,5 +152,8 @@ public final class BrokerApis {
     apis.register(ApiKey.DELETE_SHARE_GROUP_OFFSETS, new DeleteShareGroupOffsetsHandler(broker));
     apis.register(ApiKey.STREAMS_GROUP_HEARTBEAT, new StreamsGroupHeartbeatHandler(broker));
     apis.register(ApiKey.STREAMS_GROUP_DESCRIBE, new StreamsGroupDescribeHandler(broker));
+    apis.register(
+        ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+        new StreamsGroupTopologyDescriptionUpdateHandler(broker));
   }
 }

@@ -28,6 +28,7 @@ import io.gofka.coordinator.group.story.MeasureGroups;
 import io.gofka.coordinator.group.story.StoryStore;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups;
 import io.gofka.coordinator.group.streams.StreamsHeartbeat;
+import io.gofka.coordinator.group.streams.UpdateDescription;
 import io.gofka.coordinator.group.table.ClusterView;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupSettings;
@@ -192,6 +193,10 @@ public final class GroupCoordinatorVerticle
         StreamsHeartbeat::groupId,
         heartbeat -> heartbeat.beat().joins(),
         (groups, step, id, heartbeat) -> groups.streams().heartbeat(step, id, heartbeat));
+    serve(
+        GroupAddresses.STREAMS_UPDATE_DESCRIPTION,
+        UpdateDescription::groupId,
+        (groups, step, id, update) -> groups.streams().updateDescription(step, id, update));
     serveEach(
         GroupAddresses.STREAMS_DESCRIBE,
         DescribeStreamsGroups::groupIds,

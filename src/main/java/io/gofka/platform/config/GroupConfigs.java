@@ -125,6 +125,44 @@ public final class GroupConfigs {
               ModernGroupKeys.GROUP_STREAMS_INITIAL_REBALANCE_DELAY_MS),
           "Time that an empty group waits for more members before its first rebalance.");
 
+  public static final ConfigKey<Integer> STREAMS_TASK_OFFSET_INTERVAL_MS =
+      GROUP_KEYS.add(
+          inheriting(
+                  "streams.task.offset.interval.ms",
+                  ModernGroupKeys.GROUP_STREAMS_TASK_OFFSET_INTERVAL_MS)
+              .hidden(),
+          "Time between a member's reports of how far its tasks have restored their state.");
+
+  public static final ConfigKey<Long> STREAMS_ACCEPTABLE_RECOVERY_LAG =
+      GROUP_KEYS.add(
+          inheriting(
+                  "streams.acceptable.recovery.lag",
+                  ModernGroupKeys.GROUP_STREAMS_ACCEPTABLE_RECOVERY_LAG)
+              .hidden(),
+          "Lag at which a member takes a warm-up task for caught up. No warm-up tasks are assigned.");
+
+  public static final ConfigKey<Integer> STREAMS_NUM_WARMUP_REPLICAS =
+      GROUP_KEYS.add(
+          inheriting(
+                  "streams.num.warmup.replicas", ModernGroupKeys.GROUP_STREAMS_NUM_WARMUP_REPLICAS)
+              .hidden()
+              .withoutEffect(ModernGroupKeys.NO_WARMUP),
+          "Maximum number of warm-up tasks.");
+
+  public static final ConfigKey<String> STREAMS_ASSIGNOR_NAME =
+      GROUP_KEYS.add(
+          ofText("streams.assignor.name", null, ValueRule.ANY)
+              .from(ModernGroupKeys.GROUP_STREAMS_ASSIGNORS)
+              .withoutEffect("sticky is the only assignor"),
+          "The assignor of a streams group.");
+
+  public static final ConfigKey<List<String>> STREAMS_RACK_AWARE_ASSIGNMENT_TAGS =
+      GROUP_KEYS.add(
+          inheriting(
+              "streams.rack.aware.assignment.tags",
+              ModernGroupKeys.GROUP_STREAMS_RACK_AWARE_ASSIGNMENT_TAGS),
+          "Client tags that each member should have; a member that lacks any logs a warning. The assignor doesn't consider them.");
+
   /** It must follow the declarations. */
   public static final ConfigSet KEYS = new ConfigSet("group", List.of(GROUP_KEYS));
 
@@ -149,6 +187,14 @@ public final class GroupConfigs {
           .ifPresent(key -> checkBounds(key, overrides.get(name), broker, errors));
     }
     deadLetterConflict(overrides, broker).ifPresent(errors::add);
+    STREAMS_ASSIGNOR_NAME
+        .overrideIn(overrides)
+        .filter(name -> !name.equals(ModernGroupKeys.STREAMS_ASSIGNOR))
+        .map(
+            name ->
+                ConfigError.of(
+                    STREAMS_ASSIGNOR_NAME.name(), name, ModernGroupKeys.STREAMS_ASSIGNOR))
+        .ifPresent(errors::add);
     for (GroupType type : ModernGroupKeys.TYPES) {
       ConfigKey<Integer> heartbeat = HEARTBEAT_INTERVAL_MS.get(type);
       ConfigKey<Integer> session = SESSION_TIMEOUT_MS.get(type);
@@ -206,8 +252,8 @@ public final class GroupConfigs {
   static Optional<ConfigKey<?>> bound(String which, String name) {
     int dot = name.indexOf('.') + 1;
     String what = name.substring(dot);
-    // Standby replicas have only an upper limit, whose name doesn't contain "num".
-    String bounded = what.equals("num.standby.replicas") ? "standby.replicas" : what;
+    // The names of the limits for standby and warm-up replicas don't contain "num".
+    String bounded = what.startsWith("num.") ? what.substring("num.".length()) : what;
     return BrokerConfigs.KEYS.find("group." + name.substring(0, dot) + which + bounded);
   }
 

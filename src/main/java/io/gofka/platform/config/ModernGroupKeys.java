@@ -3,6 +3,7 @@ package io.gofka.platform.config;
 import static io.gofka.platform.config.KeyBuilder.ofBoolean;
 import static io.gofka.platform.config.KeyBuilder.ofInt;
 import static io.gofka.platform.config.KeyBuilder.ofList;
+import static io.gofka.platform.config.KeyBuilder.ofLong;
 import static io.gofka.platform.config.KeyBuilder.ofShort;
 import static io.gofka.platform.config.KeyBuilder.ofText;
 import static io.gofka.platform.config.ValueRule.ANY;
@@ -18,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Broker settings for the group protocols after the classic one. */
@@ -68,6 +70,59 @@ public final class ModernGroupKeys {
       STREAMS_GROUP_KEYS.add(
           ofInt("group.streams.max.standby.replicas", 2, atLeast(0)),
           "Upper limit for a group's num.standby.replicas.");
+
+  static final String NO_WARMUP = "no warm-up tasks are assigned, as in Kafka 4.4";
+
+  /** The name of the only assignor of streams groups. */
+  public static final String STREAMS_ASSIGNOR = "sticky";
+
+  public static final ConfigKey<List<String>> GROUP_STREAMS_ASSIGNORS =
+      STREAMS_GROUP_KEYS.add(
+          ofList(
+              "group.streams.assignors",
+              STREAMS_ASSIGNOR,
+              someOf(
+                      STREAMS_ASSIGNOR,
+                      "org.apache.kafka.coordinator.group.streams.assignor.StickyTaskAssignor")
+                  .nonEmpty()),
+          "Server-side assignors for streams groups.");
+
+  public static final ConfigKey<Integer> GROUP_STREAMS_TASK_OFFSET_INTERVAL_MS =
+      STREAMS_GROUP_KEYS.add(
+          ofInt("group.streams.task.offset.interval.ms", 60_000, atLeast(1)).hidden(),
+          "Time between a member's reports of how far its tasks have restored their state.");
+
+  public static final ConfigKey<Integer> GROUP_STREAMS_MIN_TASK_OFFSET_INTERVAL_MS =
+      STREAMS_GROUP_KEYS.add(
+          ofInt("group.streams.min.task.offset.interval.ms", 15_000, atLeast(1)).hidden(),
+          "Lower limit for a group's task.offset.interval.ms.");
+
+  public static final ConfigKey<Long> GROUP_STREAMS_ACCEPTABLE_RECOVERY_LAG =
+      STREAMS_GROUP_KEYS.add(
+          ofLong("group.streams.acceptable.recovery.lag", 10_000, atLeast(0)).hidden(),
+          "Lag at which a member takes a warm-up task for caught up. No warm-up tasks are assigned.");
+
+  public static final ConfigKey<Integer> GROUP_STREAMS_NUM_WARMUP_REPLICAS =
+      STREAMS_GROUP_KEYS.add(
+          ofInt("group.streams.num.warmup.replicas", 2, atLeast(0))
+              .hidden()
+              .withoutEffect(NO_WARMUP),
+          "Maximum number of warm-up tasks.");
+
+  public static final ConfigKey<Integer> GROUP_STREAMS_MAX_WARMUP_REPLICAS =
+      STREAMS_GROUP_KEYS.add(
+          ofInt("group.streams.max.warmup.replicas", 20, atLeast(0)).hidden(),
+          "Upper limit for a group's num.warmup.replicas.");
+
+  public static final ConfigKey<List<String>> GROUP_STREAMS_RACK_AWARE_ASSIGNMENT_TAGS =
+      STREAMS_GROUP_KEYS.add(
+          ofList(
+              "group.streams.rack.aware.assignment.tags",
+              "",
+              new ValueRule(
+                  "without repeats",
+                  tags -> Set.copyOf((List<?>) tags).size() == ((List<?>) tags).size())),
+          "Client tags that each member should have; a member that lacks any logs a warning. The assignor doesn't consider them.");
 
   public static final ConfigKey<List<String>> GROUP_SHARE_ASSIGNORS =
       SHARE_GROUP_KEYS.add(

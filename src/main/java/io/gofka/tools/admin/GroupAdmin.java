@@ -3,6 +3,7 @@ package io.gofka.tools.admin;
 import io.gofka.client.Admin;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Plan;
+import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.AdminParts;
 import io.gofka.client.admin.GroupCalls;
 import io.gofka.client.admin.GroupWithLag;
@@ -10,10 +11,15 @@ import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.client.admin.MeasuredLag;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
+import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.common.ApiException;
+import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.OffsetCommitRequest;
+import io.gofka.protocol.message.StreamsGroupDescribeRequest;
+import io.gofka.protocol.message.StreamsGroupDescribeResponse;
+import io.gofka.protocol.message.StreamsGroupDescribeResponse.DescribedGroup;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -95,5 +101,24 @@ public final class GroupAdmin {
   /** For a group without members. The request names its topics by name and by id. */
   public Uni<Void> commitOffsets(OffsetCommitRequest request) {
     return loop.uni(() -> parts.offsets().commit(request));
+  }
+
+  /** A streams group, with its topology description if the coordinator has one. */
+  public Uni<DescribedGroup> withTopologyDescription(String group) {
+    var call =
+        new Call<>(
+            ApiKey.STREAMS_GROUP_DESCRIBE,
+            version ->
+                new StreamsGroupDescribeRequest()
+                    .groupIds(List.of(group))
+                    .includeTopologyDescription(version >= 1),
+            StreamsGroupDescribeResponse.class);
+    return loop.uni(() -> new GroupCalls(parts.calls()).ask(group, call, GroupAdmin::onlyGroup));
+  }
+
+  private static DescribedGroup onlyGroup(StreamsGroupDescribeResponse response) {
+    DescribedGroup group = response.groups().get(0);
+    AdminCalls.check(group.errorCode(), group.errorMessage());
+    return group;
   }
 }

@@ -102,6 +102,7 @@ class KafkaVerdictsTest {
           "group.max.session.timeout.ms",
           "group.min.session.timeout.ms",
           "group.share.assignors",
+          "group.streams.assignors",
           "listener.security.protocol.map",
           "listeners",
           "log.cleaner.dedupe.buffer.size",

@@ -25,9 +25,12 @@ class SettingsInUseTest {
           "log.dir",
           "log.dirs");
 
-  /** The first allows only the one assignor that there is; the second is accepted and ignored. */
+  /** The first two allow only the one assignor that there is; the third is accepted and ignored. */
   private static final Set<String> UNREAD =
-      Set.of("group.share.assignors", "group.share.initialize.retry.interval.ms");
+      Set.of(
+          "group.share.assignors",
+          "group.streams.assignors",
+          "group.share.initialize.retry.interval.ms");
 
   private static final Set<ConfigKey<?>> READ = KeysInUse.find();
 

@@ -4,6 +4,7 @@ import io.gofka.coordinator.group.epoch.MemberHeartbeat;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.streams.StreamsHeartbeat;
 import io.gofka.coordinator.group.streams.Task;
+import io.gofka.coordinator.group.streams.TaskOffsets;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
@@ -45,6 +46,7 @@ final class StreamsMember extends HeartbeatMember<Task> {
             Optional.of(processId).filter(id -> full),
             Optional.empty(),
             Optional.empty(),
+            TaskOffsets.NONE,
             false,
             0);
     return bus.request(GroupAddresses.STREAMS_HEARTBEAT, heartbeat)

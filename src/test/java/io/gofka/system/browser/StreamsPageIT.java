@@ -10,13 +10,18 @@ import io.gofka.streams.Aggregate;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Windows;
+import io.gofka.system.clients.StreamsApplication;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.TestFolders;
 import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The group's page of an application of Gofka Streams. */
+/** The group's page of an application of Gofka Streams or Kafka Streams. */
 class StreamsPageIT {
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
 
@@ -51,6 +56,35 @@ class StreamsPageIT {
 
       running.close();
       BROWSER.seeNot("holds time back");
+    }
+  }
+
+  @Test
+  void applicationOfKafkaStreamsIsDrawn() throws Exception {
+    try (Gofka kafka = Gofka.connect(NODE.bootstrap())) {
+      for (String topic : List.of("lines", "orders", "payments")) {
+        kafka.admin().ensureTopic(topic, topic.equals("lines") ? 3 : 1).await().atMost(LIMIT);
+      }
+    }
+    var settings = new Properties();
+    settings.put("bootstrap.servers", NODE.bootstrap());
+    settings.put("application.id", "words");
+    settings.put("group.protocol", "streams");
+    settings.put("state.dir", TestFolders.create("streams-state").toString());
+    settings.put("dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class);
+    try (var application = StreamsApplication.create(settings)) {
+      application.start();
+      BROWSER.open(Browser.pageOf(NODE.broker()) + "/groups/words");
+      BROWSER.see("words: Kafka Streams on 1 instance");
+      BROWSER.see("Subtopology 1");
+      BROWSER.seeNot("0 tasks");
+      assertEquals(
+          "3 tasks, words-words-repartition, aggregate, tostream, mapvalues, foreach, to",
+          BROWSER.run(
+              """
+              const box = document.querySelectorAll('.subtopology')[1];
+              return [...box.querySelectorAll('header span, b')].map(one => one.textContent).join(', ');
+              """));
     }
   }
 }

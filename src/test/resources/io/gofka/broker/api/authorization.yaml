@@ -184,6 +184,11 @@ StreamsGroupHeartbeat:
   asks: [READ GROUP group] # Then DESCRIBE for each topic of the topology.
   refusal: {errorCode: GROUP_AUTHORIZATION_FAILED}
 
+StreamsGroupTopologyDescriptionUpdate:
+  request: {groupId: group, memberId: member}
+  asks: [READ GROUP group]
+  refusal: {errorCode: GROUP_AUTHORIZATION_FAILED}
+
 StreamsGroupDescribe:
   request: {groupIds: [group, none]}
   asks: [DESCRIBE GROUP group, DESCRIBE GROUP none]

@@ -56,7 +56,10 @@ public final class GroupApis {
   private static Optional<GroupType> typeOf(ApiKey key) {
     return switch (key) {
       case CONSUMER_GROUP_HEARTBEAT, CONSUMER_GROUP_DESCRIBE -> Optional.of(GroupType.CONSUMER);
-      case STREAMS_GROUP_HEARTBEAT, STREAMS_GROUP_DESCRIBE -> Optional.of(GroupType.STREAMS);
+      case STREAMS_GROUP_HEARTBEAT,
+          STREAMS_GROUP_DESCRIBE,
+          STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE ->
+          Optional.of(GroupType.STREAMS);
       case SHARE_GROUP_HEARTBEAT,
           SHARE_GROUP_DESCRIBE,
           SHARE_FETCH,

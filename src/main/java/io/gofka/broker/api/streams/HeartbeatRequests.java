@@ -13,6 +13,8 @@ import io.gofka.coordinator.group.epoch.RecordSizes;
 import io.gofka.coordinator.group.streams.StreamsHeartbeat;
 import io.gofka.coordinator.group.streams.StreamsProfile;
 import io.gofka.coordinator.group.streams.Task;
+import io.gofka.coordinator.group.streams.TaskOffsets;
+import io.gofka.coordinator.group.streams.assign.TaskId;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import io.gofka.coordinator.group.streams.topology.Topology.InternalTopic;
 import io.gofka.coordinator.group.streams.topology.TopologyRules;
@@ -22,7 +24,9 @@ import io.gofka.protocol.message.StreamsGroupHeartbeatRequest;
 import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.KeyValue;
 import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.Subtopology;
 import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.TaskIds;
+import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.TaskOffset;
 import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.TopicInfo;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Checks a StreamsGroupHeartbeat request and turns it into the coordinator's message. */
 final class HeartbeatRequests {
@@ -116,18 +121,25 @@ final class HeartbeatRequests {
         Optional.ofNullable(request.userEndpoint())
             .map(at -> new StreamsProfile.Endpoint(at.host(), at.port())),
         Optional.ofNullable(request.clientTags()).map(HeartbeatRequests::map),
+        new TaskOffsets(
+            Optional.ofNullable(request.taskOffsets()).map(HeartbeatRequests::offsets),
+            Optional.ofNullable(request.taskEndOffsets()).map(HeartbeatRequests::offsets)),
         request.shutdownApplication(),
         request.endpointInformationEpoch());
   }
 
-  /** The protocol has fields for these, but Kafka 4.3 refuses them, too. */
+  private static Map<TaskId, Long> offsets(List<TaskOffset> reported) {
+    require(
+        reported.size() <= RecordSizes.MAX_UNITS,
+        "The request has offsets of more tasks than a member can own.");
+    Map<TaskId, Long> offsets = new TreeMap<>();
+    reported.forEach(
+        task -> offsets.put(new TaskId(task.subtopologyId(), task.partition()), task.offset()));
+    return Collections.unmodifiableMap(offsets);
+  }
+
+  /** Kafka 4.4 assigns no warm-up tasks either, and refuses patterns. */
   private static void checkSupported(StreamsGroupHeartbeatRequest request) {
-    require(
-        request.instanceId() == null,
-        "Streams groups have no static members. Remove group.instance.id, or use group.protocol=classic.");
-    require(
-        request.taskOffsets() == null && request.taskEndOffsets() == null,
-        "TaskOffsets and TaskEndOffsets are not supported.");
     require(
         request.warmupTasks() == null || request.warmupTasks().isEmpty(),
         "WarmupTasks are not supported.");
@@ -143,7 +155,10 @@ final class HeartbeatRequests {
     boolean reportsTasks = request.activeTasks() != null;
     require(!request.memberId().isBlank(), "MemberId can't be empty.");
     require(!request.groupId().isBlank(), "GroupId can't be empty.");
-    require(epoch >= Current.LEAVING, "MemberEpoch is " + epoch + ", but must be at least -1.");
+    require(epoch >= Current.AWAY, "MemberEpoch is " + epoch + ", but must be at least -2.");
+    require(
+        epoch != Current.AWAY || request.instanceId() != null,
+        "InstanceId can't be null with MemberEpoch -2.");
     require(request.rebalanceTimeoutMs() >= UNCHANGED, "RebalanceTimeoutMs can't be negative.");
     require(
         (request.standbyTasks() != null) == reportsTasks

@@ -11,8 +11,12 @@ import io.gofka.coordinator.group.streams.DescribeStreamsGroups;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups.Described;
 import io.gofka.coordinator.group.streams.StreamsProfile;
 import io.gofka.coordinator.group.streams.Task;
+import io.gofka.coordinator.group.streams.TaskOffsets;
+import io.gofka.coordinator.group.streams.assign.TaskId;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import io.gofka.coordinator.group.streams.topology.Topology.InternalTopic;
+import io.gofka.coordinator.group.streams.topology.TopologyDescription;
+import io.gofka.platform.config.ModernGroupKeys;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.StreamsGroupDescribeRequest;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse;
@@ -23,21 +27,27 @@ import io.gofka.protocol.message.StreamsGroupDescribeResponse.KeyValue;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.Member;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.Subtopology;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.TaskIds;
+import io.gofka.protocol.message.StreamsGroupDescribeResponse.TaskOffset;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.TopicInfo;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * StreamsGroupDescribe, key 89, version 0 (KIP-1071). A group whose topology has a topic that the
- * client may not describe is refused.
+ * StreamsGroupDescribe, key 89, versions 0 and 1 (KIP-1071, KIP-1331). A group whose topology has a
+ * topic that the client may not describe is refused.
  */
 public final class StreamsGroupDescribeHandler
     extends EpochGroupDescribeHandler<StreamsGroupDescribeRequest, Described, DescribedGroup> {
   /** For a group whose first member wasn't admitted: Kafka's admin client fails on null. */
   private static final Topology NO_TOPOLOGY = new Topology(0, List.of());
+
+  // Values of TopologyDescriptionStatus.
+  private static final byte NOT_STORED = 1;
+  private static final byte AVAILABLE = 3;
 
   public StreamsGroupDescribeHandler(BrokerContext broker) {
     super(broker, GroupType.STREAMS);
@@ -60,8 +70,16 @@ public final class StreamsGroupDescribeHandler
       StreamsGroupDescribeRequest request, Described group, RequestContext client) {
     Topology topology = group.topology().orElse(NO_TOPOLOGY);
     requireDescribe(topology.topics().stream(), client);
-    return new DescribedGroup()
+    var entry = new DescribedGroup();
+    if (request.includeTopologyDescription()) {
+      requireDescribe(group.description().stream().flatMap(TopologyDescription::topics), client);
+      entry
+          .topologyDescription(group.description().map(TopologyDescriptions::write).orElse(null))
+          .topologyDescriptionStatus(group.description().isPresent() ? AVAILABLE : NOT_STORED);
+    }
+    return entry
         .groupId(group.groupId())
+        .assignorName(ModernGroupKeys.STREAMS_ASSIGNOR)
         .groupState(group.state())
         .groupEpoch(group.groupEpoch())
         .assignmentEpoch(group.targetEpoch())
@@ -72,7 +90,7 @@ public final class StreamsGroupDescribeHandler
                     topology.subtopologies().stream()
                         .map(StreamsGroupDescribeHandler::subtopology)
                         .toList()))
-        .members(group.members().stream().map(StreamsGroupDescribeHandler::member).toList())
+        .members(group.members().stream().map(member -> member(member, group)).toList())
         .authorizedOperations(
             authorizedOperations(request.includeAuthorizedOperations(), group, client));
   }
@@ -98,11 +116,14 @@ public final class StreamsGroupDescribeHandler
         .toList();
   }
 
-  private static Member member(DescribedMember<StreamsProfile, Task> member) {
+  private static Member member(DescribedMember<StreamsProfile, Task> member, Described group) {
+    TaskOffsets reported =
+        group.offsetsByMember().getOrDefault(member.memberId(), TaskOffsets.NONE);
     StreamsProfile profile = member.profile();
     return new Member()
         .memberId(member.memberId())
         .memberEpoch(member.memberEpoch())
+        .instanceId(profile.client().instanceId().orElse(null))
         .rackId(profile.client().rackId().orElse(null))
         .clientId(profile.client().clientId())
         .clientHost(profile.client().clientHost())
@@ -114,8 +135,21 @@ public final class StreamsGroupDescribeHandler
                 .map(at -> new Endpoint().host(at.host()).port(at.port()))
                 .orElse(null))
         .clientTags(pairs(profile.clientTags()))
+        .taskOffsets(offsets(reported.offsets()))
+        .taskEndOffsets(offsets(reported.endOffsets()))
         .assignment(assignment(member.assigned()))
         .targetAssignment(assignment(member.target()));
+  }
+
+  private static List<TaskOffset> offsets(Optional<Map<TaskId, Long>> reported) {
+    return reported.orElse(Map.of()).entrySet().stream()
+        .map(
+            task ->
+                new TaskOffset()
+                    .subtopologyId(task.getKey().subtopologyId())
+                    .partition(task.getKey().partition())
+                    .offset(task.getValue()))
+        .toList();
   }
 
   private static Assignment assignment(Set<Task> tasks) {

@@ -30,9 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * StreamsGroupHeartbeat, key 88, version 0 (KIP-1071): a stream thread joins with its topology,
- * shows that it is alive, gets its tasks, or leaves. Missing internal topics are created in the
- * client's name; the answer doesn't wait for that.
+ * StreamsGroupHeartbeat, key 88, versions 0 and 1 (KIP-1071): a stream thread joins with its
+ * topology, shows that it is alive, gets its tasks, or leaves. Missing internal topics are created
+ * in the client's name; the answer doesn't wait for that.
  */
 public final class StreamsGroupHeartbeatHandler
     implements ApiHandler<StreamsGroupHeartbeatRequest> {
@@ -69,8 +69,18 @@ public final class StreamsGroupHeartbeatHandler
         new StreamsGroupHeartbeatResponse()
             .memberEpoch(result.memberEpoch())
             .heartbeatIntervalMs(result.heartbeatIntervalMs())
+            .taskOffsetIntervalMs(result.taskOffsetIntervalMs())
+            .acceptableRecoveryLag(result.acceptableRecoveryLag())
+            .topologyDescriptionRequired(context.apiVersion() >= 1 && result.descriptionRequired())
             // Never null: the client would keep the statuses that it has.
-            .status(result.statuses().stream().map(status -> status(status, failure)).toList())
+            .status(
+                result.statuses().stream()
+                    .filter(
+                        status ->
+                            context.apiVersion() >= 1
+                                || status.code() != Status.Code.MISSING_CLIENT_TAGS)
+                    .map(status -> status(status, failure))
+                    .toList())
             .endpointInformationEpoch(result.endpointEpoch());
     result
         .endpoints()

@@ -14,6 +14,7 @@ import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.coordinator.group.story.MeasureGroups;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups;
 import io.gofka.coordinator.group.streams.StreamsHeartbeat;
+import io.gofka.coordinator.group.streams.UpdateDescription;
 import io.gofka.log.message.FindEndOffsets;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.platform.bus.Address;
@@ -177,6 +178,13 @@ public final class GroupAddresses {
   /** Describes streams groups. Errors in the results: GROUP_ID_NOT_FOUND, INVALID_GROUP_ID. */
   public static final Address<DescribeStreamsGroups, List<DescribeStreamsGroups.Described>>
       STREAMS_DESCRIBE = new Address<>("group.streams-describe");
+
+  /**
+   * Keeps a topology description. Errors: GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID, INVALID_REQUEST,
+   * STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED.
+   */
+  public static final Address<UpdateDescription, ErrorCode> STREAMS_UPDATE_DESCRIPTION =
+      new Address<>("group.streams-update-description");
 
   private GroupAddresses() {}
 }

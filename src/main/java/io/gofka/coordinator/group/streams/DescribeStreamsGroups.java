@@ -4,7 +4,9 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import io.gofka.coordinator.group.streams.topology.Topology;
+import io.gofka.coordinator.group.streams.topology.TopologyDescription;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,11 +29,22 @@ public record DescribeStreamsGroups(List<String> groupIds) {
       int groupEpoch,
       int targetEpoch,
       Optional<Topology> topology,
-      List<DescribedMember<StreamsProfile, Task>> members)
+      List<DescribedMember<StreamsProfile, Task>> members,
+      Map<String, TaskOffsets> offsetsByMember,
+      Optional<TopologyDescription> description)
       implements DescribedEpochGroup {
     public static Described refused(String groupId, ApiException why) {
       return new Described(
-          groupId, why.errorCode(), why.getMessage(), "", 0, 0, Optional.empty(), List.of());
+          groupId,
+          why.errorCode(),
+          why.getMessage(),
+          "",
+          0,
+          0,
+          Optional.empty(),
+          List.of(),
+          Map.of(),
+          Optional.empty());
     }
   }
 }

@@ -1,6 +1,9 @@
 package io.gofka.coordinator.group.streams;
 
 import static io.gofka.platform.config.GroupConfigs.HEARTBEAT_INTERVAL_MS;
+import static io.gofka.platform.config.GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG;
+import static io.gofka.platform.config.GroupConfigs.STREAMS_RACK_AWARE_ASSIGNMENT_TAGS;
+import static io.gofka.platform.config.GroupConfigs.STREAMS_TASK_OFFSET_INTERVAL_MS;
 
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.epoch.EpochRecord;
@@ -44,12 +47,15 @@ final class HeartbeatResults {
     }
   }
 
-  void onEmpty() {
-    shutdownRequester = Optional.empty();
+  /** Static members stay in the group when they stop, and must be able to start again. */
+  void maybeEndShutdown() {
+    if (shutdownRequester.isPresent() && !group.hasRunningMember()) {
+      shutdownRequester = Optional.empty();
+    }
   }
 
   void maybeShutDown(Step<GroupRecord> step, StreamsHeartbeat request) {
-    if (request.shutdown() && shutdownRequester.isEmpty() && !group.isEmpty()) {
+    if (request.shutdown() && shutdownRequester.isEmpty() && group.hasRunningMember()) {
       shutdownRequester = Optional.of(request.beat().memberId());
       group.report(step, "member " + shutdownRequester.get() + " asks all instances to shut down");
     }
@@ -76,7 +82,11 @@ final class HeartbeatResults {
         knowsTasks ? Optional.empty() : Optional.of(answer.assigned()),
         now.epoch(),
         now.epoch() == request.endpointEpoch() ? Optional.empty() : Optional.of(now.partitions()),
-        stale ? List.of() : group.resolved().missingTopics());
+        stale ? List.of() : group.resolved().missingTopics(),
+        group.config().get(STREAMS_TASK_OFFSET_INTERVAL_MS),
+        group.config().get(STREAMS_ACCEPTABLE_RECOVERY_LAG),
+        // A new version of the application may have other processors between the same topics.
+        !stale && (request.beat().joins() || group.awaitsDescription()));
   }
 
   /**
@@ -123,6 +133,17 @@ final class HeartbeatResults {
       String detail =
           "Member " + shutdownRequester.get() + " has failed and asks all instances to shut down.";
       statuses.add(new Status(Status.Code.SHUTDOWN_APPLICATION, detail));
+    }
+    List<String> missingTags =
+        group.config().get(STREAMS_RACK_AWARE_ASSIGNMENT_TAGS).stream()
+            .filter(tag -> !member.profile().clientTags().containsKey(tag))
+            .toList();
+    if (!missingTags.isEmpty()) {
+      String detail =
+          "Missing required client tags: "
+              + Status.summary(missingTags)
+              + ". Set client.tag.NAME in the application.";
+      statuses.add(new Status(Status.Code.MISSING_CLIENT_TAGS, detail));
     }
     return statuses;
   }

@@ -6,6 +6,7 @@ import static io.gofka.platform.config.GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
+import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.coordinator.group.epoch.EpochGroup;
 import io.gofka.coordinator.group.epoch.EpochRecord;
 import io.gofka.coordinator.group.epoch.Member;
@@ -16,6 +17,7 @@ import io.gofka.coordinator.group.story.Cause;
 import io.gofka.coordinator.group.story.Observed;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups.Described;
 import io.gofka.coordinator.group.streams.assign.TaskAssignor;
+import io.gofka.coordinator.group.streams.assign.TaskId;
 import io.gofka.coordinator.group.streams.topology.ResolvedTopology;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import io.gofka.coordinator.group.table.GroupRecord;
@@ -25,6 +27,7 @@ import io.gofka.coordinator.runtime.Step;
 import io.gofka.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +51,8 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
   // The rest is not stored.
 
   private final HeartbeatResults results = new HeartbeatResults(this);
+  private final LatestDescription description = new LatestDescription();
+  private final ReportedOffsets offsets = new ReportedOffsets();
   private OptionalLong firstAssignmentMs = OptionalLong.empty();
 
   /** In the latest target assignment, if this coordinator has computed it. */
@@ -66,14 +71,20 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     results.onApplied(record);
     if (record instanceof TopologyRecord own) {
       topology = own.value().map(GroupTopology::new);
-    } else if (record instanceof EpochRecord.ProfileRecord<?>) {
+    } else if (record instanceof EpochRecord.ProfileRecord<?> profile) {
+      if (profile.value().isEmpty()) {
+        offsets.forget(profile.memberId());
+      }
       processes = Optional.empty();
     }
   }
 
   @Override
   public long heapBytes() {
-    return super.heapBytes() + topology.map(known -> known.heapBytes()).orElse(0L);
+    return super.heapBytes()
+        + description.heapBytes()
+        + offsets.heapBytes()
+        + topology.map(known -> known.heapBytes()).orElse(0L);
   }
 
   // ---- heartbeats
@@ -87,8 +98,8 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     if (beat.leaves()) {
       leave(step, beat);
       results.maybeShutDown(step, request);
-      return new StreamsHeartbeat.Result(
-          beat.memberEpoch(), 0, List.of(), Optional.empty(), 0, Optional.empty(), List.of());
+      results.maybeEndShutdown();
+      return StreamsHeartbeat.Result.left(beat.memberEpoch());
     }
     request.topology().ifPresent(this::checkTopology);
     if (topology.isEmpty() && request.topology().isPresent()) {
@@ -97,6 +108,7 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     boolean first = isEmpty();
     Member<StreamsProfile, Task> member = admit(step, beat, request::profile);
     if (first) {
+      description.forget();
       firstAssignmentMs =
           OptionalLong.of(step.nowMs() + config().get(STREAMS_INITIAL_REBALANCE_DELAY_MS));
     }
@@ -104,6 +116,7 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
       write(step, List.of(new TopologyRecord(groupId(), request.topology())));
     }
     beat.owned().ifPresent(owned -> checkOwned(member, owned));
+    offsets.onReport(step, member.memberId(), request.taskOffsets());
     results.maybeShutDown(step, request);
     return results.of(step, member, request, reconcile(step, member, beat));
   }
@@ -134,9 +147,31 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
 
   @Override
   protected void onRemoved(Step<GroupRecord> step) {
-    if (isEmpty()) {
-      results.onEmpty();
+    results.maybeEndShutdown();
+  }
+
+  boolean hasRunningMember() {
+    return members().all().stream().anyMatch(member -> member.epoch() != Current.AWAY);
+  }
+
+  boolean awaitsDescription() {
+    return description.isAwaited();
+  }
+
+  /**
+   * @throws ApiException UNKNOWN_MEMBER_ID, INVALID_REQUEST,
+   *     STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED
+   */
+  void updateDescription(Step<GroupRecord> step, UpdateDescription update) {
+    members().named(update.memberId(), Optional.empty());
+    int epoch = topology.map(known -> known.declared().epoch()).orElse(-1);
+    if (update.topologyEpoch() != epoch) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "The description is of topology epoch %s, the group has %s."
+              .formatted(update.topologyEpoch(), epoch));
     }
+    description.update(step, update.description());
   }
 
   /** Only for a group that has one. */
@@ -153,8 +188,13 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
   @Override
   protected Map<String, Set<Task>> assign(ClusterImage image) {
     numStandbys = OptionalInt.of(config().get(STREAMS_NUM_STANDBY_REPLICAS));
+    Set<TaskId> assigned = new HashSet<>();
+    members().all().forEach(member -> member.target().forEach(task -> assigned.add(task.id())));
+    Map<String, Set<TaskId>> onDisk = offsets.furthestAhead(assigned);
     List<TaskAssignor.Member> all =
-        members().all().stream().map(StreamsGroup::forAssignor).toList();
+        members().all().stream()
+            .map(member -> forAssignor(member, onDisk.getOrDefault(member.memberId(), Set.of())))
+            .toList();
     Map<String, Set<Task>> targets = new HashMap<>();
     TaskAssignor.assign(all, resolved().numTasks(), topology().stateful(), numStandbys.getAsInt())
         .forEach(
@@ -167,13 +207,15 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     return targets;
   }
 
-  private static TaskAssignor.Member forAssignor(Member<StreamsProfile, Task> member) {
+  /** State on disk attracts a task as a standby does. */
+  private static TaskAssignor.Member forAssignor(
+      Member<StreamsProfile, Task> member, Set<TaskId> onDisk) {
+    Set<TaskId> standby = new TreeSet<>(onDisk);
+    standby.addAll(Task.ids(member.target(), Task.Role.STANDBY));
     return new TaskAssignor.Member(
         member.memberId(),
         member.profile().processId(),
-        new TaskAssignor.Tasks(
-            Task.ids(member.target(), Task.Role.ACTIVE),
-            Task.ids(member.target(), Task.Role.STANDBY)));
+        new TaskAssignor.Tasks(Task.ids(member.target(), Task.Role.ACTIVE), standby));
   }
 
   @Override
@@ -271,6 +313,8 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
         groupEpoch(),
         targetEpoch(),
         topology.map(known -> known.described(table().image())),
-        describedMembers(current -> current.assigned().keySet()));
+        describedMembers(current -> current.assigned().keySet()),
+        offsets.byMember(),
+        description.get());
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.coordinator.group.streams;
 
+import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.epoch.EpochGroups;
 import io.gofka.coordinator.group.epoch.EpochRecord;
@@ -36,5 +37,11 @@ public final class StreamsGroups {
   /** Answered with {@link DescribeStreamsGroups.Described}. */
   public void describe(Step<GroupRecord> step, long requestId, String groupId) {
     step.answer(requestId, groups.existing(groupId).described());
+  }
+
+  /** Answered with {@link ErrorCode#NONE}. */
+  public void updateDescription(Step<GroupRecord> step, long requestId, UpdateDescription update) {
+    groups.existing(update.groupId()).updateDescription(step, update);
+    step.answer(requestId, ErrorCode.NONE);
   }
 }

@@ -29,6 +29,7 @@ public record StreamsHeartbeat(
     Optional<String> processId,
     Optional<Endpoint> endpoint,
     Optional<Map<String, String>> clientTags,
+    TaskOffsets taskOffsets,
     boolean shutdown,
     int endpointEpoch) {
 
@@ -36,6 +37,7 @@ public record StreamsHeartbeat(
    * @param tasks empty if the member knows them
    * @param endpoints empty if the member knows them
    * @param missingTopics the internal topics that the handler has to create
+   * @param descriptionRequired whether the member should send {@link UpdateDescription}
    */
   public record Result(
       int memberEpoch,
@@ -44,7 +46,24 @@ public record StreamsHeartbeat(
       Optional<Set<Task>> tasks,
       int endpointEpoch,
       Optional<List<EndpointPartitions>> endpoints,
-      List<InternalTopic> missingTopics) {}
+      List<InternalTopic> missingTopics,
+      int taskOffsetIntervalMs,
+      long acceptableRecoveryLag,
+      boolean descriptionRequired) {
+    static Result left(int memberEpoch) {
+      return new Result(
+          memberEpoch,
+          0,
+          List.of(),
+          Optional.empty(),
+          0,
+          Optional.empty(),
+          List.of(),
+          0,
+          -1,
+          false);
+    }
+  }
 
   /** The input partitions, by topic, of the tasks that run behind one endpoint. */
   public record EndpointPartitions(
@@ -61,7 +80,7 @@ public record StreamsHeartbeat(
                     new StreamsProfile(client, 0, 0, beat.memberId(), Optional.empty(), Map.of()));
     return new StreamsProfile(
         new Profile.Client(
-            Optional.empty(),
+            known.map(StreamsProfile::client).orElse(client).instanceId(),
             client.rackId().or(before.client()::rackId),
             client.clientId(),
             client.clientHost()),

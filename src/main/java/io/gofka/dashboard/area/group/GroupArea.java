@@ -45,6 +45,11 @@ public final class GroupArea implements Area {
                     query.requiredText("group"),
                     PartitionOrder.of(query),
                     query.caller())),
+        ViewType.personal(
+            "streams.topology",
+            Permission.onGroup(Operation.DESCRIBE),
+            ViewType.SLOW_MS,
+            query -> new KafkaStreamsView(context, query.requiredText("group"), query.caller())),
         streams("streams", false),
         streams("streams.problems", true).withRecords());
   }

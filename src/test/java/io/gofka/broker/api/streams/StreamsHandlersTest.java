@@ -20,6 +20,10 @@ import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.TaskIds;
 import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.TopicInfo;
 import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.Topology;
 import io.gofka.protocol.message.StreamsGroupHeartbeatResponse;
+import io.gofka.protocol.message.StreamsGroupTopologyDescriptionUpdateRequest;
+import io.gofka.protocol.message.StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescriptionNode;
+import io.gofka.protocol.message.StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescriptionSubtopology;
+import io.gofka.protocol.message.StreamsGroupTopologyDescriptionUpdateResponse;
 import io.gofka.system.process.Await;
 import java.util.Collections;
 import java.util.List;
@@ -109,8 +113,7 @@ class StreamsHandlersTest extends GroupBroker {
     assertRefused(invalid, "or none", request -> request.warmupTasks(null));
     assertRefused(
         invalid, "more tasks", request -> request.memberEpoch(1).topology(null).activeTasks(many));
-    assertRefused(invalid, "static", request -> request.instanceId("i"));
-    assertRefused(invalid, "TaskOffsets", request -> request.taskOffsets(List.of()));
+    assertRefused(invalid, "InstanceId", request -> request.instanceId(""));
     assertRefused(invalid, "WarmupTasks are", request -> request.warmupTasks(one));
     assertRefused(invalid, "pattern", request -> part(request).sourceTopicRegex(List.of("t.*")));
 
@@ -167,5 +170,39 @@ class StreamsHandlersTest extends GroupBroker {
     DescribedGroup hidden = describeGroup();
     assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), hidden.errorCode());
     assertNull(hidden.topology());
+  }
+
+  @Test
+  void descriptionIsHiddenFromAClientThatMayNotDescribeItsOutput() throws Exception {
+    send(join());
+    var sink = new TopologyDescriptionNode().name("sink").sinkTopic("out");
+    var update = new StreamsGroupTopologyDescriptionUpdateRequest().groupId("g").memberId("m");
+    update
+        .topologyDescription()
+        .subtopologies(
+            List.of(new TopologyDescriptionSubtopology().subtopologyId("0").nodes(List.of(sink))));
+    assertEquals(ErrorCode.INVALID_REQUEST, update(update));
+    assertEquals(1, withDescription().topologyDescriptionStatus());
+    sink.nodeType((byte) 3);
+    assertEquals(ErrorCode.NONE, update(update));
+    assertEquals(3, withDescription().topologyDescriptionStatus());
+
+    refused = Set.of("DESCRIBE TOPIC out");
+    assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), withDescription().errorCode());
+    assertEquals(ErrorCode.NONE.code(), describeGroup().errorCode());
+  }
+
+  private DescribedGroup withDescription() throws Exception {
+    var request =
+        new StreamsGroupDescribeRequest().groupIds(List.of("g")).includeTopologyDescription(true);
+    return broker.ask(describer, request, 1, StreamsGroupDescribeResponse::read).groups().get(0);
+  }
+
+  private ErrorCode update(StreamsGroupTopologyDescriptionUpdateRequest request) throws Exception {
+    var handler = new StreamsGroupTopologyDescriptionUpdateHandler(broker.context);
+    return ErrorCode.of(
+        broker
+            .ask(handler, request, 0, StreamsGroupTopologyDescriptionUpdateResponse::read)
+            .errorCode());
   }
 }

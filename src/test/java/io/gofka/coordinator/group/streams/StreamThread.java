@@ -35,6 +35,8 @@ final class StreamThread {
   Optional<Endpoint> endpoint = Optional.empty();
   List<EndpointPartitions> endpoints = List.of();
   boolean shutdown;
+  Optional<String> instanceId = Optional.empty();
+  TaskOffsets offsets = TaskOffsets.NONE;
 
   StreamThread(CoordinatorDriver driver, String id, Topology topology) {
     this.driver = driver;
@@ -65,13 +67,14 @@ final class StreamThread {
     var heartbeat =
         new StreamsHeartbeat(
             GROUP,
-            new MemberHeartbeat<>(id, epoch, Optional.empty(), report),
-            new Profile.Client(Optional.empty(), Optional.empty(), "client", "/127.0.0.1"),
+            new MemberHeartbeat<>(id, epoch, instanceId, report),
+            new Profile.Client(instanceId, Optional.empty(), "client", "/127.0.0.1"),
             joins ? OptionalInt.of(REBALANCE_TIMEOUT_MS) : OptionalInt.empty(),
             Optional.of(topology).filter(any -> joins),
             Optional.of(process()).filter(any -> joins),
             endpoint.filter(any -> joins),
             Optional.empty(),
+            offsets,
             shutdown,
             endpointEpoch);
     return driver.request(
@@ -115,7 +118,7 @@ final class StreamThread {
 
   void leave() {
     reset();
-    epoch = -1;
+    epoch = instanceId.isPresent() ? -2 : -1;
     beat();
   }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.streams.StreamsHeartbeat.EndpointPartitions;
 import io.gofka.coordinator.group.streams.StreamsProfile.Endpoint;
+import io.gofka.coordinator.group.streams.topology.Status;
 import io.gofka.coordinator.group.streams.topology.Status.Code;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import io.gofka.coordinator.group.streams.topology.Topology.InternalTopic;
@@ -293,5 +294,12 @@ class StreamsGroupTest extends StreamsGroupFixture {
     settle(a);
     assertEquals(Set.of(active(0), active(1)), a.owned);
     assertRefused(ErrorCode.UNKNOWN_MEMBER_ID, b::beat);
+  }
+
+  @Test
+  void memberIsToldThatItLacksClientTags() {
+    topics(1);
+    driver.configure(Map.of("streams.rack.aware.assignment.tags", "zone"));
+    assertEquals(List.of(Status.Code.MISSING_CLIENT_TAGS), thread("a-1").statuses());
   }
 }

@@ -16,7 +16,9 @@ public record Status(Code code, String detail) {
     MISSING_INTERNAL_TOPICS(3),
     /** A member has asked that all instances of the application stop. */
     SHUTDOWN_APPLICATION(4),
-    ASSIGNMENT_DELAYED(5);
+    ASSIGNMENT_DELAYED(5),
+    /** Members that send version 0 don't know this code. */
+    MISSING_CLIENT_TAGS(6);
 
     private final byte id;
 

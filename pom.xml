@@ -2030,6 +2030,13 @@
           <version>${kafka.version}</version>
           <scope>test</scope>
         </dependency>
+        <!-- The connectors would bring their older API, which doesn't fit Connect's runtime. -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-api</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>connect-file</artifactId>

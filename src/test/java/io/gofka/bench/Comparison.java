@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /**
  * Rounds of this build and of another broker in turn, and a table of their medians in Markdown. The
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 final class Comparison {
   private static final List<String> OPTIONS =
       variable("GOFKA_BENCH_OPTS").stream().flatMap(all -> Stream.of(all.split("\\s+"))).toList();
-  private static final String APACHE_KAFKA = "Apache Kafka 4.3.1";
+  private static final String APACHE_KAFKA = "Apache Kafka " + AppInfoParser.getVersion();
 
   static final Optional<Path> OTHER_JAR =
       variable("GOFKA_BENCH_JAR").map(jar -> Path.of(jar).toAbsolutePath());

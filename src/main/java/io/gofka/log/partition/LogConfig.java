@@ -94,6 +94,7 @@ public record LogConfig(
             topic.get(TopicConfigs.DELETE_RETENTION_MS)),
         new RecordRules(
             topic.get(TopicConfigs.MAX_MESSAGE_BYTES),
+            topic.get(TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES),
             topic.compacts(),
             topic.get(TopicConfigs.MESSAGE_TIMESTAMP_TYPE) == TopicConfig.TimestampType.CREATE_TIME
                 ? TimestampType.CREATE_TIME

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * Decides where a log begins and which segments are deleted: those that are too old by the
@@ -171,9 +172,14 @@ final class LogRetention {
   private int countExpired(long timestampMs, long endOffset) {
     LogConfig config = log.config();
     long keptMs = limit(config.retentionMs(), config.localRetentionMs());
+    // The bucket keeps records with timestamps in the future, so they needn't fill the disk.
+    ToLongFunction<Segment> newestMs =
+        isTiered()
+            ? segment -> segment.newestPastMs(config.moves(), timestampMs)
+            : segment -> segment.newestMs(config.moves());
     return keptMs < 0
         ? 0
-        : removable(segments.countOlderThan(timestampMs - keptMs, endOffset, config.moves()));
+        : removable(segments.countOlderThan(timestampMs - keptMs, endOffset, newestMs));
   }
 
   private int countExcess(long endOffset) {

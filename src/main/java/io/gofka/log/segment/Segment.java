@@ -105,6 +105,15 @@ public final class Segment {
     return writtenMs().orElse(maxTimestampMs() + moves.totalMs(writtenMs));
   }
 
+  /**
+   * As {@link #newestMs}, but the time of its last write, or of its recovery, if the newest record
+   * lies after {@code timestampMs}.
+   */
+  public long newestPastMs(ClockMoves moves, long timestampMs) {
+    long newestMs = newestMs(moves);
+    return newestMs > timestampMs ? writtenMs : newestMs;
+  }
+
   public int sizeBytes() {
     return indexer == null ? summary.sizeBytes() : indexer.sizeBytes();
   }

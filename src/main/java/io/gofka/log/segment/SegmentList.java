@@ -1,11 +1,11 @@
 package io.gofka.log.segment;
 
-import io.gofka.common.ClockMoves;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** The segments of one log, by base offset; never empty, and the last one is active. */
 public final class SegmentList {
@@ -227,12 +227,13 @@ public final class SegmentList {
    * Number of segments at the beginning that are committed and have no record newer than {@code
    * timestampMs} (wall clock).
    *
-   * @param moves of that clock
+   * @param newestMs the time of a segment's newest record
    */
-  public int countOlderThan(long timestampMs, long highWatermark, ClockMoves moves) {
+  public int countOlderThan(
+      long timestampMs, long highWatermark, ToLongFunction<Segment> newestMs) {
     int count = 0;
     while (count < segments.size()
-        && (hasNothingLeft(count) || segments.get(count).newestMs(moves) < timestampMs)
+        && (hasNothingLeft(count) || newestMs.applyAsLong(segments.get(count)) < timestampMs)
         && (segments.get(count).sizeBytes() > 0 || hasNothingLeft(count))
         && segments.get(count).endOffset() <= highWatermark) {
       count++;

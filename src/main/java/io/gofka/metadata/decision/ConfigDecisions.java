@@ -204,6 +204,7 @@ public final class ConfigDecisions {
       TopicPolicy.checkDefaults(image, holds, resource, after);
       records.addAll(Cordons.following(image, resource, after));
     }
+    records.addAll(RecordLimit.following(image, resource, after));
     return records;
   }
 

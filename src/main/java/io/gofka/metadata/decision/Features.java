@@ -51,7 +51,7 @@ public final class Features {
   /** 1: clients may use consumer groups (KIP-848). */
   public static final String GROUP_VERSION = "group.version";
 
-  /** 1: clients may use share groups (KIP-932). */
+  /** 1: clients may use share groups (KIP-932). 2 is only reported: dead letters work at 1, too. */
   public static final String SHARE_VERSION = "share.version";
 
   /** 1: clients may use streams groups (KIP-1071). */
@@ -85,7 +85,7 @@ public final class Features {
     ranges.put(ELIGIBLE_LEADER_REPLICAS, new VersionRange((short) 0, (short) 1));
     ranges.put(TRANSACTION_VERSION, new VersionRange((short) 0, (short) 2));
     ranges.put(GROUP_VERSION, new VersionRange((short) 0, (short) 1));
-    ranges.put(SHARE_VERSION, new VersionRange((short) 0, (short) 1));
+    ranges.put(SHARE_VERSION, new VersionRange((short) 0, (short) 2));
     ranges.put(STREAMS_VERSION, new VersionRange((short) 0, (short) 1));
     return ranges;
   }
@@ -107,6 +107,11 @@ public final class Features {
   /** Whether all nodes know the settings for schema validation. */
   public static boolean hasValidation(ClusterImage image) {
     return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_VALIDATION).isEmpty();
+  }
+
+  /** Whether all nodes know {@code max.decompressed.message.bytes}. */
+  public static boolean hasRecordLimit(ClusterImage image) {
+    return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_KAFKA_4_4).isEmpty();
   }
 
   /** The feature that switches a kind of group on. */

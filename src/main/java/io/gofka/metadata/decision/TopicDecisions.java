@@ -214,6 +214,7 @@ public final class TopicDecisions {
     records.addAll(
         tiers.following(image, id, topic.name(), TopicConfig.of(config.under(image), overrides)));
     records.addAll(ValidationSettings.following(image, topic.name(), overrides));
+    records.addAll(RecordLimit.following(image, resource, overrides));
     return records;
   }
 

@@ -73,13 +73,22 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
       settings.omitted.add(TIERED + "=" + settings.overrides.remove(TIERED));
     }
     values.keySet().stream()
-        .filter(name -> ValidationKeys.has(name) && !canValidate(image))
+        .filter(name -> !canFollow(name, image))
         .forEach(name -> settings.omitted.add(name + "=" + settings.overrides.remove(name)));
     // Conflicts are reported only when each value by itself is allowed.
     settings.omit(TopicConfigs.KEYS.validate(settings.overrides));
     settings.omit(TopicConfigs.validate(settings.overrides, local.config()));
     KEEP_EVERYTHING.forEach(settings.overrides::putIfAbsent);
     return settings;
+  }
+
+  /** A controller of release 0.2.0 refuses a topic with the settings that Kafka 4.4 added. */
+  private static boolean canFollow(String name, ClusterImage image) {
+    if (name.equals(TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES.name())
+        || name.startsWith("remote.copy.lag.")) {
+      return Features.hasRecordLimit(image);
+    }
+    return !ValidationKeys.has(name) || canValidate(image);
   }
 
   /** Without the source's schemas, a promoted topic would refuse all its producers. */

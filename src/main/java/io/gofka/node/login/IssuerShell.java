@@ -46,7 +46,11 @@ final class IssuerShell {
     this.clock = clock;
     this.rules =
         new TokenRules(
-            settings.issuer(), settings.audiences(), settings.claim(), settings.skewMs());
+            settings.issuer(),
+            settings.audiences(),
+            settings.anyAudience(),
+            settings.claim(),
+            settings.skewMs());
     this.download = new KeyDownload(vertx, settings, KeyDownload.TIMEOUT_MS);
     this.pauseMs = settings.backoffMs();
   }

@@ -10,12 +10,16 @@ import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.ListenerConfig;
 import io.gofka.platform.config.SaslConfig;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
-/** Warns once about listeners that let everybody in, and once about those that let nobody in. */
+/**
+ * Warns once each about listeners that let everybody in, let nobody in, or lack a check of tokens.
+ */
 public final class ListenerWarnings {
   private static final Logger LOG = Loggers.of(ListenerWarnings.class);
 
@@ -24,6 +28,7 @@ public final class ListenerWarnings {
 
   private final AtomicBoolean warnedOfOpen = new AtomicBoolean();
   private final AtomicBoolean warnedOfNoUsers = new AtomicBoolean();
+  private final Set<String> tokenWarnings = ConcurrentHashMap.newKeySet();
 
   /**
    * Called whenever listeners were opened; from any thread.
@@ -43,6 +48,7 @@ public final class ListenerWarnings {
               + " login.users.admin: PASSWORD (docs/security.md)",
           open.stream().map(Listener::toString).collect(Collectors.joining(", ")));
     }
+    listeners.forEach(listener -> warnOfTokens(config, listener));
     if (ScramCredentialImage.users(image).isEmpty()) {
       for (Listener listener : listeners) {
         if (needsStoredUsers(config.listener(listener.name()))
@@ -52,6 +58,18 @@ public final class ListenerWarnings {
                   + " login.users.admin: PASSWORD",
               listener);
         }
+      }
+    }
+  }
+
+  private void warnOfTokens(BrokerConfig config, Listener listener) {
+    ListenerConfig own = config.listener(listener.name());
+    if (!own.securityProtocol().sasl()) {
+      return;
+    }
+    for (String warning : new SaslConfig(own).bearerWarnings()) {
+      if (tokenWarnings.add(warning)) {
+        LOG.warn("At {}, {}", listener, warning);
       }
     }
   }

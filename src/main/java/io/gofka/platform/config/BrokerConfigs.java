@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The settings of a broker, with the names and limits of Kafka 4.3. Where a default differs from
+ * The settings of a broker, with the names and limits of Kafka 4.4. Where a default differs from
  * Kafka's, the documentation of the setting says so.
  */
 public final class BrokerConfigs {
@@ -51,8 +51,9 @@ public final class BrokerConfigs {
 
   private static List<KeySection> withThoseWithoutEffect() {
     List<KeySection> all = new ArrayList<>(SECTIONS);
-    all.add(
-        KeysWithoutEffect.of("broker", Map.of("built-in class", BrokerSaslKeys.BUILT_IN_CLASS)));
+    Map<String, ValueRule> rules = new TreeMap<>(BrokerRemoteKeys.COPY_LAG_RULES);
+    rules.put("built-in class", BrokerSaslKeys.BUILT_IN_CLASS);
+    all.add(KeysWithoutEffect.of("broker", rules));
     return all;
   }
 

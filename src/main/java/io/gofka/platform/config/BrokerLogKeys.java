@@ -23,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Broker settings for logs: defaults of topic settings, and disk settings. */
 public final class BrokerLogKeys {
+  private static final int LARGEST_ARRAY_BYTES = Integer.MAX_VALUE - 8;
+
   public static final int MIN_SEGMENT_BYTES = 1 << 20;
 
   /** As in Kafka, every negative value means -1. */
@@ -219,6 +221,15 @@ public final class BrokerLogKeys {
       RECORD_KEYS.add(
           ofInt("message.max.bytes", 1024 * 1024 + 12, atLeast(0)).clusterWide(),
           "Default of the topic setting max.message.bytes.");
+
+  static final ConfigKey<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES =
+      RECORD_KEYS.add(
+          ofInt(
+                  "max.decompressed.message.bytes",
+                  LARGEST_ARRAY_BYTES,
+                  between(1, LARGEST_ARRAY_BYTES))
+              .clusterWide(),
+          "Default of the topic setting max.decompressed.message.bytes.");
 
   public static final ConfigKey<TimestampType> LOG_MESSAGE_TIMESTAMP_TYPE =
       RECORD_KEYS.add(

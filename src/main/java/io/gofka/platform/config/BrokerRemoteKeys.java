@@ -10,6 +10,7 @@ import static io.gofka.platform.config.ValueRule.oneOf;
 import static io.gofka.platform.config.ValueRule.readableBy;
 
 import java.net.URI;
+import java.util.Map;
 
 /** The broker's settings of tiered storage, which are read as a {@link RemoteConfig}. */
 final class BrokerRemoteKeys {
@@ -123,6 +124,16 @@ final class BrokerRemoteKeys {
       REMOTE_KEYS.add(
           ofInt("remote.fetch.max.wait.ms", 500, atLeast(1)).clusterWide(),
           "How long a fetch waits for records from the bucket. Their download continues after it.");
+
+  private static final String NO_LAG =
+      "because Gofka doesn't delay the upload of complete segments";
+
+  /** For {@link KeysWithoutEffect}: the values of {@code remote.copy.lag.*} that delay nothing. */
+  static final Map<String, ValueRule> COPY_LAG_RULES =
+      Map.of(
+          "no lag in time", new ValueRule("only 0, " + NO_LAG, value -> value.equals(0L)),
+          "no lag in bytes",
+              new ValueRule("only -1 or 0, " + NO_LAG, ValueRule.between(-1, 0).test()));
 
   private BrokerRemoteKeys() {}
 

@@ -1,5 +1,6 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.KeyBuilder.ofBoolean;
 import static io.gofka.platform.config.KeyBuilder.ofDurationMs;
 import static io.gofka.platform.config.KeyBuilder.ofInt;
 import static io.gofka.platform.config.KeyBuilder.ofList;
@@ -83,6 +84,17 @@ public final class BrokerSaslKeys {
           ofList("sasl.oauthbearer.expected.audience", "", ANY),
           "The claim `aud` of a token must contain one of these. If there are none, tokens must have"
               + " no audience.");
+
+  static final ConfigKey<Boolean> SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE =
+      BEARER_TOKEN_KEYS.add(
+          ofBoolean("sasl.oauthbearer.allow.unverified.audience", false),
+          "Whether tokens for any audience are accepted if no audience is expected. Tokens that"
+              + " were issued for other services can then log in.");
+
+  static final ConfigKey<Boolean> SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER =
+      BEARER_TOKEN_KEYS.add(
+          ofBoolean("sasl.oauthbearer.allow.unverified.issuer", false),
+          "Whether a node that expects no issuer starts without a warning.");
 
   public static final ConfigKey<String> SASL_OAUTHBEARER_SUB_CLAIM_NAME =
       BEARER_TOKEN_KEYS.add(

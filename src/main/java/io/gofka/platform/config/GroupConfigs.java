@@ -5,7 +5,6 @@ import static io.gofka.platform.config.KeyBuilder.ofBoolean;
 import static io.gofka.platform.config.KeyBuilder.ofInt;
 import static io.gofka.platform.config.KeyBuilder.ofText;
 import static io.gofka.platform.config.ModernGroupKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX;
-import static io.gofka.platform.config.ModernGroupKeys.PREVIEW;
 import static io.gofka.platform.config.ModernGroupKeys.perType;
 import static io.gofka.platform.config.ValueRule.atLeast;
 import static io.gofka.platform.config.ValueRule.oneOf;
@@ -19,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of single groups, with the names and limits of Kafka 4.3. They apply to the group
+ * The settings of single groups, with the names and limits of Kafka 4.4. They apply to the group
  * protocols after the classic one.
  */
 public final class GroupConfigs {
@@ -105,12 +104,12 @@ public final class GroupConfigs {
               new ValueRule(
                   "empty, or the name of a topic that doesn't begin with __",
                   value -> ((String) value).matches("(?!__)[a-zA-Z0-9._-]{0,249}"))),
-          "The topic for records that a share group gives up; empty for none." + PREVIEW);
+          "The topic for records that a share group gives up; empty for none.");
 
   public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE =
       GROUP_KEYS.add(
           ofBoolean("errors.deadletterqueue.copy.record.enable", false),
-          "Whether a dead letter has the key, value and headers of its record." + PREVIEW);
+          "Whether a dead letter has the key, value and headers of its record.");
 
   public static final ConfigKey<Integer> STREAMS_NUM_STANDBY_REPLICAS =
       GROUP_KEYS.add(
@@ -164,7 +163,8 @@ public final class GroupConfigs {
           "Client tags that each member should have; a member that lacks any logs a warning. The assignor doesn't consider them.");
 
   /** It must follow the declarations. */
-  public static final ConfigSet KEYS = new ConfigSet("group", List.of(GROUP_KEYS));
+  public static final ConfigSet KEYS =
+      new ConfigSet("group", List.of(GROUP_KEYS, KeysWithoutEffect.of("group", Map.of())));
 
   private GroupConfigs() {}
 

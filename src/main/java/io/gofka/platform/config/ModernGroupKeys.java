@@ -25,8 +25,6 @@ import java.util.function.Function;
 /** Broker settings for the group protocols after the classic one. */
 public final class ModernGroupKeys {
   /** Ends the documentation of the settings for dead letters. */
-  static final String PREVIEW = " A preview; not a setting of Apache Kafka 4.3.";
-
   static final List<GroupType> TYPES =
       List.of(GroupType.CONSUMER, GroupType.SHARE, GroupType.STREAMS);
 
@@ -185,12 +183,12 @@ public final class ModernGroupKeys {
   public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE =
       SHARE_GROUP_KEYS.add(
           ofBoolean("errors.deadletterqueue.auto.create.topics.enable", false).clusterWide(),
-          "Whether the missing dead-letter topic of a share group is created." + PREVIEW);
+          "Whether the missing dead-letter topic of a share group is created.");
 
   public static final ConfigKey<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX =
       SHARE_GROUP_KEYS.add(
           ofText("errors.deadletterqueue.topic.name.prefix", "dlq.", ANY).clusterWide(),
-          "How the names of dead-letter topics must begin; empty allows any name." + PREVIEW);
+          "How the names of dead-letter topics must begin; empty allows any name.");
 
   public static final ConfigKey<Integer> GROUP_SHARE_DELIVERY_COUNT_LIMIT =
       SHARE_GROUP_KEYS.add(

@@ -4,6 +4,8 @@ import static io.gofka.platform.config.BrokerNetworkKeys.SOCKET_REQUEST_MAX_BYTE
 import static io.gofka.platform.config.BrokerSaslKeys.CONNECTIONS_MAX_REAUTH_MS;
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_ENABLED_MECHANISMS;
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_JAAS_CONFIG;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER;
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS;
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE;
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER;
@@ -30,11 +32,13 @@ public final class SaslConfig {
   /**
    * How bearer tokens are checked.
    *
+   * @param anyAudience whether the audience isn't checked
    * @param keysUrl empty when the keys are found from the issuer
    */
   public record Bearer(
       Optional<String> issuer,
       List<String> audiences,
+      boolean anyAudience,
       String claim,
       long skewMs,
       Optional<String> keysUrl,
@@ -91,12 +95,46 @@ public final class SaslConfig {
         new Bearer(
             text(SASL_OAUTHBEARER_EXPECTED_ISSUER),
             oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
+            acceptsAnyAudience(),
             text(SASL_OAUTHBEARER_SUB_CLAIM_NAME).orElse("sub"),
             oauth.get(SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * 1000L,
             text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL),
             oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
             oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
             oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS)));
+  }
+
+  /** Warnings about missing checks of tokens, without which Kafka 4.4 doesn't start. */
+  public List<String> bearerWarnings() {
+    if (bearer().isEmpty()) {
+      return List.of();
+    }
+    List<String> warnings = new ArrayList<>();
+    if (text(SASL_OAUTHBEARER_EXPECTED_ISSUER).isEmpty()
+        && !oauth.get(SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER)) {
+      warnings.add(
+          "the issuer of tokens isn't checked. Set %s, or %s=true if that is intended"
+              .formatted(
+                  SASL_OAUTHBEARER_EXPECTED_ISSUER.name(),
+                  SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER.name()));
+    }
+    if (lacksAudience()) {
+      warnings.add(
+          "only tokens without an audience are accepted. Set %s, or %s=true for any audience"
+              .formatted(
+                  SASL_OAUTHBEARER_EXPECTED_AUDIENCE.name(),
+                  SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE.name()));
+    }
+    return warnings;
+  }
+
+  private boolean acceptsAnyAudience() {
+    return oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE).isEmpty()
+        && oauth.get(SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE);
+  }
+
+  private boolean lacksAudience() {
+    return oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE).isEmpty() && !acceptsAnyAudience();
   }
 
   private boolean hasKeys() {
@@ -157,7 +195,7 @@ public final class SaslConfig {
               + SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name()
               + " is set");
     }
-    return oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE).isEmpty()
+    return lacksAudience()
         ? mistake(
             oauth,
             SASL_OAUTHBEARER_EXPECTED_ISSUER,

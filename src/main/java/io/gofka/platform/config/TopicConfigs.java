@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * The settings of a topic, with the names, defaults and limits of Kafka 4.3. The broker provides
+ * The settings of a topic, with the names, defaults and limits of Kafka 4.4. The broker provides
  * the defaults.
  */
 public final class TopicConfigs {
@@ -185,6 +185,13 @@ public final class TopicConfigs {
           inheriting("max.message.bytes", BrokerLogKeys.MESSAGE_MAX_BYTES),
           "Maximum size of a record batch as it is stored, after compression.");
 
+  public static final ConfigKey<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES =
+      TOPIC_KEYS.add(
+          inheriting(
+              "max.decompressed.message.bytes", BrokerLogKeys.MAX_DECOMPRESSED_MESSAGE_BYTES),
+          "Maximum size of a single record in a producer's compressed batch, after decompression."
+              + " Records that are already stored aren't checked.");
+
   public static final ConfigKey<TimestampType> MESSAGE_TIMESTAMP_TYPE =
       TOPIC_KEYS.add(
           inheriting("message.timestamp.type", BrokerLogKeys.LOG_MESSAGE_TIMESTAMP_TYPE),
@@ -257,13 +264,16 @@ public final class TopicConfigs {
   public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_GROUP_ENABLE =
       TOPIC_KEYS.add(
           ofBoolean("errors.deadletterqueue.group.enable", false),
-          "Whether share groups may write dead letters to the topic." + ModernGroupKeys.PREVIEW);
+          "Whether share groups may write dead letters to the topic.");
 
   /** It must follow the declarations. */
   public static final ConfigSet KEYS =
       new ConfigSet(
           "topic",
-          List.of(TOPIC_KEYS, ValidationKeys.SECTION, KeysWithoutEffect.of("topic", Map.of())));
+          List.of(
+              TOPIC_KEYS,
+              ValidationKeys.SECTION,
+              KeysWithoutEffect.of("topic", BrokerRemoteKeys.COPY_LAG_RULES)));
 
   private TopicConfigs() {}
 

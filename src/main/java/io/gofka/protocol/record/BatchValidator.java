@@ -201,7 +201,8 @@ public final class BatchValidator {
     boolean createTime = rules.timestampType() == TimestampType.CREATE_TIME;
     boolean inOrder = true;
     long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
-    try (RecordReader reader = new RecordReader(batch, bytes)) {
+    int maxRecordBytes = batch.isCompressed() ? rules.maxDecompressedBytes() : Integer.MAX_VALUE;
+    try (RecordReader reader = new RecordReader(batch, bytes, maxRecordBytes)) {
       while (!faults.areEnough() && advance(reader, observer)) {
         long timestampMs = reader.timestampMs();
         maxTimestampMs = Math.max(maxTimestampMs, timestampMs);

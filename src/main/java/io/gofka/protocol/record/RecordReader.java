@@ -23,6 +23,7 @@ public final class RecordReader implements AutoCloseable {
   }
 
   private final RecordBytes bytes;
+  private final int maxRecordBytes;
   private final int count;
   private final long baseOffset;
   private final long baseTimestampMs;
@@ -42,6 +43,12 @@ public final class RecordReader implements AutoCloseable {
 
   /** Reads a batch from {@code bytes}, which are closed with this reader. */
   RecordReader(RecordBatch batch, RecordBytes bytes) {
+    this(batch, bytes, Integer.MAX_VALUE);
+  }
+
+  /** The same, but a record that states a larger size is invalid, and isn't decompressed. */
+  RecordReader(RecordBatch batch, RecordBytes bytes, int maxRecordBytes) {
+    this.maxRecordBytes = maxRecordBytes;
     this.bytes = bytes;
     this.count = batch.recordsCount();
     this.baseOffset = batch.baseOffset();
@@ -91,6 +98,14 @@ public final class RecordReader implements AutoCloseable {
     int length = bytes.readVarint();
     if (length < 0) {
       throw new IOException("it can't have " + length + " bytes");
+    }
+    if (length > maxRecordBytes) {
+      throw new IOException(
+          "its size of "
+              + length
+              + " bytes exceeds the configured maximum record size of "
+              + maxRecordBytes
+              + ", the topic's max.decompressed.message.bytes");
     }
     endPosition = bytes.position() + length;
     bytes.skip(1); // The attributes, which are unused.

@@ -121,6 +121,10 @@ final class TieredShards {
     }
   }
 
+  void appendWithTimestamp(long timestampMs) {
+    append(Origin.CLIENT, Batches.plain(timestampMs, "value"));
+  }
+
   AppendResult produce(long producerId, int sequence) {
     return append(
         Origin.CLIENT, Batches.produced(producerId, 0, sequence, ManualShardHost.NOW, "value"));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where a tiered partition begins for clients, and on each disk. */
@@ -111,6 +112,23 @@ class TieredStartTest {
     assertEquals(6, tiered.log(1).segmentCount());
     tiered.raiseStart(5);
     assertEquals(1, tiered.log(1).segmentCount());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0, 1", "true, 60000, 0", "false, 0, 0"})
+  void segmentFromTheFutureAgesFromItsLastWriteOnlyIfTiered(
+      boolean isTiered, long keptMs, long localStart) throws IOException {
+    if (isTiered) {
+      tiered.commit(TierPointer.EMPTY);
+    }
+    keep("retention.ms", keptMs);
+    tiered.appendWithTimestamp(ManualShardHost.NOW + 1_800_000);
+    tiered.appendPlain(1);
+    if (isTiered) {
+      tiered.upload(1);
+    }
+    tidyLater();
+    assertEquals(List.of(localStart, 2L), tiered.local(1));
   }
 
   @Test

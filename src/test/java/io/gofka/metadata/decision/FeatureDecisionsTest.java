@@ -57,11 +57,13 @@ class FeatureDecisionsTest {
   }
 
   @Test
-  void newClusterHasTheHighestLevelsExceptForTheRelease() {
+  void newClusterHasTheHighestLevelsThatTheLatestReleaseSupports() {
     ClusterImage image = cluster();
     var expected = new TreeMap<String, Short>();
     Features.supported().forEach((feature, range) -> expected.put(feature, range.max()));
     expected.remove(Features.GOFKA_VERSION);
+    expected.put(Features.METADATA_VERSION, (short) 30);
+    expected.put(Features.SHARE_VERSION, (short) 1);
     assertEquals(expected, image.featureLevels());
     assertTrue(TopicRules.isElrEnabled(image));
   }

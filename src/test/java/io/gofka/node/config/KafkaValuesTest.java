@@ -64,13 +64,14 @@ class KafkaValuesTest {
           "sasl\\.oauthbearer\\.jwks\\.endpoint\\.refresh\\.ms=(0|-.*)",
           "sasl\\.server\\.max\\.receive\\.size=(0|-2)",
           "socket\\.(send|receive)\\.buffer\\.bytes=(0|-2)",
-          "(group\\.share\\.persister\\.class\\.name|replica\\.selector\\.class)=(|[a-z.]+|[A-Z.]+)",
+          "(group\\.share\\.(persister|dlq\\.manager)\\.class\\.name|replica\\.selector\\.class)=(|[a-z.]+|[A-Z.]+)",
           "metric\\.reporters=([a-z.]+|[A-Z.]+)",
           "ssl\\.enabled\\.protocols=(tlsv|TLSV).*");
 
   /** What Gofka lacks. */
   private static final String LACKING =
-      "(remote\\.log\\.storage\\.system|unstable\\..*|controller\\.quorum\\.auto\\.join)\\.enable=TRUE";
+      "(remote\\.log\\.storage\\.system|unstable\\..*|controller\\.quorum\\.auto\\.join)\\.enable=TRUE"
+          + "|log\\.remote\\.copy\\.lag\\.(ms=-1|.*=[1-9].*)";
 
   @TempDir Path folder;
 

@@ -68,6 +68,7 @@ class LoginSettingsTest {
         new SaslConfig.Bearer(
             Optional.of("https://127.0.0.1/realm"),
             List.of("kafka", "other"),
+            false,
             "email",
             30_000,
             Optional.empty(),
@@ -115,6 +116,7 @@ class LoginSettingsTest {
         new SaslConfig.Bearer(
             Optional.empty(),
             List.of(),
+            false,
             "sub",
             1_000,
             Optional.of("https://127.0.0.1/keys"),
@@ -122,6 +124,19 @@ class LoginSettingsTest {
             8,
             9),
         sasl(config, "B").bearer().orElseThrow());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "'login.oauth.audience: kafka', false"})
+  void audienceIsUnverifiedOnlyIfNoneIsExpected(String audience, boolean any) throws IOException {
+    String yaml =
+        """
+        login.oauth.issuer: https://127.0.0.1
+        kafka.listener.name.sasl_plaintext.sasl.oauthbearer.allow.unverified.audience: true
+        """;
+    NodeConfig config = read("n.yaml", SASL + yaml + audience, Map.of());
+
+    assertEquals(any, sasl(config, "SASL_PLAINTEXT").bearer().orElseThrow().anyAudience());
   }
 
   @ParameterizedTest

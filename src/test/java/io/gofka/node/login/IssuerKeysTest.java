@@ -46,7 +46,15 @@ class IssuerKeysTest {
 
   private static SaslConfig.Bearer keysAt(String url, long backoffMs) {
     return new SaslConfig.Bearer(
-        Optional.empty(), List.of(), "sub", 0, Optional.of(url), LONG_MS, backoffMs, backoffMs);
+        Optional.empty(),
+        List.of(),
+        false,
+        "sub",
+        0,
+        Optional.of(url),
+        LONG_MS,
+        backoffMs,
+        backoffMs);
   }
 
   private String failure(String path, long timeoutMs) throws Exception {

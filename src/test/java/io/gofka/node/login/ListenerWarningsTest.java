@@ -14,12 +14,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ListenerWarningsTest {
   /** What two checks of these listeners log; none of them is opened. */
   private static List<String> warnings(String listeners) {
-    BrokerConfig config = BrokerConfig.of(Map.of("listeners", listeners));
+    return warnings(Map.of("listeners", listeners));
+  }
+
+  private static List<String> warnings(Map<String, String> settings) {
+    BrokerConfig config = BrokerConfig.of(settings);
     Logger logger = (Logger) Loggers.of(ListenerWarnings.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
@@ -44,6 +49,28 @@ class ListenerWarningsTest {
   @ValueSource(strings = {"localhost", "127.0.0.2", "[::1]"})
   void listenerForThisMachineIsNot(String host) {
     assertEquals(List.of(), warnings("PLAINTEXT://" + host + ":9092"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "expected.issuer, shop, audience",
+    "allow.unverified.issuer, true, audience",
+    "expected.audience, kafka, issuer",
+    "allow.unverified.audience, true, issuer"
+  })
+  void missingCheckOfTokensIsWarnedOfOnce(String setting, String value, String missing) {
+    List<String> warnings =
+        warnings(
+            Map.of(
+                "listeners",
+                "SASL_PLAINTEXT://:9092",
+                "sasl.oauthbearer.jwks.endpoint.url",
+                "https://127.0.0.1/keys",
+                "sasl.oauthbearer." + setting,
+                value));
+
+    assertEquals(1, warnings.size());
+    assertTrue(warnings.get(0).contains("Set sasl.oauthbearer.expected." + missing));
   }
 
   @Test

@@ -207,9 +207,7 @@ class KafkaDefinitionsTest {
   @Test
   void settingsThatKafkaDoesNotHaveSayWhoseTheyAre() {
     KafkaKeys.ONLY_OURS.forEach(
-        name ->
-            assertTrue(
-                name.matches("(gofka|confluent|redpanda|errors\\.deadletterqueue)\\..+"), name));
+        name -> assertTrue(name.matches("(gofka|confluent|redpanda)\\..+"), name));
     KafkaKeys.ONLY_OURS.forEach(
         name -> assertTrue(AbstractKafkaConfig.CONFIG_DEF.configKeys().get(name) == null, name));
   }

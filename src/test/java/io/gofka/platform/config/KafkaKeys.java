@@ -15,10 +15,7 @@ final class KafkaKeys {
   /** Kafka passes them to its authorizer without defining them. */
   static final Set<String> OF_AUTHORIZER = Set.of("super.users", "allow.everyone.if.no.acl.found");
 
-  /**
-   * Gofka's own, other vendors' names for schema validation, and those for dead letters (KIP-1191),
-   * which Kafka 4.3 doesn't have.
-   */
+  /** Gofka's own, and other vendors' names for schema validation. */
   static final Set<String> ONLY_OURS =
       Set.of(
           "gofka.durability",
@@ -55,12 +52,7 @@ final class KafkaKeys {
           "gofka.remote.addressing",
           "gofka.remote.encryption",
           "gofka.remote.kms.key.id",
-          "gofka.group.rebalance.heartbeat.interval.ms",
-          "errors.deadletterqueue.group.enable",
-          "errors.deadletterqueue.topic.name.prefix",
-          "errors.deadletterqueue.auto.create.topics.enable",
-          "errors.deadletterqueue.topic.name",
-          "errors.deadletterqueue.copy.record.enable");
+          "gofka.group.rebalance.heartbeat.interval.ms");
 
   private KafkaKeys() {}
 

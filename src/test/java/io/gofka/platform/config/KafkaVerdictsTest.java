@@ -1,12 +1,14 @@
 package io.gofka.platform.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -167,6 +169,22 @@ class KafkaVerdictsTest {
           "sasl.oauthbearer.expected.audience=delete,delete is accepted by us only",
           "ssl.cipher.suites=delete,delete is accepted by us only");
 
+  /** Delayed uploads, and dead-letter topics with characters that no topic's name can have. */
+  private static final Pattern REFUSED_ON_PURPOSE =
+      Pattern.compile(
+          "(log\\.)?remote\\.copy\\.lag\\.(ms=(?!0$)|bytes=(?!0$|-1$)).*"
+              + "|errors\\.deadletterqueue\\.topic\\.name=.*([+,*:]|\\S \\S).*");
+
+  @Test
+  void delayOfUploadsIsRefusedWithTheReason() {
+    for (String name : List.of("remote.copy.lag.ms", "remote.copy.lag.bytes")) {
+      for (var key : List.of(TopicConfigs.KEYS.get(name), BrokerConfigs.KEYS.get("log." + name))) {
+        String message = key.check("1000").orElseThrow().message();
+        assertTrue(message.contains(name) && message.contains("doesn't delay"), message);
+      }
+    }
+  }
+
   @Test
   void topicValuesAreAcceptedExactlyWhenKafkaAcceptsThem() {
     List<String> differences = new ArrayList<>();
@@ -206,6 +224,9 @@ class KafkaVerdictsTest {
       boolean ours = key.check(value).isEmpty();
       String difference =
           key.name() + "=" + value + " is accepted by " + (ours ? "us only" : "only Kafka");
+      if (!ours && REFUSED_ON_PURPOSE.matcher(key.name() + "=" + value).matches()) {
+        continue;
+      }
       if (ours != kafkaAccepts.test(value) && !MEANT_DIFFERENCES.contains(difference)) {
         differences.add(difference);
       }

@@ -5,17 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.log.partition.LogConfig;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfig;
 import io.gofka.protocol.record.compression.Codec;
 import io.gofka.protocol.record.compression.Compression;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +34,7 @@ class BatchValidatorTest {
   private static RecordRules rules(int maxBytes, boolean keysRequired, long beforeMaxMs) {
     return new RecordRules(
         maxBytes,
+        Integer.MAX_VALUE,
         keysRequired,
         io.gofka.protocol.record.TimestampType.CREATE_TIME,
         beforeMaxMs,
@@ -69,6 +77,31 @@ class BatchValidatorTest {
     change.accept(batch);
     new RecordBatch(batch, 0).updateCrc();
     return batch;
+  }
+
+  @ParameterizedTest
+  @EnumSource(CompressionType.class)
+  void decompressedSizeOfEachRecordIsLimitedAsInKafka(CompressionType type) {
+    int limit = 1000;
+    RecordRules rules =
+        LogConfig.of(
+                TopicConfig.of(
+                    BrokerConfig.DEFAULTS, Map.of("max.decompressed.message.bytes", "" + limit)),
+                0)
+            .rules();
+    var compression = org.apache.kafka.common.compress.Compression.of(type).build();
+    for (int size = limit - 10; size <= limit; size++) {
+      var record = new SimpleRecord(NOW, new byte[size]);
+      MemoryRecords records = MemoryRecords.withRecords(compression, record, record);
+      ErrorCode kafkas = ErrorCode.NONE;
+      try (var read =
+          records.batches().iterator().next().streamingIterator(BufferSupplier.NO_CACHING, limit)) {
+        read.forEachRemaining(each -> {});
+      } catch (InvalidRecordException tooLarge) {
+        kafkas = ErrorCode.INVALID_RECORD;
+      }
+      assertEquals(kafkas, verdict(Unpooled.wrappedBuffer(records.buffer()), rules), "" + size);
+    }
   }
 
   @Test

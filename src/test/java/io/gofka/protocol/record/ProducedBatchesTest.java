@@ -38,6 +38,7 @@ class ProducedBatchesTest {
   private static final RecordRules RULES =
       new RecordRules(
           1 << 20,
+          Integer.MAX_VALUE,
           false,
           TimestampType.CREATE_TIME,
           Long.MAX_VALUE,

@@ -25,11 +25,16 @@ import java.util.stream.Stream;
  *
  * @param issuer the value of {@code iss}; empty for any
  * @param audiences {@code aud} must contain one of them; if there are none, it must be absent
+ * @param anyAudience whether {@code aud} isn't checked at all
  * @param claim the claim with the user's name
  * @param skewMs how far the clocks of issuer and node may differ
  */
 public record TokenRules(
-    Optional<String> issuer, List<String> audiences, String claim, long skewMs) {
+    Optional<String> issuer,
+    List<String> audiences,
+    boolean anyAudience,
+    String claim,
+    long skewMs) {
   /** The result for a token whose key isn't known; the issuer may have a new one. */
   public static final LoginResult UNKNOWN_KEY =
       Refused.because("", "the token is not signed with a key of the issuer");
@@ -81,7 +86,9 @@ public record TokenRules(
           user, "the token's issuer is \"" + text(claims, "iss") + "\", not " + issuer.get());
     }
     List<?> named = audiencesOf(claims);
-    if (audiences.isEmpty() ? !named.isEmpty() : audiences.stream().noneMatch(named::contains)) {
+    boolean isForOthers =
+        audiences.isEmpty() ? !named.isEmpty() : audiences.stream().noneMatch(named::contains);
+    if (isForOthers && !anyAudience) {
       return Refused.because(
           user, "the token's audience is " + named + ", but this node accepts " + audiences);
     }

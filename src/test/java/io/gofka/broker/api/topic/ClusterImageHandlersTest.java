@@ -214,7 +214,7 @@ class ClusterImageHandlersTest {
     assertEquals(
         List.of(
             17, 18, 19, 20, 29, 30, 31, 32, 33, 36, 37, 38, 39, 40, 41, 43, 44, 45, 46, 48, 49, 50,
-            51, 55, 57, 60, 64, 80, 81),
+            51, 55, 57, 60, 64, 80, 81, 94),
         keys.stream().map(Short::intValue).toList());
   }
 }

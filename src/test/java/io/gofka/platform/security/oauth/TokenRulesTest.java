@@ -23,7 +23,8 @@ class TokenRulesTest {
   private static final SigningKeys KEYS = SigningKeys.of(TestKey.keySet(RSA, EC));
   private static final long NOW_MS = 1_000_000;
 
-  private TokenRules rules = new TokenRules(Optional.of("issuer"), List.of("kafka"), "name", 5_000);
+  private TokenRules rules =
+      new TokenRules(Optional.of("issuer"), List.of("kafka"), false, "name", 5_000);
 
   private static JsonObject claims() {
     return JsonObject.of("iss", "issuer", "aud", "kafka", "name", "alice", "exp", 2_000);
@@ -123,10 +124,19 @@ class TokenRulesTest {
 
   @Test
   void withoutAnExpectedAudienceTokensForOthersAreRefused() {
-    rules = new TokenRules(Optional.empty(), List.of(), "name", 0);
+    rules = new TokenRules(Optional.empty(), List.of(), false, "name", 0);
 
     assertAccepted(claims().putNull("aud"));
     assertTrue(reason(claims()).contains("audience"));
+  }
+
+  @Test
+  void unverifiedAudienceStillNeedsTheIssuer() {
+    rules = new TokenRules(Optional.of("issuer"), List.of(), true, "name", 0);
+
+    assertAccepted(claims());
+    assertAccepted(claims().putNull("aud"));
+    assertTrue(reason(claims().put("iss", "other")).contains("issuer"));
   }
 
   @Test

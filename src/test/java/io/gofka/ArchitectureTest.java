@@ -260,7 +260,7 @@ class ArchitectureTest {
               DescribedPredicate.describe(
                   "the target uploads or reads from the bucket",
                   access ->
-                      access.getName().matches("LOG_.*_REMOTE")
+                      access.getName().matches("LOG_.*_REMOTE|LOG_READ_LAST_META")
                           || (access
                                   .getTargetOwner()
                                   .getSimpleName()

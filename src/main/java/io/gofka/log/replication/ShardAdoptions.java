@@ -101,8 +101,7 @@ final class ShardAdoptions {
       found.accept(Optional.empty());
       return;
     }
-    loop.ask(
-        LogAddresses.LOG_READ_LAST_META,
+    shard.tier().readLastMeta(
         pointer,
         last -> found.accept(Optional.of(last)),
         failure -> {

@@ -7,6 +7,8 @@ import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.log.tier.Uploader;
 import io.gofka.platform.bus.Loop;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.metadata.image.TierPointer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -53,6 +55,11 @@ final class NoBucketTier implements ShardTier {
   }
 
   @Override
+  public void readLastMeta(TierPointer pointer, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
+ reads.readLastMeta(pointer, found, failed);
+}
+
+@Override
   public <T> void call(Uploader.Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
     throw new IllegalStateException("this broker has no bucket");
   }

@@ -8,6 +8,7 @@ import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Part;
 import io.gofka.log.message.ReadRemote.Result;
+import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Loop;
 import java.util.ArrayList;
@@ -123,6 +124,10 @@ final class ShardRemoteReads {
     }
     return true;
   }
+
+void readLastMeta(TierPointer pointer, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
+loop.ask(LogAddresses.LOG_READ_LAST_META, pointer, found, failed);
+}
 
   /** Always calls {@code ended}: with true when a part has records or a failure. */
   void await(ReadRemote asked, Consumer<Boolean> ended) {

@@ -6,6 +6,8 @@ import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.log.tier.Uploader;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.metadata.image.TierPointer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -46,6 +48,9 @@ public interface ShardTier {
    * @param again called if the search has to be repeated with a newer pointer
    */
   void find(FindRemote asked, Consumer<Optional<Found>> found, Runnable again, Runnable failed);
+
+  /** Gets the index and producer state of the last uploaded piece. */
+  void readLastMeta(TierPointer pointer, Consumer<PieceMeta> found, Consumer<Throwable> failed);
 
   /** Runs requests to the bucket on a worker. Requires {@link #hasBucket}. */
   <T> void call(Uploader.Work<T> work, Consumer<T> done, Consumer<Throwable> failed);

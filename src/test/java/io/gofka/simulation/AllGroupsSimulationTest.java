@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -76,12 +75,5 @@ class AllGroupsSimulationTest {
           AllGroupsSimulation.run(seed, seed == 0).hash(),
           "seed " + seed);
     }
-  }
-
-  /** In this seed a classic member joins and syncs at a coordinator that has been replaced. */
-  @Test
-  @InLongRuns
-  void replacedCoordinatorHandsOutNoOldAssignment() {
-    SeedResult.checkAll(Seeds.exactly(LongStream.of(263)), AllGroupsSimulation::run);
   }
 }

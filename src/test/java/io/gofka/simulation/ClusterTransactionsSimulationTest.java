@@ -97,12 +97,6 @@ class ClusterTransactionsSimulationTest {
     }
   }
 
-  /** In this seed a replaced coordinator is asked before it gets the image that says so. */
-  @Test
-  void replacedCoordinatorDoesNotAnswerFromItsOldState() {
-    check(Seeds.exactly(LongStream.of(172)), Blackouts.NONE);
-  }
-
   @Test
   @InCi
   void sameSeedIsTheSameRun() {

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 
 /**
  * One seed of a whole cluster with transactions: first among faults, then healed, where every job
- * commits again. Then all producers vanish, and every transaction has to end by itself.
+ * commits again, also with new coordinators. Then all producers vanish, and every transaction has
+ * to end by itself.
  */
 final class TransactionSimulation {
   /** A transaction has ended this long after its timeout. */
@@ -110,6 +111,11 @@ final class TransactionSimulation {
       requireTransactionsEnd(logs::anyOpen);
       logs.requireLaterOnesAreWhole();
       return;
+    }
+    if (!workload.isCalm()) {
+      world.trace("=== coordinators are replaced");
+      workload.replaceEachCoordinatorUnnoticed();
+      requireCommits();
     }
     requireTransactionsEnd(workload.transactions()::anyOpen);
     await("consumers reach the end", PATIENCE_MS, this::missingReads);

@@ -228,20 +228,38 @@ final class TransactionWorkload extends ReplicationWorkload {
         losePowerEverywhere();
       }
       if (!isHealed() && world.chance(0.3)) {
-        replaceCoordinatorUnnoticed();
+        replaceCoordinatorUnnoticed((int) world.between(0, STATE_PARTITIONS - 1), 1);
       }
     }
   }
 
-  /** Another broker becomes a transaction coordinator, and the healthy former one hears it late. */
-  private void replaceCoordinatorUnnoticed() {
-    int index = (int) world.between(0, STATE_PARTITIONS - 1);
+  /**
+   * For a healed cluster: among faults, a successor rarely commits before its predecessor learns of
+   * it.
+   */
+  void replaceEachCoordinatorUnnoticed() {
+    long sessionMicros = sessionTimeoutMs() * World.MILLIS;
+    for (int index = 0; index < STATE_PARTITIONS; index++) {
+      admin.spread(new TopicPartition(TopicImage.TRANSACTION_STATE, index));
+    }
+    world.runUntil(world.nowMicros() + sessionMicros / 2);
+    for (int index = 0; index < STATE_PARTITIONS; index++) {
+      replaceCoordinatorUnnoticed(index, sessionMicros);
+      world.runUntil(world.nowMicros() + sessionMicros);
+    }
+  }
+
+  /**
+   * Another broker becomes a transaction coordinator, and the healthy former coordinator hears it
+   * late.
+   */
+  private void replaceCoordinatorUnnoticed(int index, long minMicros) {
     PartitionImage state =
         topic(TopicImage.TRANSACTION_STATE)
             .map(topic -> topic.partitions().get(index))
             .orElse(null);
     if (state != null && state.hasLeader()) {
-      long micros = world.between(1, sessionTimeoutMs() * World.MILLIS);
+      long micros = world.between(minMicros, sessionTimeoutMs() * World.MILLIS);
       broker(state.leader()).ifPresent(broker -> broker.stallMetadata(micros));
       TopicPartition partition = new TopicPartition(TopicImage.TRANSACTION_STATE, index);
       admin.moveAway(partition, state.replicas(), state.leader());

@@ -7,7 +7,6 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.FindOpenTransactions.Open;
-import io.gofka.log.message.LogAddresses;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
@@ -101,20 +100,22 @@ final class ShardAdoptions {
       found.accept(Optional.empty());
       return;
     }
-    shard.tier().readLastMeta(
-        pointer,
-        last -> found.accept(Optional.of(last)),
-        failure -> {
-          warnOfWait(partition, failure);
-          boolean leads = partition.image().leader() == shard.brokerId();
-          boolean isCurrent =
-              shard.image().tiers().pointer(partition.id()).equals(Optional.of(pointer));
-          if (leads && isCurrent && shard.tier().hasBucket() && !shard.isStopping()) {
-            searchLastMeta(partition, found, failed);
-          } else {
-            failed.run();
-          }
-        });
+    shard
+        .tier()
+        .readLastMeta(
+            pointer,
+            last -> found.accept(Optional.of(last)),
+            failure -> {
+              warnOfWait(partition, failure);
+              boolean leads = partition.image().leader() == shard.brokerId();
+              boolean isCurrent =
+                  shard.image().tiers().pointer(partition.id()).equals(Optional.of(pointer));
+              if (leads && isCurrent && shard.tier().hasBucket() && !shard.isStopping()) {
+                searchLastMeta(partition, found, failed);
+              } else {
+                failed.run();
+              }
+            });
   }
 
   private void warnOfWait(ShardPartition partition, Throwable failure) {

@@ -6,9 +6,9 @@ import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.log.tier.Uploader;
-import io.gofka.platform.bus.Loop;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bus.Loop;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -62,11 +62,12 @@ final class BucketTier implements ShardTier {
   }
 
   @Override
-  public void readLastMeta(TierPointer pointer, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
- reads.readLastMeta(pointer, found, failed);
-}
+  public void readLastMeta(
+      TierPointer pointer, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
+    reads.readLastMeta(pointer, found, failed);
+  }
 
-@Override
+  @Override
   public <T> void call(Uploader.Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
     uploader.call(work, done, failed);
   }

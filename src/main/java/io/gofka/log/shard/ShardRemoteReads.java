@@ -125,9 +125,9 @@ final class ShardRemoteReads {
     return true;
   }
 
-void readLastMeta(TierPointer pointer, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
-loop.ask(LogAddresses.LOG_READ_LAST_META, pointer, found, failed);
-}
+  void readLastMeta(TierPointer pointer, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
+    loop.ask(LogAddresses.LOG_READ_LAST_META, pointer, found, failed);
+  }
 
   /** Always calls {@code ended}: with true when a part has records or a failure. */
   void await(ReadRemote asked, Consumer<Boolean> ended) {

@@ -47,7 +47,7 @@ nav:
   - Tutorials: [getting-started.md, learn-kafka.md]
   - Look into a cluster: [command-line.md, dashboard.md]
   - Write Java programs: [dependencies.md, client.md, streams.md, frameworks.md, test-clusters.md]
-  - Use any Kafka client: [groups.md, share-groups.md, streams-groups.md, transactions.md, schemas.md, validation.md]
+  - Use any Kafka client: [groups.md, share-groups.md, streams-groups.md, transactions.md, schemas.md, validation.md, iceberg.md]
   - Set a cluster up: [production.md, deploy.md, configuration.md, security.md, tiered.md]
   - Operate it: [cluster.md, monitoring.md, durability.md, troubleshooting.md]
   - Migrate: [coming-from-kafka.md, mirror.md]

@@ -1,23 +1,17 @@
 package io.gofka.system;
 
-import static io.gofka.support.Hang.LIMIT;
 import static java.nio.file.StandardOpenOption.APPEND;
 
 import io.gofka.system.process.FrameworkProcess;
-import io.gofka.system.process.Ports;
 import io.gofka.system.process.TestFolders;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A distributed Connect worker that copies a file to a topic, and from there to a file. */
 public final class ConnectFiles implements AutoCloseable {
@@ -28,10 +22,8 @@ public final class ConnectFiles implements AutoCloseable {
   /** Longer than the test, and the longest transaction timeout that a broker allows. */
   public static final Duration NEVER = Duration.ofMinutes(15);
 
-  private final FrameworkProcess worker =
-      new FrameworkProcess("connect", "org.apache.kafka.connect.cli.ConnectDistributed");
-  private final int restPort = Ports.free();
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final ConnectWorker connect = new ConnectWorker();
+  private final FrameworkProcess worker = connect.process();
   private final Path folder = TestFolders.create("connect-files");
   private final Path sourceFile = folder.resolve("source");
   private final Path sinkFile = folder.resolve("sink");
@@ -40,8 +32,8 @@ public final class ConnectFiles implements AutoCloseable {
   public void createConnectors() throws IOException {
     Files.createFile(sourceFile);
     Files.createFile(sinkFile);
-    createConnector("source", sourceSettings());
-    createConnector("sink", sinkSettings());
+    connect.createConnector("source", sourceSettings());
+    connect.createConnector("sink", sinkSettings());
   }
 
   /** The lines of the source's file. */
@@ -66,26 +58,6 @@ public final class ConnectFiles implements AutoCloseable {
   public void awaitLinesInSinkFile() {
     String last = lines.get(lines.size() - 1);
     worker.await("the sink has " + last, () -> Files.readAllLines(sinkFile).contains(last));
-  }
-
-  /** Asks again while the worker starts or rebalances. */
-  private void createConnector(String name, JsonObject settings) {
-    var uri = URI.create("http://127.0.0.1:" + restPort + "/connectors/" + name + "/config");
-    var request =
-        HttpRequest.newBuilder(uri)
-            .header("Content-Type", "application/json")
-            .timeout(LIMIT)
-            .PUT(HttpRequest.BodyPublishers.ofString(settings.encode()))
-            .build();
-    worker.await(
-        "the connector " + name + " is created",
-        () -> {
-          var response = http.send(request, HttpResponse.BodyHandlers.ofString());
-          if (response.statusCode() / 100 != 2) {
-            throw new IOException(response.statusCode() + " " + response.body());
-          }
-          return true;
-        });
   }
 
   private JsonObject sourceSettings() {
@@ -116,21 +88,13 @@ public final class ConnectFiles implements AutoCloseable {
    * @param commitInterval how long the source keeps a transaction open
    */
   public void launch(String bootstrap, Duration commitInterval) throws IOException {
-    var settings = new HashMap<String, String>();
-    settings.put("bootstrap.servers", bootstrap);
-    settings.put("group.id", "workers");
-    settings.put("listeners", "http://127.0.0.1:" + restPort);
-    settings.put("plugin.discovery", "service_load"); // Otherwise it reads all classes of all jars.
-    settings.put("exactly.once.source.support", "enabled");
-    settings.put("offset.flush.interval.ms", Long.toString(commitInterval.toMillis()));
-    settings.put("scheduled.rebalance.max.delay.ms", "0");
-    settings.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
-    settings.put("value.converter", "org.apache.kafka.connect.storage.StringConverter");
-    for (String store : List.of("config", "offset", "status")) {
-      settings.put(store + ".storage.topic", "connect-" + store);
-      settings.put(store + ".storage.replication.factor", "1");
-    }
-    worker.launch(settings);
+    connect.launch(
+        bootstrap,
+        Map.of(
+            "exactly.once.source.support",
+            "enabled",
+            "offset.flush.interval.ms",
+            Long.toString(commitInterval.toMillis())));
   }
 
   @Override

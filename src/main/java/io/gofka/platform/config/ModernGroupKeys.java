@@ -19,7 +19,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 
 /** Broker settings for the group protocols after the classic one. */
@@ -114,12 +113,7 @@ public final class ModernGroupKeys {
 
   public static final ConfigKey<List<String>> GROUP_STREAMS_RACK_AWARE_ASSIGNMENT_TAGS =
       STREAMS_GROUP_KEYS.add(
-          ofList(
-              "group.streams.rack.aware.assignment.tags",
-              "",
-              new ValueRule(
-                  "without repeats",
-                  tags -> Set.copyOf((List<?>) tags).size() == ((List<?>) tags).size())),
+          ofList("group.streams.rack.aware.assignment.tags", "", ANY),
           "Client tags that each member should have; a member that lacks any logs a warning. The assignor doesn't consider them.");
 
   public static final ConfigKey<List<String>> GROUP_SHARE_ASSIGNORS =

@@ -156,6 +156,11 @@ class KafkaVerdictsTest {
    */
   private static final Set<String> MEANT_DIFFERENCES =
       Set.of(
+          // A repeated tag counts once, and an empty class name stands for none.
+          "streams.rack.aware.assignment.tags=delete,delete is accepted by us only",
+          "group.streams.rack.aware.assignment.tags=delete,delete is accepted by us only",
+          "group.streams.topology.description.plugin.class= is accepted by us only",
+          "group.streams.topology.description.plugin.class=  is accepted by us only",
           "cordoned.log.dirs=delete,delete is accepted by us only",
           "controller.listener.names=delete,delete is accepted by us only",
           "follower.replication.throttled.replicas=, is accepted by only Kafka",

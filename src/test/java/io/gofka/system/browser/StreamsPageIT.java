@@ -83,7 +83,7 @@ class StreamsPageIT {
           BROWSER.run(
               """
               const box = document.querySelectorAll('.subtopology')[1];
-              return [...box.querySelectorAll('header span, b')].map(one => one.textContent).join(', ');
+              return [...box.querySelectorAll('header span, b')].map(one => one.textContent).join(', ').normalize('NFKC');
               """));
     }
   }

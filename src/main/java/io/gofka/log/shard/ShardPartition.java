@@ -406,7 +406,7 @@ public final class ShardPartition {
   }
 
   private void checkEpoch(int currentLeaderEpoch) {
-    if (currentLeaderEpoch >= 0 && currentLeaderEpoch != leaderEpoch()) {
+    if (currentLeaderEpoch != -1 && currentLeaderEpoch != leaderEpoch()) {
       throw new ApiException(
           currentLeaderEpoch < leaderEpoch()
               ? ErrorCode.FENCED_LEADER_EPOCH

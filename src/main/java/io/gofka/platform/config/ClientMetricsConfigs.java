@@ -5,6 +5,7 @@ import static io.gofka.platform.config.KeyBuilder.ofList;
 import static io.gofka.platform.config.ValueRule.between;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -46,6 +47,20 @@ public final class ClientMetricsConfigs {
   public static final ConfigSet KEYS = new ConfigSet("client metrics", List.of(SUBSCRIPTION_KEYS));
 
   private ClientMetricsConfigs() {}
+
+  /** Kafka answers INVALID_REQUEST to an unknown name and to an interval that is out of range. */
+  static boolean isInvalidRequest(Map<String, String> values) {
+    if (values.keySet().stream().anyMatch(name -> KEYS.find(name).isEmpty())) {
+      return true;
+    }
+    String interval = values.getOrDefault(INTERVAL_MS.name(), "");
+    try {
+      INTERVAL_MS.type().parse(interval);
+      return !INTERVAL_MS.allows(interval);
+    } catch (IllegalArgumentException noNumber) {
+      return false;
+    }
+  }
 
   private static boolean match(Object item) {
     String[] parts = ((String) item).split("=", -1);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Computes the overrides of a resource after AlterConfigs, IncrementalAlterConfigs or CreateTopics.
@@ -132,7 +133,10 @@ public final class ConfigAlterations {
   }
 
   private static List<String> items(String text) {
-    return text.isBlank() ? List.of() : List.of(text.trim().split("\\s*,\\s*", -1));
+    return Stream.of(text.split(",", -1))
+        .map(String::trim)
+        .filter(item -> !item.isEmpty())
+        .toList();
   }
 
   private static void requireEachOnce(List<ConfigOp> operations) {
@@ -172,7 +176,7 @@ public final class ConfigAlterations {
     }
     if (!errors.isEmpty()) {
       throw new ApiException(
-          errorCode(resource),
+          errorCode(resource, changed),
           errors.stream().map(ConfigError::message).collect(Collectors.joining("; ")));
     }
   }
@@ -259,8 +263,10 @@ public final class ConfigAlterations {
     return ConfigSource.DYNAMIC_BROKER_CONFIG;
   }
 
-  private static ErrorCode errorCode(ConfigResource resource) {
+  private static ErrorCode errorCode(ConfigResource resource, Map<String, String> changed) {
     return resource.type() == ConfigResource.Type.BROKER
+            || (resource.type() == ConfigResource.Type.CLIENT_METRICS
+                && ClientMetricsConfigs.isInvalidRequest(changed))
         ? ErrorCode.INVALID_REQUEST
         : ErrorCode.INVALID_CONFIG;
   }

@@ -24,11 +24,11 @@ public final class BatchValidator {
   /**
    * The one batch that a producer may send for a partition.
    *
-   * @throws RecordsRefusedException CORRUPT_MESSAGE when it is incomplete or its CRC is wrong,
-   *     INVALID_RECORD when it is not exactly one batch of magic 2, or its header is impossible
+   * @throws RecordsRefusedException CORRUPT_MESSAGE when its size or magic is impossible,
+   *     INVALID_RECORD when it is not exactly one whole batch of magic 2
    */
   public static RecordBatch singleBatch(ByteBuf records) throws RecordsRefusedException {
-    RecordBatch batch = first(records);
+    RecordBatch batch = firstBatch(records);
     int trailing = records.readableBytes() - batch.sizeInBytes();
     if (trailing > 0) {
       throw refused(
@@ -38,16 +38,23 @@ public final class BatchValidator {
     return batch;
   }
 
+  /** As {@link #singleBatch}, but other bytes may follow the batch. */
+  public static RecordBatch firstBatch(ByteBuf records) throws RecordsRefusedException {
+    // Not CORRUPT_MESSAGE, after which a producer sends the same bytes again.
+    return first(records, ErrorCode.INVALID_RECORD);
+  }
+
   /**
    * Several consecutive batches, as coordinators write them.
    *
-   * @throws RecordsRefusedException as {@link #singleBatch}
+   * @throws RecordsRefusedException as {@link #singleBatch}, but CORRUPT_MESSAGE for an incomplete
+   *     batch
    */
   public static List<RecordBatch> batches(ByteBuf records) throws RecordsRefusedException {
     List<RecordBatch> batches = new ArrayList<>();
     ByteBuf rest = records.slice();
     do {
-      RecordBatch batch = first(rest);
+      RecordBatch batch = first(rest, ErrorCode.CORRUPT_MESSAGE);
       rest.skipBytes(batch.sizeInBytes());
       int start = records.readerIndex() + batch.start();
       batches.add(new RecordBatch(records, start));
@@ -55,15 +62,15 @@ public final class BatchValidator {
     return batches;
   }
 
-  private static RecordBatch first(ByteBuf records) throws RecordsRefusedException {
+  private static RecordBatch first(ByteBuf records, ErrorCode ifIncomplete)
+      throws RecordsRefusedException {
     int available = records.readableBytes();
     if (available == 0) {
       throw refused(
           ErrorCode.INVALID_RECORD, "at least one record batch is needed for a partition");
     }
     if (available <= RecordBatch.MAGIC_AT) {
-      throw refused(
-          ErrorCode.CORRUPT_MESSAGE, "a record batch can't have only " + available + " bytes");
+      throw refused(ifIncomplete, "a record batch can't have only " + available + " bytes");
     }
     RecordBatch batch = new RecordBatch(records, records.readerIndex());
     byte magic = batch.magic();
@@ -78,7 +85,7 @@ public final class BatchValidator {
             + (long) records.getInt(records.readerIndex() + RecordBatch.LENGTH_AT);
     if (size < RecordBatch.HEADER_BYTES || size > available) {
       throw refused(
-          ErrorCode.CORRUPT_MESSAGE,
+          size < RecordBatch.HEADER_BYTES ? ErrorCode.CORRUPT_MESSAGE : ifIncomplete,
           "the record batch should have " + size + " bytes, but " + available + " were sent");
     }
     return batch;
@@ -92,17 +99,18 @@ public final class BatchValidator {
    */
   public static void checkHeader(RecordBatch batch, RecordRules rules)
       throws RecordsRefusedException {
+    if (batch.baseOffset() != 0) {
+      throw refused(
+          ErrorCode.INVALID_RECORD,
+          "the base offset of a producer's batch must be 0, not " + batch.baseOffset());
+    }
     checkSize(batch, rules);
     if (!batch.crcMatches()) {
       throw refused(
           ErrorCode.CORRUPT_MESSAGE,
           "the record batch's CRC is " + batch.computedCrc() + ", its header says " + batch.crc());
     }
-    if (batch.baseOffset() != 0) {
-      throw refused(
-          ErrorCode.INVALID_RECORD,
-          "the base offset of a producer's batch must be 0, not " + batch.baseOffset());
-    }
+
     checkCounts(batch);
     if (batch.isControl()) {
       throw refused(ErrorCode.INVALID_RECORD, "clients may not write control records");

@@ -150,11 +150,17 @@ class BatchValidatorTest {
 
   @Test
   void hostileLengthsAreRefused() {
-    for (int length : new int[] {-2, -1, 0, 48, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
+    for (int length : new int[] {-2, -1, 0, 48, Integer.MIN_VALUE}) {
       ByteBuf batch = twoRecords();
       batch.setInt(RecordBatch.LENGTH_AT, length);
       assertEquals(ErrorCode.CORRUPT_MESSAGE, verdict(batch, PLAIN), "length " + length);
     }
+  }
+
+  @Test
+  void incompleteBatchGetsAnErrorThatProducersDoNotRetry() {
+    ByteBuf batch = twoRecords().setInt(RecordBatch.LENGTH_AT, Integer.MAX_VALUE);
+    assertEquals(ErrorCode.INVALID_RECORD, verdict(batch, PLAIN));
   }
 
   @Test

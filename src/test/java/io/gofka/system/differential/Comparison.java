@@ -2,13 +2,17 @@ package io.gofka.system.differential;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Compares two answers field by field. */
 final class Comparison {
@@ -41,10 +45,34 @@ final class Comparison {
           "brokerId",
           "user");
 
+  static {
+    Deviation.requireRow("list topics, partitions and other elements in the order");
+  }
+
   private Comparison() {}
 
   static List<Difference> of(Exchange kafka, Exchange gofka) {
-    return within(new Difference(kafka, "", kafka.answer(), gofka.answer(), null));
+    return within(new Difference(kafka, "", regrouped(kafka), regrouped(gofka), null));
+  }
+
+  /**
+   * Gives each topic one entry. How often a topic occurs depends on the order of the partitions.
+   */
+  private static JsonNode regrouped(Exchange exchange) {
+    boolean isProduce = exchange.api() == ApiKeys.PRODUCE;
+    if (!(isProduce || exchange.api() == ApiKeys.FETCH) || !exchange.answer().isObject()) {
+      return exchange.answer();
+    }
+    String field = isProduce ? "partitionResponses" : "partitions";
+    ObjectNode answer = exchange.answer().deepCopy();
+    Map<JsonNode, ObjectNode> topics = new LinkedHashMap<>();
+    for (JsonNode topic : answer.get("responses")) {
+      for (JsonNode partition : ((ObjectNode) topic).remove(field)) {
+        topics.computeIfAbsent(topic, JsonNode::deepCopy).withArrayProperty(field).add(partition);
+      }
+    }
+    answer.putArray("responses").addAll(topics.values());
+    return answer;
   }
 
   private static List<Difference> within(Difference pair) {

@@ -1,6 +1,7 @@
 package io.gofka.system.differential;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Locale;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,6 +27,26 @@ record Difference(
         && gofka.asText().equals(ofGofka.name());
   }
 
+  boolean isOf(ApiKeys... apis) {
+    return List.of(apis).contains(exchange.api());
+  }
+
+  /** Whether Kafka's answer has this error code anywhere. */
+  boolean kafkaHas(Errors error) {
+    return exchange.answer().findValuesAsText("errorCode").contains(error.name());
+  }
+
+  boolean gofkaHas(Errors error) {
+    return parent == null
+        ? gofka.findValuesAsText("errorCode").contains(error.name())
+        : parent.gofkaHas(error);
+  }
+
+  /** Gofka's error message next to this field. */
+  String gofkaMessage() {
+    return parent == null ? "" : parent.gofka.path("errorMessage").asText();
+  }
+
   JsonNode request() {
     return exchange.request();
   }
@@ -39,7 +60,8 @@ record Difference(
   /** Is equal for differences that probably have the same cause. */
   String kind() {
     return "%s %s: %s / %s".formatted(exchange.api().name, path, kindOf(kafka), kindOf(gofka))
-        + (path.endsWith("rrorCode") ? "" : " with " + nearest("errorCode"));
+        + (path.endsWith("rrorCode") ? "" : " with " + nearest("errorCode"))
+        + (path.contains(".configs") ? " for " + nearest("name") : "");
   }
 
   private static String kindOf(JsonNode value) {

@@ -12,11 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Gofka answers as Apache Kafka does. The options are in docs/testing.md. */
+@Timeout(value = 1, unit = TimeUnit.DAYS) // Every wait has a limit of its own.
 class DifferentialIT {
   private static final Path REPORT = Path.of("target", "differential.txt");
   private static final boolean IS_SURVEY = Boolean.getBoolean("gofka.diff.survey");

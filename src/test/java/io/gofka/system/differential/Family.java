@@ -7,7 +7,10 @@ import java.util.function.Function;
 /** Requests that work on the same state, with the deviations that their answers may show. */
 record Family(String name, Function<Session, Requests> requests, List<Deviation> deviations) {
   static final List<Family> ALL =
-      List.of(new Family("topics", TopicRequests::new, TopicRequests.DEVIATIONS));
+      List.of(
+          new Family("topics", TopicRequests::new, TopicRequests.DEVIATIONS),
+          new Family("configs", ConfigRequests::new, ConfigRequests.DEVIATIONS),
+          new Family("records", RecordRequests::new, RecordRequests.DEVIATIONS));
 
   static Family named(String name) {
     return ALL.stream()

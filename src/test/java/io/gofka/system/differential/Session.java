@@ -236,6 +236,7 @@ final class Session implements AutoCloseable {
 
   private boolean mayHaveChangedMetadata(ApiMessage request, Object answer) {
     return ApiKeys.forId(request.apiKey()).forwardable
+        && !trees.of(request).path("validateOnly").asBoolean()
         && trees.of(answer).findValuesAsText("errorCode").contains(Errors.NONE.name());
   }
 

@@ -17,17 +17,42 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Creates, grows, describes and deletes topics. */
 final class TopicRequests implements Requests {
+  private static final String KAFKA_FAILS = "to some invalid requests, such as an empty topic name";
+
   static final List<Deviation> DEVIATIONS =
       List.of(
           Deviation.inAnswer(
               "returns a topic id when a request is only validated",
               it ->
                   it.at(ApiKeys.CREATE_TOPICS, "topics.topicId")
-                      && it.request().path("validateOnly").asBoolean()));
+                      && it.request().path("validateOnly").asBoolean()),
+          Deviation.inState(
+              "differ only in `.` and `_`",
+              it ->
+                  it.at(ApiKeys.CREATE_TOPICS, "topics.errorCode")
+                      && it.gofkaMessage().contains("collides")
+                      && it.request()
+                          .findValuesAsText("name")
+                          .containsAll(List.of("~d.e", "~d_e"))),
+          Deviation.inAnswer(
+              "ignores the names in a request",
+              it ->
+                  it.at(ApiKeys.METADATA, "topics")
+                      && it.kafka().isMissingNode()
+                      && it.request().findValuesAsText("topicId").stream()
+                          .anyMatch(id -> !id.equals("ZERO"))),
+          Deviation.inAnswer(
+              KAFKA_FAILS,
+              it ->
+                  it.isOf(ApiKeys.METADATA, ApiKeys.DESCRIBE_TOPIC_PARTITIONS)
+                      && it.kafkaHas(Errors.UNKNOWN_SERVER_ERROR)),
+          Deviation.inState(KAFKA_FAILS, it -> it.kafka().asText().equals("UNKNOWN_SERVER_ERROR")));
 
   private static final int MAX_NAME_LENGTH = 249;
 
@@ -51,6 +76,7 @@ final class TopicRequests implements Requests {
         new Action(3, this::addPartitions),
         new Action(2, this::delete),
         new Action(5, this::metadata),
+        new Action(1, this::createAutomatically),
         new Action(3, this::describePartitions));
   }
 
@@ -185,6 +211,25 @@ final class TopicRequests implements Requests {
       request.setTopics(null);
     }
     session.compare(session.anyNode(), request, version);
+  }
+
+  /** The topic is deleted again, because its replica lies on a random node. */
+  private void createAutomatically() {
+    Deviation.requireRow("while a topic is created automatically");
+    String name = session.name(draw.oneOf("a-automatic", "b-automatic"));
+    var request =
+        new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(name)));
+    session.mask("leaderId", "replicaNodes", "isrNodes");
+    session.compareWhen(
+        session.anyNode(),
+        request,
+        draw.version(ApiKeys.METADATA),
+        MetadataResponseData.class,
+        answer ->
+            answer.topics().find(name).errorCode() != Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+    session.awaitMetadata();
+    session.cluster().deleteTopics(List.of(name));
+    session.awaitMetadata();
   }
 
   private void describePartitions() {

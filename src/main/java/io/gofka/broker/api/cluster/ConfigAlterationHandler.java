@@ -149,10 +149,11 @@ abstract class ConfigAlterationHandler<Q extends ApiMessage> implements ApiHandl
       throw new ApiException(
           ErrorCode.INVALID_REQUEST, "resource '" + one.name + "' stands twice in the request");
     }
+    Alteration wanted = one.wanted.get();
     OwnConfigResource.require(
         broker, client, operation(one.configResource()), one.configResource());
     requireConcern(one.configResource(), one.typeCode);
-    return one.wanted.get();
+    return wanted;
   }
 
   /** At a controller's listener, levels of loggers are a matter of the cluster's nodes. */

@@ -27,7 +27,9 @@ import io.gofka.protocol.message.DeleteRecordsResponse.DeleteRecordsPartitionRes
 import io.gofka.protocol.message.DeleteRecordsResponse.DeleteRecordsTopicResult;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -51,7 +53,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     DeleteRecordsResponse response = new DeleteRecordsResponse();
     List<Deletion> deletions = new ArrayList<>();
     List<DeleteRecordsPartitionResult> awaiting = new ArrayList<>();
-    for (DeleteRecordsTopic topic : request.topics()) {
+    for (DeleteRecordsTopic topic : withoutRepetitions(request)) {
       boolean allowed = broker.may(context, Operation.DELETE, ResourceType.TOPIC, topic.name());
       boolean internal = image.topic(topic.name()).map(TopicImage::internal).orElse(false);
       DeleteRecordsTopicResult answer = new DeleteRecordsTopicResult().name(topic.name());
@@ -95,6 +97,24 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
               }
               return Reply.of(response);
             });
+  }
+
+  /** As in Kafka, only the last entry for a partition counts. */
+  private static List<DeleteRecordsTopic> withoutRepetitions(DeleteRecordsRequest request) {
+    Map<String, Map<Integer, DeleteRecordsPartition>> last = new LinkedHashMap<>();
+    for (DeleteRecordsTopic topic : request.topics()) {
+      for (DeleteRecordsPartition asked : topic.partitions()) {
+        last.computeIfAbsent(topic.name(), name -> new LinkedHashMap<>())
+            .put(asked.partitionIndex(), asked);
+      }
+    }
+    return last.entrySet().stream()
+        .map(
+            topic ->
+                new DeleteRecordsTopic()
+                    .name(topic.getKey())
+                    .partitions(List.copyOf(topic.getValue().values())))
+        .toList();
   }
 
   @Override

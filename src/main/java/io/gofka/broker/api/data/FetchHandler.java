@@ -250,14 +250,13 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
     for (int i = 0; i < results.size(); i++) {
       PartitionName key = accepted.wanted().get(i).key();
       ReadResult result = results.get(i);
-      boolean hasData =
-          result.records().size() > 0
-              || result.divergingEpoch().isPresent()
-              || result.preferredReadReplica().isPresent();
+      boolean hasData = result.records().size() > 0;
+      boolean redirects =
+          result.divergingEpoch().isPresent() || result.preferredReadReplica().isPresent();
       Told told =
           new Told(result.error(), result.highWatermark(), result.logStartOffset(), hasData);
       boolean changed = accepted.session().map(session -> session.tell(key, told)).orElse(true);
-      if (accepted.incremental() && !changed) {
+      if (accepted.incremental() && !changed && !redirects) {
         result.records().release();
         continue;
       }
@@ -311,10 +310,8 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
             end ->
                 data.divergingEpoch(
                     new EpochEndOffset().epoch(end.leaderEpoch()).endOffset(end.offset())));
-    // As in Kafka, a refusal has an empty list.
-    if (isolationLevel == IsolationLevel.READ_UNCOMMITTED
-        && data.errorCode() != ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
-      data.abortedTransactions(null);
+    if (!hasAbortedList(result, isolationLevel)) {
+      return data.abortedTransactions(null);
     }
     for (ReadResult.AbortedTransaction aborted : result.abortedTransactions()) {
       data.abortedTransactions()
@@ -326,6 +323,18 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
     return data;
   }
 
+  /**
+   * As in Kafka, the list is empty for a partition that wasn't found, and null after a failed read.
+   */
+  private static boolean hasAbortedList(ReadResult result, IsolationLevel isolationLevel) {
+    return switch (result.error()) {
+      case NONE ->
+          isolationLevel == IsolationLevel.READ_COMMITTED && result.divergingEpoch().isEmpty();
+      case TOPIC_AUTHORIZATION_FAILED, UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION -> true;
+      default -> false;
+    };
+  }
+
   private static FetchSessions.Request sessionRequest(FetchRequest request, short version) {
     List<Wanted> wanted = new ArrayList<>();
     for (FetchRequest.FetchTopic topic : request.topics()) {
@@ -335,7 +344,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
                 new PartitionName(topic.topicId(), topic.topic(), partition.partition()),
                 partition.fetchOffset(),
                 partition.partitionMaxBytes(),
-                partition.currentLeaderEpoch(),
+                Math.max(-1, partition.currentLeaderEpoch()),
                 partition.lastFetchedEpoch()));
       }
     }

@@ -4,6 +4,7 @@ import io.gofka.common.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntSupplier;
@@ -130,6 +131,9 @@ final class FetchSessions {
           state.wanted = wanted;
         }
       }
+      if (request.epoch() == INITIAL_EPOCH) {
+        return; // A new session has nothing to forget.
+      }
       for (PartitionName key : request.forgotten()) {
         if (partitions.remove(key) != null) {
           bytes -= bytesOf(key);
@@ -166,7 +170,7 @@ final class FetchSessions {
       state.highWatermark =
           failed ? -1 : told.highWatermark(); // So that it is told again after the error.
       state.logStartOffset = told.logStartOffset();
-      if (told.hasData()) {
+      if (told.hasData() && nextEpoch > 1) { // As in Kafka, the first response moves nothing.
         partitions.remove(key);
         partitions.put(key, state);
       }
@@ -183,26 +187,36 @@ final class FetchSessions {
     if (request.epoch() == FINAL_EPOCH || request.epoch() == INITIAL_EPOCH) {
       remove(request.sessionId());
       Optional<Session> created =
-          request.epoch() == INITIAL_EPOCH && !request.wanted().isEmpty()
-              ? create(request, nowMs)
-              : Optional.empty();
-      return new Fetch.Accepted(request.wanted(), created, false);
+          request.epoch() == INITIAL_EPOCH ? create(request, nowMs) : Optional.empty();
+      return new Fetch.Accepted(eachOnce(request.wanted()), created, false);
     }
     Session session = sessions.get(request.sessionId());
     if (session == null) {
       return new Fetch.Refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
     }
-    if (session.byTopicId != request.byTopicId()) {
-      return new Fetch.Refused(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
-    }
+
     if (session.nextEpoch != request.epoch()) {
       return new Fetch.Refused(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
+    }
+    if (session.byTopicId != request.byTopicId()) {
+      return new Fetch.Refused(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
     }
     if (!update(session, request, nowMs)) {
       return new Fetch.Refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
     }
+    if (session.partitions.isEmpty()) {
+      end(session);
+      return new Fetch.Accepted(eachOnce(request.wanted()), Optional.empty(), false);
+    }
     session.nextEpoch = session.nextEpoch == Integer.MAX_VALUE ? 1 : session.nextEpoch + 1;
     return new Fetch.Accepted(session.wanted(), Optional.of(session), true);
+  }
+
+  /** As in Kafka, only the last entry for a partition counts. */
+  private static List<Wanted> eachOnce(List<Wanted> wanted) {
+    Map<PartitionName, Wanted> last = new LinkedHashMap<>();
+    wanted.forEach(entry -> last.put(entry.key(), entry));
+    return List.copyOf(last.values());
   }
 
   /** Removes a session whose id the client doesn't get. */

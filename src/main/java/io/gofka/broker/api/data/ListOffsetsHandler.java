@@ -69,7 +69,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
     List<ListOffsetsPartitionResponse> awaiting = new ArrayList<>();
     Map<TopicPartition, ListOffsetsPartition> askedOnce = new LinkedHashMap<>();
     Set<TopicPartition> askedAgain = new HashSet<>();
+    List<ListOffsetsTopicResponse> refused = new ArrayList<>();
     for (ListOffsetsTopic topic : request.topics()) {
+      if (!broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, topic.name())) {
+        refused.add(refused(topic, ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+        continue;
+      }
       for (ListOffsetsPartition asked : topic.partitions()) {
         TopicPartition partition = new TopicPartition(topic.name(), asked.partitionIndex());
         if (askedOnce.putIfAbsent(partition, asked) != null) {
@@ -88,9 +93,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
               .add(answer);
           Optional<TopicIdPartition> partition =
               PartitionLookup.partition(image, name.topic(), name.partition());
-          if (!broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, name.topic())) {
-            answer.errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
-          } else if (askedAgain.contains(name)) {
+          if (askedAgain.contains(name)) {
             answer.errorCode(ErrorCode.INVALID_REQUEST.code());
           } else if (!known(asked.timestamp(), context.apiVersion())) {
             answer.errorCode(ErrorCode.UNSUPPORTED_VERSION.code());
@@ -108,6 +111,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
           }
         });
     response.topics().addAll(topics.values());
+    response.topics().addAll(refused);
     return new ShardRequests<Query, FindOffsets, Found>(
             broker,
             LogAddresses.LOG_FIND_OFFSETS,
@@ -153,17 +157,21 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
   public ApiMessage errorResponse(ListOffsetsRequest request, ApiException error) {
     ListOffsetsResponse response = new ListOffsetsResponse();
     for (ListOffsetsTopic topic : request.topics()) {
-      ListOffsetsTopicResponse answer = new ListOffsetsTopicResponse().name(topic.name());
-      for (ListOffsetsPartition asked : topic.partitions()) {
-        answer
-            .partitions()
-            .add(
-                new ListOffsetsPartitionResponse()
-                    .partitionIndex(asked.partitionIndex())
-                    .errorCode(error.errorCode().code()));
-      }
-      response.topics().add(answer);
+      response.topics().add(refused(topic, error.errorCode()));
     }
     return response;
+  }
+
+  private static ListOffsetsTopicResponse refused(ListOffsetsTopic topic, ErrorCode error) {
+    ListOffsetsTopicResponse answer = new ListOffsetsTopicResponse().name(topic.name());
+    for (ListOffsetsPartition asked : topic.partitions()) {
+      answer
+          .partitions()
+          .add(
+              new ListOffsetsPartitionResponse()
+                  .partitionIndex(asked.partitionIndex())
+                  .errorCode(error.code()));
+    }
+    return answer;
   }
 }

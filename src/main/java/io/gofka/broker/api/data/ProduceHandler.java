@@ -35,14 +35,19 @@ import io.gofka.protocol.message.ProduceResponse;
 import io.gofka.protocol.message.ProduceResponse.BatchIndexAndErrorMessage;
 import io.gofka.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.gofka.protocol.message.ProduceResponse.TopicProduceResponse;
+import io.gofka.protocol.record.BatchValidator;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordsRefusedException;
 import io.gofka.protocol.record.RefusedSequences;
 import io.gofka.protocol.record.compression.Codec;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 
@@ -64,6 +69,11 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
   private static final short FIRST_VERSION_WITH_ZSTD = 7;
   private static final short FIRST_VERSION_WITH_ABORTABLE = 11;
   private static final short FIRST_VERSION_THAT_ADDS_PARTITIONS = 12;
+
+  /** Kafka returns no log start offset with these errors. */
+  private static final Set<ErrorCode> WITHOUT_LOG_START =
+      EnumSet.of(
+          ErrorCode.CORRUPT_MESSAGE, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_LEADER_OR_FOLLOWER);
 
   /** The part of the heap, of which {@link #early} may take its share. */
   private static final long EARLY_HEAP_BYTES = 16 << 20;
@@ -109,10 +119,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
   @Override
   public Future<Reply> handle(ProduceRequest request, RequestContext context) {
     short acks = request.acks();
-    if (acks != ACKS_ALL && acks != ACKS_LEADER && acks != ACKS_NONE) {
-      throw new ApiException(
-          ErrorCode.INVALID_REQUIRED_ACKS, "acks is " + acks + ", allowed are -1, 0 and 1");
-    }
+
     if (request.transactionalId() != null) {
       broker.require(
           context, Operation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactionalId());
@@ -141,6 +148,11 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
         answer.partitionResponses().add(partAnswer);
         Optional<TopicIdPartition> partition =
             topic.flatMap(found -> PartitionLookup.partition(found, part.index()));
+        ByteBuf records = recordsOf(part);
+        Optional<ApiException> malformation =
+            allowed && partition.isPresent()
+                ? malformation(records, context.apiVersion())
+                : Optional.empty();
         if (!allowed) {
           partAnswer.errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
         } else if (partition.isEmpty()) {
@@ -151,10 +163,15 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
           partAnswer.errorCode(error.code());
           idempotentBatch(part)
               .ifPresent(batch -> early.refused(new Destination(context, data, part), batch));
-        } else if (part.records() == null || !(part.records().part() instanceof ByteBuf records)) {
-          partAnswer.errorCode(ErrorCode.INVALID_RECORD.code()).errorMessage("no records");
-        } else if (context.apiVersion() < FIRST_VERSION_WITH_ZSTD && isZstd(records)) {
-          partAnswer.errorCode(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE.code());
+
+        } else if (malformation.isPresent()) {
+          partAnswer
+              .errorCode(malformation.get().errorCode().code())
+              .errorMessage(malformation.get().getMessage());
+        } else if (acks != ACKS_ALL && acks != ACKS_LEADER && acks != ACKS_NONE) {
+          partAnswer
+              .errorCode(ErrorCode.INVALID_REQUIRED_ACKS.code())
+              .errorMessage("acks is " + acks + ", allowed are -1, 0 and 1");
         } else if (!early.isEmpty() && mustWait(new Destination(context, data, part), part)) {
           partAnswer.errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
         } else {
@@ -204,9 +221,13 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
   }
 
   private static Optional<RecordBatch> idempotentBatch(PartitionProduceData part) {
+    return RecordBatch.headerOf(recordsOf(part)).filter(RecordBatch::hasProducerId);
+  }
+
+  private static ByteBuf recordsOf(PartitionProduceData part) {
     return part.records() != null && part.records().part() instanceof ByteBuf records
-        ? RecordBatch.headerOf(records).filter(RecordBatch::hasProducerId)
-        : Optional.empty();
+        ? records
+        : Unpooled.EMPTY_BUFFER;
   }
 
   private void count(PartitionAppend append, AppendResult result) {
@@ -219,10 +240,22 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     }
   }
 
-  /** Refused in older versions, whose consumers may not be able to read it (KIP-110). */
-  private static boolean isZstd(ByteBuf records) {
-    return records.readableBytes() >= RecordBatch.HEADER_BYTES
-        && new RecordBatch(records, records.readerIndex()).codec().equals(Optional.of(Codec.ZSTD));
+  /**
+   * Checks what needs no log. Consumers of older versions may not be able to read zstd (KIP-110).
+   */
+  private static Optional<ApiException> malformation(ByteBuf records, short version) {
+    try {
+      if (version < FIRST_VERSION_WITH_ZSTD
+          && BatchValidator.firstBatch(records).codec().equals(Optional.of(Codec.ZSTD))) {
+        return Optional.of(
+            new ApiException(
+                ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, "zstd needs version 7 of Produce"));
+      }
+      BatchValidator.singleBatch(records);
+      return Optional.empty();
+    } catch (RecordsRefusedException refused) {
+      return Optional.of(new ApiException(refused.errorCode(), refused.getMessage()));
+    }
   }
 
   private Optional<Transaction> transaction(
@@ -251,7 +284,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
         .errorMessage(result.errorMessage().orElse(null))
         .baseOffset(result.baseOffset())
         .logAppendTimeMs(result.logAppendTimeMs())
-        .logStartOffset(result.logStartOffset());
+        .logStartOffset(WITHOUT_LOG_START.contains(error) ? -1 : result.logStartOffset());
     for (AppendResult.RecordError fault : result.recordErrors()) {
       answer
           .recordErrors()

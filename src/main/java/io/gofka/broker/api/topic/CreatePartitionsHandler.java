@@ -16,6 +16,7 @@ import io.gofka.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.gofka.protocol.message.CreatePartitionsResponse;
 import io.gofka.protocol.message.CreatePartitionsResponse.CreatePartitionsTopicResult;
 import io.vertx.core.Future;
+import java.util.function.Consumer;
 
 /**
  * CreatePartitions, key 37, versions 0 to 3: give topics more partitions. v3 throttling by quota.
@@ -38,7 +39,15 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
         new CreatePartitionsRequest()
             .timeoutMs(request.timeoutMs())
             .validateOnly(request.validateOnly());
-    for (CreatePartitionsTopic topic : request.topics()) {
+    Consumer<CreatePartitionsTopic> refuseRepeated =
+        topic ->
+            response
+                .results()
+                .add(
+                    refused(
+                        topic, ErrorCode.INVALID_REQUEST, RepeatedTopics.message(topic.name())));
+    for (CreatePartitionsTopic topic :
+        RepeatedTopics.without(request.topics(), CreatePartitionsTopic::name, refuseRepeated)) {
       if (broker.may(context, Operation.ALTER, ResourceType.TOPIC, topic.name())) {
         allowed.topics().add(topic);
       } else {

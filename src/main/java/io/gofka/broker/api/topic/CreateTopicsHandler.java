@@ -10,6 +10,7 @@ import io.gofka.broker.api.quota.Mutations;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.decision.TopicNames;
 import io.gofka.platform.config.ConfigDescriptions;
 import io.gofka.platform.config.ConfigEntry;
 import io.gofka.platform.config.ConfigResource;
@@ -24,6 +25,7 @@ import io.gofka.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * CreateTopics, key 19, versions 2 to 7. v4 defaults for partitions and replication factor
@@ -50,8 +52,18 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         new CreateTopicsRequest()
             .timeoutMs(request.timeoutMs())
             .validateOnly(request.validateOnly());
-    for (CreatableTopic topic : request.topics()) {
-      if (mayCreate(broker, context, topic.name())) {
+    Consumer<CreatableTopic> refuseRepeated =
+        topic ->
+            response
+                .topics()
+                .add(
+                    refused(
+                        topic, ErrorCode.INVALID_REQUEST, RepeatedTopics.message(topic.name())));
+    for (CreatableTopic topic :
+        RepeatedTopics.without(request.topics(), CreatableTopic::name, refuseRepeated)) {
+      // The controller refuses the name of the metadata log to everybody.
+      if (topic.name().equals(TopicNames.CLUSTER_METADATA)
+          || mayCreate(broker, context, topic.name())) {
         allowed.topics().add(topic);
       } else {
         response

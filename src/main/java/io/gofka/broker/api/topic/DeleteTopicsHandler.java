@@ -19,9 +19,13 @@ import io.gofka.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.gofka.protocol.message.DeleteTopicsResponse;
 import io.gofka.protocol.message.DeleteTopicsResponse.DeletableTopicResult;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,10 +48,11 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
   public Future<Reply> handle(DeleteTopicsRequest request, RequestContext context) {
     DeleteTopicsResponse response = new DeleteTopicsResponse();
     DeleteTopicsRequest allowed = new DeleteTopicsRequest().timeoutMs(request.timeoutMs());
-    for (DeleteTopicState topic : topics(request)) {
+    for (DeleteTopicState topic : unambiguous(request, response)) {
       refusal(topic.name(), topic.topicId(), context)
           .ifPresentOrElse(response.responses()::add, () -> allowed.topics().add(topic));
     }
+    refuseNamedTwice(request, allowed.topics(), response);
     Mutations mutations =
         new Mutations(broker, context, context.apiVersion() >= FIRST_WITH_QUOTA_ERROR);
     for (DeleteTopicState topic :
@@ -75,6 +80,53 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
         .recover(cause -> Future.failedFuture(inWordsOf(context.apiVersion(), cause)));
   }
 
+  /** Refuses the entries that are repeated, or have both or neither of a name and an id. */
+  private static List<DeleteTopicState> unambiguous(
+      DeleteTopicsRequest request, DeleteTopicsResponse response) {
+    List<DeleteTopicState> wellFormed = new ArrayList<>();
+    for (DeleteTopicState topic : topics(request)) {
+      if ((topic.name() == null) == topic.topicId().equals(Uuids.ZERO)) {
+        response
+            .responses()
+            .add(invalid(topic, "a topic must be given either by its name or by its id"));
+      } else {
+        wellFormed.add(topic);
+      }
+    }
+    return RepeatedTopics.without(
+        wellFormed,
+        topic -> topic.name() == null ? topic.topicId() : topic.name(),
+        topic -> response.responses().add(invalid(topic, "the topic occurs twice in the request")));
+  }
+
+  /** A topic that the request has by its name and by its id gets one refusal, and stays. */
+  private void refuseNamedTwice(
+      DeleteTopicsRequest request, List<DeleteTopicState> allowed, DeleteTopicsResponse response) {
+    Set<UUID> ids =
+        request.topics().stream()
+            .filter(topic -> topic.name() == null)
+            .map(DeleteTopicState::topicId)
+            .collect(Collectors.toSet());
+    Set<UUID> twice = new HashSet<>();
+    for (DeleteTopicState topic : allowed) {
+      Optional<UUID> id = stored(topic).map(TopicImage::id).filter(ids::contains);
+      if (topic.name() != null && id.isPresent()) {
+        twice.add(id.get());
+        response
+            .responses()
+            .add(
+                invalid(topic, "the topic occurs in the request by its name and by its id")
+                    .topicId(id.get()));
+      }
+    }
+    allowed.removeIf(
+        topic -> stored(topic).filter(found -> twice.contains(found.id())).isPresent());
+  }
+
+  private static DeletableTopicResult invalid(DeleteTopicState topic, String message) {
+    return refused(topic, ErrorCode.INVALID_REQUEST, message);
+  }
+
   /**
    * What a client is told that may not delete a topic: whether it exists, and the name behind its
    * id, only if the client may describe it.
@@ -82,10 +134,8 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
    * @param name null when the topic is named by its id
    */
   private Optional<DeletableTopicResult> refusal(String name, UUID id, RequestContext client) {
-    boolean namesNothing = name == null && id.equals(Uuids.ZERO); // Refused for that.
-    if (namesNothing
-        || broker.mayQuietly(
-            client, Operation.DELETE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
+    if (broker.mayQuietly(
+        client, Operation.DELETE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
       return Optional.empty();
     }
     ClusterImage image = broker.image().get();
@@ -95,6 +145,9 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
       return Optional.of(refusal.errorCode(ErrorCode.UNKNOWN_TOPIC_ID.code()));
     }
     String asked = name == null ? topic.get().name() : name;
+    if (name == null && broker.mayQuietly(client, Operation.DELETE, ResourceType.TOPIC, asked)) {
+      return Optional.empty(); // As in Kafka, also if an ACL denies DESCRIBE.
+    }
     if (!broker.may(client, Operation.DESCRIBE, ResourceType.TOPIC, asked)) {
       return Optional.of(refusal.errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
     }

@@ -66,6 +66,9 @@ public final class DescribeTopicPartitionsHandler
     int left = Math.max(1, limit);
     List<DescribeTopicPartitionsResponseTopic> refused = new ArrayList<>();
     for (String name : from(cursor, all ? image.topicsByName().keySet() : names(request))) {
+      if (all && response.nextCursor() != null) {
+        break;
+      }
       if (all && !broker.mayQuietly(context, Operation.DESCRIBE, ResourceType.TOPIC, name)) {
         continue;
       }
@@ -73,9 +76,12 @@ public final class DescribeTopicPartitionsHandler
         refused.add(refused(name));
         continue;
       }
+      if (response.nextCursor() != null) {
+        continue; // The page is full, but it lists all refusals.
+      }
       if (left == 0) {
         response.nextCursor(nextAt(name, 0));
-        break;
+        continue;
       }
       Optional<TopicImage> topic = image.topic(name);
       if (topic.isEmpty()) {
@@ -88,7 +94,6 @@ public final class DescribeTopicPartitionsHandler
       left -= Math.max(0, end - first);
       if (end < topic.get().partitions().size()) {
         response.nextCursor(nextAt(name, end));
-        break;
       }
     }
     response.topics().addAll(refused);

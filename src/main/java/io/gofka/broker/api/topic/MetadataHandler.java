@@ -181,7 +181,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                   ? image
                       .topic(name)
                       .map(topic -> describe(topic, image, request, context))
-                      .orElseGet(() -> unknown(name, errors))
+                      .orElseGet(() -> withOperations(unknown(name, errors), request, context))
                   : refused().name(name));
     }
     for (UUID id : ids) {
@@ -240,10 +240,16 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
             .partitions(
                 PartitionMetadata.describe(
                     topic, image, context.connection(), context.apiVersion()));
+    return withOperations(answer, request, context);
+  }
+
+  private MetadataResponseTopic withOperations(
+      MetadataResponseTopic answer, MetadataRequest request, RequestContext context) {
     if (request.includeTopicAuthorizedOperations()
+        && answer.errorCode() != ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()
         && context.apiVersion() >= FIRST_WITH_OPERATIONS) {
       answer.topicAuthorizedOperations(
-          AuthorizedOperations.of(broker, context, ResourceType.TOPIC, topic.name()));
+          AuthorizedOperations.of(broker, context, ResourceType.TOPIC, answer.name()));
     }
     return answer;
   }

@@ -141,9 +141,9 @@ class AdminHandlersTest {
     request.topics().add(new DeleteTopicState().name(null).topicId(new java.util.UUID(3, 3)));
     request.topics().add(new DeleteTopicState().name(null));
     var results = delete(request, 6).responses();
-    assertEquals(ErrorCode.UNKNOWN_TOPIC_ID.code(), results.get(0).errorCode());
-    assertNull(results.get(0).name());
-    assertEquals(ErrorCode.INVALID_REQUEST.code(), results.get(1).errorCode());
+    assertEquals(ErrorCode.INVALID_REQUEST.code(), results.get(0).errorCode());
+    assertEquals(ErrorCode.UNKNOWN_TOPIC_ID.code(), results.get(1).errorCode());
+    assertNull(results.get(1).name());
   }
 
   @Test

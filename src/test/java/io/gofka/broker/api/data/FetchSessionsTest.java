@@ -115,13 +115,15 @@ class FetchSessionsTest {
   }
 
   @Test
-  void partitionWithDataGoesToTheEndOfTheOrder() {
+  void partitionWithDataInAnIncrementalResponseGoesToTheEndOfTheOrder() {
     Session session = begin(NOW_MS, wanted(0, 0), wanted(1, 0));
     session.tell(name(0), told(5, true));
-
     Fetch second = next(session, 1, List.of(), List.of());
+    session.tell(name(0), told(6, true));
+    Fetch third = next(session, 2, List.of(), List.of());
 
-    assertEquals(List.of(wanted(1, 0), wanted(0, 0)), accepted(second).wanted());
+    assertEquals(List.of(wanted(0, 0), wanted(1, 0)), accepted(second).wanted());
+    assertEquals(List.of(wanted(1, 0), wanted(0, 0)), accepted(third).wanted());
   }
 
   @Test
@@ -142,8 +144,8 @@ class FetchSessionsTest {
   }
 
   @Test
-  void fetchWithoutPartitionsBeginsNoSession() {
-    Fetch fetch = sessions.begin(new Request(0, 0, false, List.of(), List.of()), NOW_MS);
+  void sessionEndsWithItsLastPartition() {
+    Fetch fetch = next(begin(NOW_MS, wanted(0, 0)), 1, List.of(), List.of(name(0)));
     assertTrue(accepted(fetch).session().isEmpty());
     assertEquals(0, sessions.size());
   }

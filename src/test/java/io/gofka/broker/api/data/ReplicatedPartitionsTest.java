@@ -61,6 +61,9 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -196,7 +199,12 @@ class ReplicatedPartitionsTest {
         .add(
             new PartitionProduceData()
                 .index(0)
-                .records(Payload.of(Unpooled.buffer().writeZero(70))));
+                .records(
+                    Payload.of(
+                        Unpooled.wrappedBuffer(
+                            MemoryRecords.withRecords(
+                                    Compression.NONE, new SimpleRecord(new byte[1]))
+                                .buffer()))));
     request.topicData().add(topic);
     return (ProduceResponse) ask(new ProduceHandler(broker, new NoValidation()), request, version);
   }

@@ -68,6 +68,11 @@ public final class WireClient implements AutoCloseable {
     return header;
   }
 
+  /** Whether an answer has begun to arrive. */
+  public boolean hasAnswer() throws IOException {
+    return socket.getInputStream().available() > 0;
+  }
+
   /** Waits for the answer to the oldest open request. */
   public ApiMessage receive(RequestHeader request) throws IOException {
     return AbstractResponse.parseResponse(readFrame(socket), request).data();

@@ -5,6 +5,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.classic.ClassicGroup;
 import io.gofka.coordinator.group.classic.ClassicMembership;
 import io.gofka.coordinator.group.consumer.ConsumerGroup;
+import io.gofka.coordinator.group.epoch.EpochGroup;
 import io.gofka.coordinator.group.message.Heartbeat;
 import io.gofka.coordinator.group.message.JoinGroup;
 import io.gofka.coordinator.group.message.JoinGroupResult;
@@ -42,7 +43,7 @@ final class ClassicRequests {
   /** Answered with {@link JoinGroupResult}. */
   void join(Step<GroupRecord> step, long requestId, JoinGroup join) {
     try {
-      checkJoin(join);
+      checkJoin(join, settings);
       if (groups.get(join.groupId()) instanceof ConsumerGroup group && !group.isEmpty()) {
         migration.join(step, group, requestId, join);
       } else {
@@ -51,8 +52,8 @@ final class ClassicRequests {
     } catch (ApiException refused) {
       boolean withoutId =
           refused.errorCode() == ErrorCode.GROUP_MAX_SIZE_REACHED
-              || (refused.errorCode() == ErrorCode.INCONSISTENT_GROUP_PROTOCOL
-                  && groups.get(join.groupId()) instanceof ConsumerGroup);
+              || (groups.get(join.groupId()) instanceof EpochGroup<?, ?> other
+                  && !other.mayBeReplaced());
       String memberId = withoutId ? "" : join.memberId();
       step.answer(requestId, JoinGroupResult.refused(refused.errorCode(), memberId));
     }
@@ -70,7 +71,7 @@ final class ClassicRequests {
           ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
           "group " + join.groupId() + " uses the " + known.type() + " protocol");
     }
-    if (!join.memberId().isEmpty()) {
+    if (!join.memberId().isEmpty() && (groups.isNew(join.groupId()) || !known.isBlank())) {
       throw noMembers(join.groupId());
     }
     if (!known.isBlank()) {
@@ -88,7 +89,8 @@ final class ClassicRequests {
     return fresh;
   }
 
-  private void checkJoin(JoinGroup join) {
+  /** The checks that need no group, so that every broker can make them. */
+  static void checkJoin(JoinGroup join, GroupSettings settings) {
     GroupNames.checkGroupId(join.groupId());
     GroupNames.checkSize(join.groupId(), ErrorCode.INVALID_GROUP_ID);
     GroupNames.checkSize(join.protocolType(), ErrorCode.INCONSISTENT_GROUP_PROTOCOL);

@@ -3,7 +3,7 @@ package io.gofka.coordinator.group;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.group.classic.ClassicMembership;
-import io.gofka.coordinator.group.consumer.ConsumerHeartbeat;
+import io.gofka.coordinator.group.consumer.ConsumerGroups;
 import io.gofka.coordinator.group.consumer.DescribeConsumerGroups;
 import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.coordinator.group.message.CommitOffsets;
@@ -13,7 +13,6 @@ import io.gofka.coordinator.group.message.DescribeGroups;
 import io.gofka.coordinator.group.message.FetchOffsets;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.message.Heartbeat;
-import io.gofka.coordinator.group.message.JoinGroup;
 import io.gofka.coordinator.group.message.LeaveGroup;
 import io.gofka.coordinator.group.message.ListGroups;
 import io.gofka.coordinator.group.message.SyncGroup;
@@ -113,7 +112,10 @@ public final class GroupCoordinatorVerticle
   protected void serveRequests() {
     serve(
         GroupAddresses.GROUP_JOIN,
-        named(JoinGroup::groupId),
+        join -> {
+          ClassicRequests.checkJoin(join, settings);
+          return join.groupId();
+        },
         (groups, step, id, request) -> groups.classic().join(step, id, request));
     serveProven(
         GroupAddresses.GROUP_SYNC,
@@ -208,7 +210,15 @@ public final class GroupCoordinatorVerticle
   private void serveConsumerGroups() {
     serve(
         GroupAddresses.CONSUMER_HEARTBEAT,
-        ConsumerHeartbeat::groupId,
+        heartbeat -> {
+          heartbeat
+              .assignor()
+              .ifPresent(
+                  name ->
+                      ConsumerGroups.checkAssignor(
+                          name, cluster.configs().group(image(), heartbeat.groupId())));
+          return heartbeat.groupId();
+        },
         heartbeat -> heartbeat.beat().joins(),
         (groups, step, id, heartbeat) -> groups.consumers().heartbeat(step, id, heartbeat));
     serveEach(

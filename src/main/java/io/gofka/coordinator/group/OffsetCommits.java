@@ -45,7 +45,7 @@ final class OffsetCommits {
           commit.generationId() < 0
               ? groups.get(commit.groupId())
               : groups.existing(commit.groupId());
-      group.onCommit(step, commit);
+      group.onCommit(step, withoutOversized(commit));
       commit.offsets().forEach(offset -> checkMirrored(commit.groupId(), offset));
     } catch (ApiException refused) {
       step.answer(requestId, sameForAll(commit, refused.errorCode()));
@@ -112,11 +112,14 @@ final class OffsetCommits {
   private void append(
       Step<GroupRecord> step, long requestId, ProducerIdAndEpoch producer, CommitOffsets commit) {
     try {
-      Group group =
-          commit.knowsMemberEpochs() && commit.generationId() >= 0
-              ? groups.existing(commit.groupId())
-              : groups.get(commit.groupId());
-      group.checkCommitInTransaction(commit);
+      if (commit.generationId() >= 0 && groups.isNew(commit.groupId())) {
+        throw new ApiException(
+            commit.knowsMemberEpochs()
+                ? ErrorCode.GROUP_ID_NOT_FOUND
+                : ErrorCode.ILLEGAL_GENERATION,
+            "Group " + commit.groupId() + " not found.");
+      }
+      groups.get(commit.groupId()).checkCommitInTransaction(withoutOversized(commit));
     } catch (ApiException refused) {
       step.answerUnlessLate(requestId, sameForAll(commit, refused.errorCode()));
       return;
@@ -172,6 +175,20 @@ final class OffsetCommits {
           ErrorCode.INVALID_UPDATE_VERSION,
           "the mirror's offset in " + offset.partition() + " is outdated");
     }
+  }
+
+  /** An offset that is refused for its size doesn't have to belong to the member. */
+  private CommitOffsets withoutOversized(CommitOffsets commit) {
+    return new CommitOffsets(
+        commit.groupId(),
+        commit.generationId(),
+        commit.memberId(),
+        commit.groupInstanceId(),
+        commit.retentionMs(),
+        commit.offsets().stream()
+            .filter(offset -> offsets.check(offset) == ErrorCode.NONE)
+            .toList(),
+        commit.knowsMemberEpochs());
   }
 
   private void checkRequest(Step<GroupRecord> step, CommitOffsets commit) {

@@ -103,7 +103,7 @@ class GroupOffsetsTest {
   void generationNeedsAGroupWithMembers() {
     assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, world.commit("t", 5, 3, "m"));
     assertEquals(ErrorCode.NONE, world.commit("t", 5, -1, ""));
-    assertEquals(ErrorCode.ILLEGAL_GENERATION, world.commit("t", 5, 3, "m"));
+    assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, world.commit("t", 5, 3, "m"));
   }
 
   @Test

@@ -167,7 +167,7 @@ class TransactionalOffsetsTest {
 
   @Test
   void memberAndGenerationAreCheckedOnlyIfTheProducerNamesThem() {
-    assertEquals(ErrorCode.ILLEGAL_GENERATION, send(ANNA.sends(commitOf("t", 5, 1, "nobody"))));
+    assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, send(ANNA.sends(commitOf("t", 5, 1, "nobody"))));
     String member = member();
     assertEquals(ErrorCode.NONE, send(ANNA.sends("t", 5)));
     assertEquals(ErrorCode.NONE, send(ANNA.sends(commitOf("t", 5, 1, member))));

@@ -8,6 +8,10 @@ import java.util.function.Function;
 record Family(String name, Function<Session, Requests> requests, List<Deviation> deviations) {
   static final List<Family> ALL =
       List.of(
+          new Family("offsets", GroupRequests::withoutMembers, List.of()),
+          new Family("classic-groups", GroupRequests::classic, List.of()),
+          new Family("consumer-groups", GroupRequests::consumer, List.of()),
+          new Family("mixed-groups", GroupRequests::mixed, GroupDeviations.ALL),
           new Family("topics", TopicRequests::new, TopicRequests.DEVIATIONS),
           new Family("configs", ConfigRequests::new, ConfigRequests.DEVIATIONS),
           new Family("records", RecordRequests::new, RecordRequests.DEVIATIONS));

@@ -75,6 +75,14 @@ final class Session implements AutoCloseable {
     return user;
   }
 
+  /** Sends requests that must not be refused, because other requests wait for them. */
+  void asAdministrator(Runnable requests) {
+    String stepUser = user;
+    user = ComparedCluster.ADMIN;
+    requests.run();
+    user = stepUser;
+  }
+
   int anyNode() {
     return draw.from(cluster.nodes());
   }
@@ -209,6 +217,14 @@ final class Session implements AutoCloseable {
         return () -> note(request, version, receive(header), answer);
       } catch (IOException closed) {
         return () -> note(request, version, DISCONNECTED, answer);
+      }
+    }
+
+    boolean hasAnswer() {
+      try {
+        return client.hasAnswer();
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
       }
     }
 

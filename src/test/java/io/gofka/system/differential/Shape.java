@@ -62,6 +62,13 @@ record Shape(int nodes, int shards) {
         .with("replica.lag.time.max.ms", "" + Hang.LIMIT_MS)
         .with("auto.leader.rebalance.enable", "false")
         .with("group.initial.rebalance.delay.ms", "0")
+        .with("group.max.size", "" + ObservedGroup.MAX_SIZE)
+        .with("group.consumer.max.size", "" + ObservedGroup.MAX_SIZE)
+        .with("group.consumer.session.timeout.ms", "" + ObservedGroup.TIMEOUT_MS)
+        .with("group.consumer.max.session.timeout.ms", "" + ObservedGroup.TIMEOUT_MS)
+        .with("group.consumer.assignment.interval.ms", "0")
+        .with("offsets.retention.check.interval.ms", NEVER_MS)
+        .with("offsets.commit.timeout.ms", "" + Hang.LIMIT_MS)
         .with("offsets.topic.num.partitions", "" + ComparedCluster.INTERNAL_PARTITIONS)
         .with("transaction.state.log.num.partitions", "" + ComparedCluster.INTERNAL_PARTITIONS)
         .with(

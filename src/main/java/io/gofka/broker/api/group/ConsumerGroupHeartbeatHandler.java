@@ -82,7 +82,8 @@ public final class ConsumerGroupHeartbeatHandler
     require(!request.groupId().isBlank(), "GroupId can't be empty.");
     require(
         !request.memberId().isBlank()
-            || (epoch == Current.JOINING && context.apiVersion() < FIRST_WITH_OWN_MEMBER_ID),
+            || ((epoch == Current.JOINING || epoch == Current.AWAY)
+                && context.apiVersion() < FIRST_WITH_OWN_MEMBER_ID),
         "MemberId can't be empty.");
     require(
         epoch >= Current.AWAY,

@@ -140,6 +140,9 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
   }
 
   private Coordinator find(String key, byte keyType, RequestContext context) {
+    if (keyType == SHARE && context.apiVersion() < FIRST_WITH_SHARE_PARTITIONS) {
+      return refused(key, ErrorCode.INVALID_REQUEST, "a share partition needs version 6");
+    }
     if (!mayFind(key, keyType, context)) {
       return refused(key, refusal(keyType), "Authorization failed.");
     }
@@ -160,14 +163,13 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
       return leaderOf(key, key, topic.get(), context);
     }
     return ShareKey.parse(key)
-        .filter(parsed -> context.apiVersion() >= FIRST_WITH_SHARE_PARTITIONS)
         .map(parsed -> leaderOf(key, parsed.coordinatorKey(), topic.get(), context))
         .orElseGet(
             () ->
                 refused(
                     key,
                     ErrorCode.INVALID_REQUEST,
-                    "a share partition needs version 6 and a key of the form groupId:topicId:partition"));
+                    "a share partition needs a key of the form groupId:topicId:partition"));
   }
 
   /**

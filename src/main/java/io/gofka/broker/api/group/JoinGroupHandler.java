@@ -107,10 +107,13 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest> {
 
   @Override
   public ApiMessage errorResponse(JoinGroupRequest request, ApiException error) {
+    boolean repeatsId =
+        error.errorCode() == ErrorCode.INVALID_GROUP_ID
+            || error.errorCode() == ErrorCode.INVALID_SESSION_TIMEOUT;
     // An empty protocol name can be written in all versions, null can't.
     return new JoinGroupResponse()
         .errorCode(error.errorCode().code())
         .protocolName("")
-        .memberId(error.errorCode() == ErrorCode.GROUP_MAX_SIZE_REACHED ? "" : request.memberId());
+        .memberId(repeatsId ? request.memberId() : "");
   }
 }

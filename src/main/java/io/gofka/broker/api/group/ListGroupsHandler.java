@@ -39,7 +39,9 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
   @Override
   public Future<Reply> handle(ListGroupsRequest request, RequestContext context) {
     ListGroups wanted =
-        new ListGroups(lowerCase(request.statesFilter()), lowerCase(request.typesFilter()));
+        new ListGroups(
+            lowerCase(request.statesFilter().stream().map(String::trim).toList()),
+            lowerCase(request.typesFilter()));
     boolean describesAll =
         broker.mayQuietly(
             context, Operation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);

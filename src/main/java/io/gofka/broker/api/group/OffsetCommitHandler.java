@@ -24,6 +24,7 @@ import io.gofka.protocol.message.OffsetCommitResponse.OffsetCommitResponsePartit
 import io.gofka.protocol.message.OffsetCommitResponse.OffsetCommitResponseTopic;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -107,6 +108,12 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
     return broker
         .bus()
         .request(GroupAddresses.GROUP_COMMIT_OFFSETS, commit)
+        .recover(
+            cause ->
+                cause instanceof ApiException refused
+                    ? Future.succeededFuture(
+                        Collections.nCopies(offsets.size(), refused.errorCode()))
+                    : Future.failedFuture(cause))
         .map(
             codes -> {
               for (int i = 0; i < codes.size(); i++) {

@@ -590,7 +590,7 @@ public final class ClassicMembership {
 
   private ErrorCode leave(Step<GroupRecord> step, ClassicGroup group, LeaveGroup.Leaving leaving) {
     String memberId = leaving.memberId();
-    if (leaving.groupInstanceId().isEmpty() && group.removePending(memberId)) {
+    if (group.removePending(memberId)) {
       deadlines.cancel(ClassicRebalance.session(group, memberId));
       return ErrorCode.NONE;
     }

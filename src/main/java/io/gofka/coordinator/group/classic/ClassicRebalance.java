@@ -291,11 +291,7 @@ final class ClassicRebalance {
     group.report(step, "member " + member + " is removed because " + reason);
     onCause(step, group, cause);
     stopWaitingFor(step, group, member);
-    answerJoin(
-        step,
-        group,
-        member,
-        JoinGroupResult.refused(ErrorCode.UNKNOWN_MEMBER_ID, member.memberId()));
+    answerJoin(step, group, member, JoinGroupResult.refused(ErrorCode.UNKNOWN_MEMBER_ID, ""));
     answerSync(step, group, member, SyncGroupResult.refused(ErrorCode.UNKNOWN_MEMBER_ID));
     deadlines.cancel(session(group, member.memberId()));
     group.remove(member);

@@ -315,6 +315,23 @@ public final class ConsumerGroup extends EpochGroup<ConsumerProfile, PartitionId
   }
 
   @Override
+  protected boolean isUnsubscribed(
+      Member<ConsumerProfile, PartitionId> member, PartitionId partition) {
+    ConsumerProfile profile = member.profile();
+    return table()
+        .image()
+        .topic(partition.topicId())
+        .filter(
+            topic ->
+                profile.topics().contains(topic.name())
+                    || profile
+                        .regex()
+                        .filter(regex -> matchesOf(regex).contains(topic.name()))
+                        .isPresent())
+        .isEmpty();
+  }
+
+  @Override
   protected Object sourceOf(PartitionId partition) {
     return partition.topicId();
   }

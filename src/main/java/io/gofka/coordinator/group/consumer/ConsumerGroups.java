@@ -13,6 +13,7 @@ import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupTable;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.platform.config.GroupConfig;
 import java.util.List;
 
 /**
@@ -60,7 +61,7 @@ public final class ConsumerGroups {
 
   /** Answered with {@link MemberHeartbeat.Answer}. */
   public void heartbeat(Step<GroupRecord> step, long requestId, ConsumerHeartbeat heartbeat) {
-    heartbeat.assignor().ifPresent(name -> checkAssignor(heartbeat.groupId(), name));
+    heartbeat.assignor().ifPresent(name -> checkAssignor(name, table.config(heartbeat.groupId())));
     if (heartbeat.beat().joins()) {
       conversions.beforeJoin(step, heartbeat.groupId());
     }
@@ -71,8 +72,11 @@ public final class ConsumerGroups {
     }
   }
 
-  private void checkAssignor(String groupId, String name) {
-    List<String> offered = table.config(groupId).broker().get(GROUP_CONSUMER_ASSIGNORS);
+  /**
+   * @throws ApiException UNSUPPORTED_ASSIGNOR
+   */
+  public static void checkAssignor(String name, GroupConfig config) {
+    List<String> offered = config.broker().get(GROUP_CONSUMER_ASSIGNORS);
     if (!offered.contains(name)) {
       throw new ApiException(
           ErrorCode.UNSUPPORTED_ASSIGNOR,

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * What a member has now, as far as the coordinator knows.
@@ -69,6 +70,14 @@ public record Current<U>(
     Set<U> held = new TreeSet<>(assigned.keySet());
     held.addAll(revoking.keySet());
     return held;
+  }
+
+  /** Adds these assigned units to the revocation that is under way. */
+  Current<U> alsoRevoking(Predicate<U> isRevoked) {
+    Map<U, Integer> kept = new TreeMap<>();
+    Map<U, Integer> revoked = new TreeMap<>(revoking);
+    assigned.forEach((unit, since) -> (isRevoked.test(unit) ? revoked : kept).put(unit, since));
+    return new Current<>(memberEpoch, previousEpoch, state, kept, revoked);
   }
 
   /** The same units in another epoch, for a process that uses none of them now. */

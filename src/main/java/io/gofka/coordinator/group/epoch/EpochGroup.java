@@ -95,6 +95,11 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
     return member.target();
   }
 
+  /** Such a unit is revoked at once, also while the member still gives up other units. */
+  protected boolean isUnsubscribed(Member<P, U> member, U unit) {
+    return false;
+  }
+
   /** Whether a target assignment that is needed may be computed now. */
   protected boolean mayAssign(Step<GroupRecord> step) {
     return assignedMs.isEmpty()
@@ -157,6 +162,9 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
       Current<U> next =
           new Reconciliation<>(targetEpoch(), wanted(member), unit -> isFree(member, unit))
               .next(before, beat);
+      if (next.state() == Current.State.UNREVOKED) {
+        next = next.alsoRevoking(unit -> isUnsubscribed(member, unit));
+      }
       if (!next.equals(before)) {
         stopWaitingFor(step, member);
         write(step, List.of(records().current(member.memberId(), next)));
@@ -231,13 +239,20 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
     return members().find(beat.memberId()).orElseThrow();
   }
 
-  private void add(Step<GroupRecord> step, String memberId, P profile) {
+  /**
+   * @throws ApiException GROUP_MAX_SIZE_REACHED if no further member may join
+   */
+  public final void checkNotFull() {
     int maxSize = config().broker().get(GROUP_MAX_SIZE.get(records().type()));
     if (size() >= maxSize) {
       throw new ApiException(
           ErrorCode.GROUP_MAX_SIZE_REACHED,
           "the group has " + maxSize + " members, as many as group." + type() + ".max.size allows");
     }
+  }
+
+  private void add(Step<GroupRecord> step, String memberId, P profile) {
+    checkNotFull();
     step.admit("members of groups", HeapUse.ofValues(profile.heapBytes(memberId)));
     nextEpoch(
         step,

@@ -202,7 +202,16 @@ public abstract class EpochState<P extends Profile, U> implements Group {
 
   @Override
   public void checkFetch(FetchOffsets.Query query) {
-    query.asker().ifPresent(commits()::check);
+    query
+        .asker()
+        .ifPresent(
+            asker ->
+                commits()
+                    .check(
+                        asker,
+                        knowsEpochs(asker.memberId())
+                            ? ErrorCode.STALE_MEMBER_EPOCH
+                            : ErrorCode.ILLEGAL_GENERATION));
   }
 
   @Override

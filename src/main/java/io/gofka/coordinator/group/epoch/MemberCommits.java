@@ -26,11 +26,10 @@ record MemberCommits<U>(Members<?, U> members, Function<CommitOffsets.Offset, Op
     }
     Current<U> current = members.named(commit.memberId(), Optional.empty()).current();
     boolean accepted =
-        epoch >= 0
-            && (epoch == current.memberEpoch()
-                || (epoch < current.memberEpoch()
-                    && commit.offsets().stream()
-                        .allMatch(offset -> heldSince(current, offset) <= epoch)));
+        (epoch >= 0 && epoch == current.memberEpoch())
+            || (epoch < current.memberEpoch()
+                && commit.offsets().stream()
+                    .allMatch(offset -> heldSince(current, offset) <= epoch));
     if (!accepted) {
       throw wrongEpoch(stale, commit.memberId(), current, epoch);
     }
@@ -39,11 +38,10 @@ record MemberCommits<U>(Members<?, U> members, Function<CommitOffsets.Offset, Op
   /**
    * An older epoch is accepted: a heartbeat often overtakes this request, and reading does no harm.
    */
-  void check(FetchOffsets.Asker asker) {
+  void check(FetchOffsets.Asker asker, ErrorCode stale) {
     Current<U> current = members.named(asker.memberId(), Optional.empty()).current();
     if (asker.memberEpoch() > current.memberEpoch()) {
-      throw wrongEpoch(
-          ErrorCode.STALE_MEMBER_EPOCH, asker.memberId(), current, asker.memberEpoch());
+      throw wrongEpoch(stale, asker.memberId(), current, asker.memberEpoch());
     }
   }
 

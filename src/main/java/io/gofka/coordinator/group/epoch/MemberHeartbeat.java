@@ -40,13 +40,15 @@ public record MemberHeartbeat<U>(
   }
 
   /**
-   * An older epoch is accepted if the answer with the current one may have been lost.
+   * An older epoch is accepted if the answer with the current one may have been lost. A member that
+   * lost the answer to its first join has no older epoch.
    *
    * @throws ApiException FENCED_MEMBER_EPOCH
    */
   void checkEpoch(Current<U> current) {
     boolean missedAnswer =
-        memberEpoch >= current.previousEpoch()
+        current.previousEpoch() != Current.JOINING
+            && memberEpoch >= current.previousEpoch()
             && memberEpoch < current.memberEpoch()
             && owned.filter(used -> used.stream().allMatch(current::holds)).isPresent();
     if (memberEpoch != current.memberEpoch() && !missedAnswer) {

@@ -24,14 +24,15 @@ record Reconciliation<U>(int targetEpoch, Set<U> target, Predicate<U> isFree) {
     if (current.state() == State.UNREVOKED && beat.mayOwnAny(current.revoking().keySet())) {
       return current;
     }
+    int knownEpoch =
+        beat.joins() ? Math.max(Current.JOINING, current.memberEpoch()) : beat.memberEpoch();
     Map<U, Integer> assigned = new TreeMap<>();
     Map<U, Integer> surplus = new TreeMap<>();
     current
         .assigned()
         .forEach((unit, since) -> (target.contains(unit) ? assigned : surplus).put(unit, since));
     if (beat.mayOwnAny(surplus.keySet())) {
-      return new Current<>(
-          revokingEpoch(current), beat.memberEpoch(), State.UNREVOKED, assigned, surplus);
+      return new Current<>(revokingEpoch(current), knownEpoch, State.UNREVOKED, assigned, surplus);
     }
     for (U unit : target) {
       if (!assigned.containsKey(unit) && isFree.test(unit)) {
@@ -43,9 +44,7 @@ record Reconciliation<U>(int targetEpoch, Set<U> target, Predicate<U> isFree) {
         current.memberEpoch() == targetEpoch
             && current.state() == state
             && current.assigned().equals(assigned);
-    return same
-        ? current
-        : new Current<>(targetEpoch, beat.memberEpoch(), state, assigned, Map.of());
+    return same ? current : new Current<>(targetEpoch, knownEpoch, state, assigned, Map.of());
   }
 
   /**

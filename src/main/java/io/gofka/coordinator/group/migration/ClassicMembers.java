@@ -25,8 +25,10 @@ import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.platform.config.GroupConfig.MigrationPolicy;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -63,6 +65,10 @@ final class ClassicMembers {
               + " uses the consumer protocol, and group.consumer.migration.policy is disabled");
     }
     step.checkRoom();
+    if (group.members().find(join.memberId()).isEmpty()
+        && join.groupInstanceId().flatMap(group.members()::ofInstance).isEmpty()) {
+      group.checkNotFull();
+    }
     checkProtocols(group, join);
 
     String memberId = join.memberId();
@@ -73,18 +79,26 @@ final class ClassicMembers {
         return;
       }
     }
+    if (!join.memberId().isEmpty() && join.groupInstanceId().isPresent()) {
+      member(group, memberId, join.groupInstanceId());
+    }
     var subscription = ClassicFormat.subscription(join.protocols(), group.table().image());
     if (!join.memberId().isEmpty()
-        && (join.groupInstanceId().isPresent()
-            || group.members().find(memberId).isPresent()
-            || !subscription.owned().isEmpty())) {
+        && (group.members().find(memberId).isPresent() || !subscription.owned().isEmpty())) {
       // A removed member that still uses partitions has to learn that it has lost them.
       member(group, memberId, join.groupInstanceId());
     }
     var request =
         new MemberHeartbeat<>(
             memberId, Current.JOINING, join.groupInstanceId(), Optional.of(subscription.owned()));
-    ConsumerProfile profile = profile(join, subscription);
+    // A static member stays static if a request has no instance id.
+    Optional<String> instanceId =
+        group
+            .members()
+            .find(memberId)
+            .flatMap(known -> known.profile().client().instanceId())
+            .or(join::groupInstanceId);
+    ConsumerProfile profile = profile(join, instanceId, subscription);
     Member<ConsumerProfile, PartitionId> member = group.admit(step, request, known -> profile);
     group.reconcile(step, member, request);
     group.stopExpecting(member, MemberTimer.Kind.JOIN);
@@ -130,10 +144,10 @@ final class ClassicMembers {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private static ConsumerProfile profile(JoinGroup join, ClassicFormat.Subscription subscription) {
+  private static ConsumerProfile profile(
+      JoinGroup join, Optional<String> instanceId, ClassicFormat.Subscription subscription) {
     return new ConsumerProfile(
-        new Profile.Client(
-            join.groupInstanceId(), subscription.rackId(), join.clientId(), join.clientHost()),
+        new Profile.Client(instanceId, subscription.rackId(), join.clientId(), join.clientHost()),
         join.rebalanceTimeoutMs(),
         subscription.topics(),
         Optional.empty(),
@@ -202,15 +216,31 @@ final class ClassicMembers {
   void leave(Step<GroupRecord> step, ConsumerGroup group, long requestId, LeaveGroup leave) {
     step.checkRoom();
     List<LeaveGroup.Left> left = new ArrayList<>();
+    // All members are found first, because a request may name a member twice.
+    Map<Member<ConsumerProfile, PartitionId>, LeaveGroup.Leaving> found = new LinkedHashMap<>();
     for (LeaveGroup.Leaving each : leave.members()) {
-      left.add(
-          new LeaveGroup.Left(each.memberId(), each.groupInstanceId(), remove(step, group, each)));
+      ErrorCode error = ErrorCode.NONE;
+      try {
+        found.putIfAbsent(leavingMember(group, each), each);
+      } catch (ApiException refused) {
+        error = refused.errorCode();
+      }
+      left.add(new LeaveGroup.Left(each.memberId(), each.groupInstanceId(), error));
     }
+    found.forEach(
+        (member, leaving) -> {
+          boolean itself = !leaving.memberId().isEmpty() && member.profile().classic().isPresent();
+          group.remove(
+              step,
+              member,
+              itself ? Cause.Kind.LEFT : Cause.Kind.REMOVED,
+              leaving.reason().orElse(""));
+        });
     step.commit(requestId, List.of(), new LeaveGroup.Result(ErrorCode.NONE, left));
   }
 
-  private static ErrorCode remove(
-      Step<GroupRecord> step, ConsumerGroup group, LeaveGroup.Leaving leaving) {
+  private static Member<ConsumerProfile, PartitionId> leavingMember(
+      ConsumerGroup group, LeaveGroup.Leaving leaving) {
     String memberId = leaving.memberId();
     if (memberId.isEmpty()) {
       // An administrator knows the instance id only.
@@ -221,15 +251,7 @@ final class ClassicMembers {
               .map(Member::memberId)
               .orElse("");
     }
-    try {
-      var member = group.members().named(memberId, leaving.groupInstanceId());
-      boolean itself = !leaving.memberId().isEmpty() && member.profile().classic().isPresent();
-      group.remove(
-          step, member, itself ? Cause.Kind.LEFT : Cause.Kind.REMOVED, leaving.reason().orElse(""));
-      return ErrorCode.NONE;
-    } catch (ApiException refused) {
-      return refused.errorCode();
-    }
+    return group.members().named(memberId, leaving.groupInstanceId());
   }
 
   private static Member<ConsumerProfile, PartitionId> member(

@@ -66,9 +66,7 @@ public record SimpleGroup(String groupId) implements Group {
   @Override
   public void checkCommitInTransaction(CommitOffsets commit) {
     if (commit.generationId() >= 0) {
-      throw new ApiException(
-          ErrorCode.ILLEGAL_GENERATION,
-          "group " + groupId + " has no generation " + commit.generationId());
+      throw new ApiException(ErrorCode.UNKNOWN_MEMBER_ID, "group " + groupId + " has no members");
     }
   }
 

@@ -87,6 +87,29 @@ class ConsumerGroupTest {
   }
 
   @Test
+  void unsubscribedPartitionsJoinTheRevocationThatIsUnderWay() {
+    a.follow();
+    b.follow();
+    assertEquals(2, a.listen().assigned.size());
+
+    a.topics = List.of();
+    assertEquals(Set.of(), a.listen().assigned);
+    assertEquals(Set.of(), b.follow().assigned);
+
+    a.owned = a.assigned;
+    a.follow();
+    assertEquals(4, b.follow().owned.size());
+  }
+
+  @Test
+  void newMemberHasNoOlderEpoch() {
+    a.follow();
+    b.listen();
+    b.epoch--;
+    assertEquals(ErrorCode.FENCED_MEMBER_EPOCH, b.refusal());
+  }
+
+  @Test
   void answerWaitsUntilTheAssignmentIsCommitted() {
     world.holdAppends();
     long request = a.send();
@@ -315,7 +338,7 @@ class ConsumerGroupTest {
     var inTransaction =
         new CommitInTransaction(
             "id", new ProducerIdAndEpoch(1, (short) 0), Optional.empty(), a.commitOf(older, moved));
-    assertEquals(List.of(ErrorCode.ILLEGAL_GENERATION), world.codes(world.commit(inTransaction)));
+    assertEquals(List.of(ErrorCode.STALE_MEMBER_EPOCH), world.codes(world.commit(inTransaction)));
   }
 
   @Test

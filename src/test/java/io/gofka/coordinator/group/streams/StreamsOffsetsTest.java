@@ -41,9 +41,18 @@ class StreamsOffsetsTest extends StreamsGroupFixture {
 
   private void assertCommit(ErrorCode plain, ErrorCode inTransaction, CommitOffsets commit) {
     assertEquals(List.of(plain), driver.codes(driver.commit(commit)));
+    var ofOlderProducer =
+        new CommitOffsets(
+            GROUP,
+            commit.generationId(),
+            commit.memberId(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            commit.offsets(),
+            false);
     var sent =
         new CommitInTransaction(
-            "id", new ProducerIdAndEpoch(1, (short) 0), Optional.empty(), commit);
+            "id", new ProducerIdAndEpoch(1, (short) 0), Optional.empty(), ofOlderProducer);
     assertEquals(List.of(inTransaction), driver.codes(driver.commit(sent)));
   }
 

@@ -1,0 +1,115 @@
+package io.gofka.system.differential;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/** The deviations in the answers about classic groups, consumer groups and their offsets. */
+final class GroupDeviations {
+  static final String EPOCH_FOR_EACH_CAUSE = "raises the epoch for each cause";
+
+  private static final ApiKeys HEARTBEAT = ApiKeys.CONSUMER_GROUP_HEARTBEAT;
+
+  static final List<Deviation> ALL =
+      List.of(
+          Deviation.inAnswer(
+              "always return the configured heartbeat interval",
+              it ->
+                  it.at(HEARTBEAT, "heartbeatIntervalMs")
+                      && it.gofka().asInt() > 0
+                      && it.gofka().asInt() < it.kafka().asInt()),
+          Deviation.inAnswer(
+              "to a former member of a group that no longer exists",
+              it ->
+                  it.isError(HEARTBEAT, Errors.GROUP_ID_NOT_FOUND, Errors.UNKNOWN_MEMBER_ID)
+                      && sentEpoch(it) != 0),
+          Deviation.inAnswer(
+              "to a removed member while the group is full",
+              it ->
+                  it.isError(HEARTBEAT, Errors.GROUP_MAX_SIZE_REACHED, Errors.UNKNOWN_MEMBER_ID)
+                      && sentEpoch(it) > 0),
+          Deviation.inAnswer(
+              "also sends the assignment with a new epoch",
+              it ->
+                  it.at(HEARTBEAT, "assignment")
+                      && it.kafka().isNull()
+                      && gofkaEpoch(it.parent()) > sentEpoch(it)),
+          Deviation.inState(
+              "a static member that repeats its join",
+              it ->
+                  it.isError(HEARTBEAT, Errors.UNRELEASED_INSTANCE_ID, Errors.NONE)
+                      && it.request().path("memberId").asText().startsWith("<member")),
+          Deviation.inState(
+              "has missed several responses",
+              it ->
+                  it.isError(HEARTBEAT, Errors.FENCED_MEMBER_EPOCH, Errors.NONE)
+                      && it.request().path("topicPartitions").isArray()
+                      && gofkaEpoch(it.parent()) > sentEpoch(it)),
+          Deviation.inState(
+              "when one revocation follows another",
+              it ->
+                  it.at(HEARTBEAT, "memberEpoch")
+                      && it.kafka().asInt() == sentEpoch(it)
+                      && it.gofka().asInt() == sentEpoch(it) + 1
+                      && it.parent().kafka().hasNonNull("assignment")),
+          Deviation.inState(
+              "adds a removed member again",
+              it ->
+                  it.isError(ApiKeys.JOIN_GROUP, Errors.NONE, Errors.UNKNOWN_MEMBER_ID)
+                      && it.parent().kafka().path("leader").asText().isEmpty()),
+          Deviation.inAnswer(
+              "Change to the classic protocol",
+              it -> it.at(ApiKeys.JOIN_GROUP, "generationId") && it.kafka().asInt() == 0),
+          Deviation.inAnswer(
+              "if the group epoch has risen since the join",
+              it ->
+                  it.isError(ApiKeys.SYNC_GROUP, Errors.REBALANCE_IN_PROGRESS, Errors.NONE)
+                      && it.request().path("assignments").isEmpty()),
+          Deviation.inAnswer(
+              "to a member with an older epoch",
+              it ->
+                  it.isError(ApiKeys.OFFSET_FETCH, Errors.STALE_MEMBER_EPOCH, Errors.NONE)
+                      || it.isError(ApiKeys.OFFSET_FETCH, Errors.ILLEGAL_GENERATION, Errors.NONE)),
+          Deviation.inAnswer(
+              "an empty member id without an epoch",
+              it ->
+                  it.isError(ApiKeys.OFFSET_FETCH, Errors.UNKNOWN_MEMBER_ID, Errors.NONE)
+                      && it.request().findValuesAsText("memberId").contains("")),
+          Deviation.inAnswer(
+              "merge the entries of a repeated topic", GroupDeviations::differsOnlyInGrouping));
+
+  private GroupDeviations() {}
+
+  private static boolean differsOnlyInGrouping(Difference difference) {
+    Difference answers = difference;
+    while (answers.parent() != null) {
+      answers = answers.parent();
+    }
+    return Set.of(ApiKeys.OFFSET_COMMIT, ApiKeys.OFFSET_DELETE)
+            .contains(difference.exchange().api())
+        && difference.path().startsWith("topics")
+        && partitions(answers.kafka()).equals(partitions(answers.gofka()));
+  }
+
+  private static List<String> partitions(JsonNode answer) {
+    List<String> partitions = new ArrayList<>();
+    for (JsonNode topic : answer.path("topics")) {
+      topic
+          .path("partitions")
+          .forEach(
+              it -> partitions.add(topic.path("name") + " " + topic.path("topicId") + " " + it));
+    }
+    return partitions.stream().sorted().toList();
+  }
+
+  private static int gofkaEpoch(Difference answers) {
+    return answers.gofka().path("memberEpoch").asInt();
+  }
+
+  private static int sentEpoch(Difference difference) {
+    return difference.request().path("memberEpoch").asInt();
+  }
+}

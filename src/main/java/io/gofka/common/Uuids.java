@@ -9,7 +9,7 @@ public final class Uuids {
   /** Stands for "no id" in requests and responses. */
   public static final UUID ZERO = new UUID(0, 0);
 
-  private static final UUID ONE = new UUID(0, 1);
+  public static final UUID ONE = new UUID(0, 1);
 
   private Uuids() {}
 

@@ -100,7 +100,6 @@ public final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler
     }
     return new AlterPartitionReassignmentsResponse()
         .responses(topics)
-        .allowReplicationFactorChange(request.allowReplicationFactorChange())
         .errorCode(error.errorCode().code())
         .errorMessage(error.getMessage());
   }

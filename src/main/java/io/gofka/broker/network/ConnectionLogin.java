@@ -185,8 +185,11 @@ final class ConnectionLogin implements ApiHandler<ApiMessage> {
     if (request instanceof ApiVersionsRequest) {
       return new ApiVersionsResponse().errorCode(code);
     }
+    if (error.errorCode() == ErrorCode.UNSUPPORTED_SASL_MECHANISM) {
+      return handshakeResponse().errorCode(code);
+    }
     return request instanceof SaslHandshakeRequest
-        ? handshakeResponse().errorCode(code)
+        ? new SaslHandshakeResponse().errorCode(code)
         : new SaslAuthenticateResponse().errorCode(code).errorMessage(error.getMessage());
   }
 

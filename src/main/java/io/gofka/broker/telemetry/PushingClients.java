@@ -101,7 +101,7 @@ final class PushingClients {
 
   /** Checks a push before its metrics are read; returns which of them are wanted. */
   RequestedMetrics onPush(MetricsPush push, long nowMs) {
-    if (push.client().instanceId().equals(Uuids.ZERO)) {
+    if (List.of(Uuids.ZERO, Uuids.ONE).contains(push.client().instanceId())) {
       throw new ApiException(ErrorCode.INVALID_REQUEST, "a push needs a client instance id");
     }
     Instance instance = instance(push.client(), nowMs);

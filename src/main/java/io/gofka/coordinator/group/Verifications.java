@@ -96,7 +96,11 @@ final class Verifications {
       return switch (error) {
         case NONE -> outdated ? ErrorCode.CONCURRENT_TRANSACTIONS : ErrorCode.NONE;
         case PRODUCER_FENCED, INVALID_PRODUCER_EPOCH -> ErrorCode.INVALID_PRODUCER_EPOCH;
-        case TRANSACTION_ABORTABLE, INVALID_PRODUCER_ID_MAPPING, POLICY_VIOLATION -> error;
+        case TRANSACTION_ABORTABLE,
+            INVALID_PRODUCER_ID_MAPPING,
+            INVALID_REQUEST,
+            POLICY_VIOLATION ->
+            error;
         default -> ErrorCode.CONCURRENT_TRANSACTIONS;
       };
     }

@@ -220,7 +220,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       Step<TransactionRecord> step, TransactionMetadata metadata, PartitionsInTransaction asked) {
     List<TopicPartition> added =
         asked.partitions().stream().map(TopicIdPartition::topicPartition).toList();
-    if (metadata.partitions().containsAll(added)) {
+    if (metadata.state() == TransactionState.ONGOING && metadata.partitions().containsAll(added)) {
       return ErrorCode.NONE;
     }
     TransactionMetadata next = metadata.adding(added, step.timestampMs());

@@ -352,12 +352,21 @@ public final class QueuedAppend {
   }
 
   public void refuse(ErrorCode error, String message) {
+    refuse(error, message, logStartOffset());
+  }
+
+  private void refuse(ErrorCode error, String message, long logStartOffset) {
     if (isFromClient() && error.retriable()) {
       header()
           .filter(RecordBatch::hasProducerId)
           .ifPresent(batch -> partition.refusedSequences().refused(id(), batch));
     }
-    answer(AppendResult.refused(id(), error, message, logStartOffset()));
+    answer(AppendResult.refused(id(), error, message, logStartOffset));
+  }
+
+  /** As in Kafka, a refusal by the transaction's coordinator has no log start offset. */
+  void refuseUnverified(ErrorCode error, String message) {
+    refuse(error, message, -1);
   }
 
   /** Of the first batch; it may not have been checked yet. */

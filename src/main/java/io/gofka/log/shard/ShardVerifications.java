@@ -175,19 +175,23 @@ final class ShardVerifications {
   private static void refuse(QueuedAppend queued, ErrorCode error) {
     switch (error) {
       case TRANSACTION_ABORTABLE ->
-          queued.refuse(error, queued.id() + " was not added to the producer's transaction");
+          queued.refuseUnverified(
+              error, queued.id() + " was not added to the producer's transaction");
       case PRODUCER_FENCED ->
-          queued.refuse(
+          queued.refuseUnverified(
               ErrorCode.INVALID_PRODUCER_EPOCH,
               "the transaction has timed out, or another producer uses its transactional id");
-      case INVALID_PRODUCER_ID_MAPPING, INVALID_REQUEST ->
-          queued.refuse(
+      case INVALID_PRODUCER_ID_MAPPING ->
+          queued.refuseUnverified(
               ErrorCode.INVALID_PRODUCER_ID_MAPPING,
               "the transactional id has expired, or belongs to another producer id");
-      case POLICY_VIOLATION -> queued.refuse(error, "the transaction has too many partitions");
+      case INVALID_REQUEST ->
+          queued.refuseUnverified(error, "the transactional id is empty or too long");
+      case POLICY_VIOLATION ->
+          queued.refuseUnverified(error, "the transaction has too many partitions");
       // As in Kafka: every producer tries again after this error, and keeps its leader.
       default ->
-          queued.refuse(
+          queued.refuseUnverified(
               ErrorCode.NOT_ENOUGH_REPLICAS,
               "the transaction's coordinator can't confirm " + queued.id() + " now: " + error);
     }

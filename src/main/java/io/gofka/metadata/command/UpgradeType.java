@@ -25,7 +25,7 @@ public enum UpgradeType {
   }
 
   /**
-   * @throws ApiException INVALID_REQUEST when the code is unknown
+   * @throws ApiException INVALID_UPDATE_VERSION when the code is unknown
    */
   public static UpgradeType of(String feature, byte code) {
     return List.of(values()).stream()
@@ -34,7 +34,7 @@ public enum UpgradeType {
         .orElseThrow(
             () ->
                 new ApiException(
-                    ErrorCode.INVALID_REQUEST,
+                    ErrorCode.INVALID_UPDATE_VERSION,
                     String.format(
                         Locale.ROOT, "feature %s: there is no upgrade type %d", feature, code)));
   }

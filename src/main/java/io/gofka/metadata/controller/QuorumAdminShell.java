@@ -207,18 +207,24 @@ final class QuorumAdminShell {
             .filter(key -> key.directoryId().equals(request.voterDirectoryId()))
             .filter(key -> isId(image, key.nodeId(), request.voterId()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new ApiException(
-                        ErrorCode.INVALID_REQUEST,
-                        String.format(
-                            Locale.ROOT,
-                            "no controller %d with the directory %s follows the metadata log",
-                            request.voterId(),
-                            Uuids.toBase64(request.voterDirectoryId()))));
+            .orElseThrow(() -> unknownReplica(image, request));
     return Future.fromCompletionStage(
             request.ackWhenCommitted() ? log.addVoter(replica) : log.beginAddingVoter(replica))
         .map(done -> new AddRaftVoterResponse().errorMessage(null));
+  }
+
+  private ApiException unknownReplica(ClusterImage image, AddRaftVoterRequest request) {
+    String missing =
+        "no controller %s with the directory %s follows the metadata log"
+            .formatted(request.voterId(), Uuids.toBase64(request.voterDirectoryId()));
+    boolean isVoter =
+        log.state().voters().voters().keySet().stream()
+            .anyMatch(nodeId -> isId(image, nodeId, request.voterId()));
+    return isVoter && !request.voterDirectoryId().equals(Uuids.ZERO)
+        ? new ApiException(
+            ErrorCode.DUPLICATE_VOTER,
+            "the id is already part of the set of voters, and " + missing)
+        : new ApiException(ErrorCode.INVALID_REQUEST, missing);
   }
 
   Future<RemoveRaftVoterResponse> remove(ClusterImage image, RemoveRaftVoterRequest request) {
@@ -231,7 +237,9 @@ final class QuorumAdminShell {
             .orElseThrow(
                 () ->
                     new ApiException(
-                        ErrorCode.VOTER_NOT_FOUND,
+                        request.voterId() < 0 || request.voterDirectoryId().equals(Uuids.ZERO)
+                            ? ErrorCode.INVALID_REQUEST
+                            : ErrorCode.VOTER_NOT_FOUND,
                         String.format(
                             Locale.ROOT,
                             "no controller %d with the directory %s has a vote",

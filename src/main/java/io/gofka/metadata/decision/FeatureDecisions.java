@@ -155,7 +155,7 @@ final class FeatureDecisions {
     String feature = update.feature();
     short level = update.level();
     if (feature.isEmpty()) {
-      throw new ApiException(ErrorCode.INVALID_REQUEST, "a feature has no name");
+      throw new ApiException(ErrorCode.INVALID_UPDATE_VERSION, "a feature has no name");
     }
     if (level < 0) {
       throw refused(feature, level, "a level is 0 or more");

@@ -71,7 +71,9 @@ final class ReassignmentDecisions {
     return new Decision<>(
         records,
         new AlterPartitionReassignmentsResponse()
-            .allowReplicationFactorChange(request.allowReplicationFactorChange())
+            // Kafka leaves the default in the response to an empty request.
+            .allowReplicationFactorChange(
+                request.allowReplicationFactorChange() || request.topics().isEmpty())
             .errorMessage(null)
             .responses(List.copyOf(answers.values())));
   }

@@ -117,9 +117,7 @@ final class UserDecisions {
       ClusterImage image,
       List<ScramCredentialDeletion> deletions,
       List<ScramCredentialUpsertion> upsertions) {
-    if (!deletions.isEmpty() && !upsertions.isEmpty()) {
-      throw alteredTwice();
-    }
+
     Set<Scram> seen = EnumSet.noneOf(Scram.class);
     List<MetadataRecord> records = new ArrayList<>();
     for (ScramCredentialDeletion deletion : deletions) {
@@ -132,6 +130,9 @@ final class UserDecisions {
                 + scram.mechanism());
       }
       records.add(new ScramCredentialRemovalRecord().user(key.user()).mechanism(key.mechanism()));
+    }
+    if (!deletions.isEmpty() && !upsertions.isEmpty()) {
+      throw alteredTwice();
     }
     for (ScramCredentialUpsertion upsertion : upsertions) {
       Scram scram = mechanism(upsertion.name(), upsertion.mechanism(), seen);

@@ -126,7 +126,7 @@ class FeatureDecisionsTest {
     FeatureUpdateKey unknown = update(ELR, 1, UpgradeType.UPGRADE).upgradeType((byte) 4);
     ApiException refused =
         assertThrows(ApiException.class, () -> update(cluster(), false, unknown));
-    assertEquals(ErrorCode.INVALID_REQUEST, refused.errorCode());
+    assertEquals(ErrorCode.INVALID_UPDATE_VERSION, refused.errorCode());
   }
 
   @Test

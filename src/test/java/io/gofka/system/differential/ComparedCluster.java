@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -34,6 +36,9 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
+import org.apache.kafka.common.message.UpdateFeaturesResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -66,6 +71,7 @@ final class ComparedCluster implements AutoCloseable {
           "node " + node + " knows all brokers",
           () -> metadata(node).brokers().size() == addresses.size());
     }
+    raiseFeatures();
     createTopic(markerTopic, 1, Map.of());
     // With the same replicas, both clusters have the same coordinators.
     createTopic(
@@ -77,6 +83,29 @@ final class ComparedCluster implements AutoCloseable {
     createTopic(
         Topic.SHARE_GROUP_STATE_TOPIC_NAME, INTERNAL_PARTITIONS, Map.of("retention.ms", "-1"));
     awaitMetadata();
+  }
+
+  private void raiseFeatures() {
+    Deviation.requireRow("starts a new cluster at the highest feature levels");
+    var request = new UpdateFeaturesRequestData().setTimeoutMs(Hang.LIMIT_MS);
+    for (var feature : apiVersions().supportedFeatures()) {
+      request
+          .featureUpdates()
+          .add(
+              new FeatureUpdateKey()
+                  .setFeature(feature.name())
+                  .setMaxVersionLevel(feature.maxVersion()));
+    }
+    // Kafka refuses until all controllers have registered.
+    Await.until(
+        "all features have their highest level",
+        () -> ask(1, request, UpdateFeaturesResponseData.class).errorCode() == 0);
+  }
+
+  ApiVersionsResponseData apiVersions() {
+    var request =
+        new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1");
+    return ask(1, request, ApiVersionsResponseData.class);
   }
 
   List<Integer> nodes() {

@@ -49,6 +49,24 @@ final class Comparison {
     Deviation.requireRow("list topics, partitions and other elements in the order");
   }
 
+  /** The fields of an answer that hold its topics, and a topic's partitions. */
+  private record Grouping(String topics, String partitions) {}
+
+  private static final Map<ApiKeys, Grouping> GROUPINGS =
+      Map.of(
+          ApiKeys.PRODUCE,
+          new Grouping("responses", "partitionResponses"),
+          ApiKeys.FETCH,
+          new Grouping("responses", "partitions"),
+          ApiKeys.TXN_OFFSET_COMMIT,
+          new Grouping("topics", "partitions"),
+          ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
+          new Grouping("responses", "partitions"),
+          ApiKeys.ALTER_REPLICA_LOG_DIRS,
+          new Grouping("results", "partitions"),
+          ApiKeys.ELECT_LEADERS,
+          new Grouping("replicaElectionResults", "partitionResult"));
+
   private Comparison() {}
 
   static List<Difference> of(Exchange kafka, Exchange gofka) {
@@ -59,19 +77,19 @@ final class Comparison {
    * Gives each topic one entry. How often a topic occurs depends on the order of the partitions.
    */
   private static JsonNode regrouped(Exchange exchange) {
-    boolean isProduce = exchange.api() == ApiKeys.PRODUCE;
-    if (!(isProduce || exchange.api() == ApiKeys.FETCH) || !exchange.answer().isObject()) {
+    Grouping grouping = GROUPINGS.get(exchange.api());
+    if (grouping == null || !exchange.answer().isObject()) {
       return exchange.answer();
     }
-    String field = isProduce ? "partitionResponses" : "partitions";
+    String field = grouping.partitions();
     ObjectNode answer = exchange.answer().deepCopy();
     Map<JsonNode, ObjectNode> topics = new LinkedHashMap<>();
-    for (JsonNode topic : answer.get("responses")) {
+    for (JsonNode topic : answer.get(grouping.topics())) {
       for (JsonNode partition : ((ObjectNode) topic).remove(field)) {
         topics.computeIfAbsent(topic, JsonNode::deepCopy).withArrayProperty(field).add(partition);
       }
     }
-    answer.putArray("responses").addAll(topics.values());
+    answer.putArray(grouping.topics()).addAll(topics.values());
     return answer;
   }
 

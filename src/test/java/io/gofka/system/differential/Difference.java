@@ -47,6 +47,13 @@ record Difference(
     return parent == null ? "" : parent.gofka.path("errorMessage").asText();
   }
 
+  /** Whether Gofka's answer has an error message with these words anywhere. */
+  boolean gofkaSays(String words) {
+    return parent == null
+        ? gofka.findValuesAsText("errorMessage").stream().anyMatch(it -> it.contains(words))
+        : parent.gofkaSays(words);
+  }
+
   JsonNode request() {
     return exchange.request();
   }

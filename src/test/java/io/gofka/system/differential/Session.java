@@ -177,6 +177,11 @@ final class Session implements AutoCloseable {
     return lastAnswer(answer);
   }
 
+  /** Leaves an answer out of the comparison that only one of the clusters may give. */
+  void forgetLastAnswer() {
+    answered.remove(answered.size() - 1);
+  }
+
   private <R> R lastAnswer(Class<R> type) {
     Object answer = answered.get(answered.size() - 1).answer();
     if (answer.equals(DISCONNECTED)) {
@@ -226,6 +231,10 @@ final class Session implements AutoCloseable {
       } catch (IOException failure) {
         throw new UncheckedIOException(failure);
       }
+    }
+
+    void compare(ApiMessage request, int version) {
+      var unused = send(request, version, ApiMessage.class).get();
     }
 
     private Object receive(RequestHeader header) {

@@ -6,6 +6,7 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import java.time.Duration;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
 
 /** The size of the compared clusters. Only Gofka has log shards. */
 record Shape(int nodes, int shards) {
@@ -31,7 +32,7 @@ record Shape(int nodes, int shards) {
             .with("replica.fetch.wait.max.ms", "50")
             .with("log.cleaner.dedupe.buffer.size", "2000000")
             .with("log.initial.task.delay.ms", NEVER_MS);
-    return Cluster.combined(nodes, settings, ApacheKafkaProcess::new);
+    return Cluster.combined(nodes, settings, ApacheKafkaProcess::withDynamicQuorum);
   }
 
   Cluster gofka() {
@@ -44,6 +45,7 @@ record Shape(int nodes, int shards) {
             .with("super.users", "User:admin"));
   }
 
+  private static final String SCRAM = ScramLoginModule.class.getName() + " required;";
   private static final String NEVER_MS = Long.toString(Duration.ofDays(7).toMillis());
 
   /** Nothing may happen by the clock: no retention, no compaction, no change of a leader. */
@@ -51,7 +53,11 @@ record Shape(int nodes, int shards) {
     return BrokerSettings.ofCluster(name, "768m")
         .withJvmOption("-XX:+UseSerialGC")
         .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-        .with("sasl.enabled.mechanisms", "PLAIN")
+        .with("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512")
+        .with("listener.name.plaintext.scram-sha-256.sasl.jaas.config", SCRAM)
+        .with("listener.name.plaintext.scram-sha-512.sasl.jaas.config", SCRAM)
+        .with("delegation.token.secret.key", "secret")
+        .with("connection.failed.authentication.delay.ms", "0")
         .with(
             "listener.name.plaintext.plain.sasl.jaas.config",
             PlainLoginModule.class.getName()

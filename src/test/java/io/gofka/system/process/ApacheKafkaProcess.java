@@ -11,12 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /**
  * Apache Kafka from its Maven jars: a KRaft node, broker and controller in one when it is alone.
  */
 public final class ApacheKafkaProcess extends BrokerProcess {
+  private static final String QUORUM_SERVERS = "controller.quorum.bootstrap.servers";
+
   private final int controllerPort;
   private final Path config;
   private final String classPath;
@@ -31,6 +34,19 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     this.classPath = classPath;
     this.controllerPort = settings.place().map(ClusterPlace::port).orElseGet(Ports::free);
     this.config = folder.resolve("server.properties");
+  }
+
+  /** A controller of a quorum whose voters can be changed, as Gofka's can. */
+  public static ApacheKafkaProcess withDynamicQuorum(BrokerSettings settings) {
+    ClusterPlace place = settings.place().orElseThrow();
+    return new ApacheKafkaProcess(
+        settings
+            .with("controller.quorum.voters", "")
+            .with(
+                QUORUM_SERVERS,
+                place.controllers().keySet().stream()
+                    .map(place::controllerAddress)
+                    .collect(Collectors.joining(","))));
   }
 
   /** A single node that tiers into a folder, with the plug-in of Kafka's own tests. */
@@ -77,6 +93,13 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     var arguments = new ArrayList<>(List.of("format", "-t", CLUSTER_ID, "-c", config.toString()));
     if (settings.place().isEmpty()) {
       arguments.add("--standalone");
+    } else if (settings.kafka().containsKey(QUORUM_SERVERS)) {
+      ClusterPlace place = settings.place().get();
+      arguments.add("--initial-controllers");
+      arguments.add(
+          place.controllers().keySet().stream()
+              .map(voter -> voter + "@" + place.controllerAddress(voter) + ":" + new Uuid(1, voter))
+              .collect(Collectors.joining(",")));
     }
     var format =
         ForkedProcess.run(
@@ -169,7 +192,7 @@ public final class ApacheKafkaProcess extends BrokerProcess {
   private void putAlone(Properties properties) {
     properties.put("process.roles", "broker,controller");
     properties.put("node.id", "1");
-    properties.put("controller.quorum.bootstrap.servers", "127.0.0.1:" + controllerPort);
+    properties.put(QUORUM_SERVERS, "127.0.0.1:" + controllerPort);
     // What a single node needs; its defaults are meant for three.
     properties.put("offsets.topic.replication.factor", "1");
     properties.put("transaction.state.log.replication.factor", "1");

@@ -551,7 +551,7 @@ AlterUserScramCredentials:
 CreateDelegationToken:
   request: {}
   asks: []
-  refusal: {errorCode: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, issueTimestampMs: -1, expiryTimestampMs: -1, maxTimestampMs: -1}
+  refusal: {errorCode: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, principalType: User, principalName: ANONYMOUS, tokenRequesterPrincipalType: User, tokenRequesterPrincipalName: ANONYMOUS, issueTimestampMs: -1, expiryTimestampMs: -1, maxTimestampMs: -1}
 
 RenewDelegationToken:
   request: {}

@@ -123,6 +123,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     if (request.transactionalId() != null) {
       broker.require(
           context, Operation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactionalId());
+    } else if (hasTransactionalBatch(request)) {
+      throw new ApiException(
+          ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+          "the request has transactional records, but no transactional id");
     }
     int timeoutMs = ShardRequests.boundedMs(request.timeoutMs());
     ClusterImage image = broker.image().get();
@@ -270,6 +274,17 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
                 .filter(
                     mode -> broker.config().get().get(TRANSACTION_PARTITION_VERIFICATION_ENABLE));
     return Optional.of(new Transaction(request.transactionalId(), verification));
+  }
+
+  private static boolean hasTransactionalBatch(ProduceRequest request) {
+    for (TopicProduceData data : request.topicData()) {
+      for (PartitionProduceData part : data.partitionData()) {
+        if (idempotentBatch(part).filter(RecordBatch::isTransactional).isPresent()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static void fill(

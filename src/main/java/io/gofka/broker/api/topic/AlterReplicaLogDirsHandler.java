@@ -121,9 +121,13 @@ public final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplica
   public ApiMessage errorResponse(AlterReplicaLogDirsRequest request, ApiException error) {
     AlterReplicaLogDirsResponse response = new AlterReplicaLogDirsResponse();
     Map<String, AlterReplicaLogDirTopicResult> topics = new LinkedHashMap<>();
-    moves(request)
-        .keySet()
-        .forEach(partition -> add(response, topics, partition, error.errorCode()));
+    for (AlterReplicaLogDir directory : request.dirs()) {
+      for (AlterReplicaLogDirTopic topic : directory.topics()) {
+        for (int index : topic.partitions()) {
+          add(response, topics, new TopicPartition(topic.name(), index), error.errorCode());
+        }
+      }
+    }
     return response;
   }
 }

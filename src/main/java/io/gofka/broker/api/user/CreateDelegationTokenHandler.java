@@ -18,12 +18,12 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.sasl.TokenKey;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.CreateDelegationTokenRequest;
 import io.gofka.protocol.message.CreateDelegationTokenResponse;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * CreateDelegationToken, key 38, versions 1 to 3: a password of limited life that logs in as its
@@ -46,13 +46,46 @@ final class CreateDelegationTokenHandler implements ApiHandler<CreateDelegationT
 
   @Override
   public Future<Reply> handle(CreateDelegationTokenRequest request, RequestContext context) {
+    return Future.succeededFuture(request)
+        .compose(asked -> create(asked, context))
+        .recover(
+            cause ->
+                cause instanceof ApiException refused
+                    ? Future.succeededFuture(errorResponse(request, refused))
+                    : Future.failedFuture(cause))
+        .map(response -> Reply.of(withPrincipals(response, request, context)));
+  }
+
+  private static boolean namesOwner(CreateDelegationTokenRequest request) {
+    return request.ownerPrincipalName() != null && !request.ownerPrincipalName().isEmpty();
+  }
+
+  /** A refusal also names the owner and the requester. */
+  private static CreateDelegationTokenResponse withPrincipals(
+      CreateDelegationTokenResponse response,
+      CreateDelegationTokenRequest request,
+      RequestContext context) {
+    Principal requester = context.principal();
+    if (context.apiVersion() >= FIRST_WITH_REQUESTER) {
+      response
+          .tokenRequesterPrincipalType(requester.type())
+          .tokenRequesterPrincipalName(requester.name());
+    }
+    return namesOwner(request)
+        ? response
+            .principalType(Objects.requireNonNullElse(request.ownerPrincipalType(), ""))
+            .principalName(request.ownerPrincipalName())
+        : response.principalType(requester.type()).principalName(requester.name());
+  }
+
+  private Future<CreateDelegationTokenResponse> create(
+      CreateDelegationTokenRequest request, RequestContext context) {
     TokenAccess.requireLogin(context);
     Principal requester = context.principal();
-    String ownerName = request.ownerPrincipalName();
     Principal owner =
-        ownerName == null || ownerName.isEmpty()
-            ? requester
-            : user(request.ownerPrincipalType(), ownerName);
+        namesOwner(request)
+            ? user(request.ownerPrincipalType(), request.ownerPrincipalName())
+            : requester;
     if (!owner.equals(requester)
         && !broker.may(context, Operation.CREATE_TOKENS, ResourceType.USER, owner.toString())) {
       throw new ApiException(
@@ -81,21 +114,14 @@ final class CreateDelegationTokenHandler implements ApiHandler<CreateDelegationT
             nowMs + lifetimeMs);
     CreateDelegationTokenResponse response =
         new CreateDelegationTokenResponse()
-            .principalType(owner.type())
-            .principalName(owner.name())
             .issueTimestampMs(token.issuedMs())
             .expiryTimestampMs(token.expiresMs())
             .maxTimestampMs(token.maxMs())
             .tokenId(id)
             .hmac(Unpooled.wrappedBuffer(hmac));
-    if (context.apiVersion() >= FIRST_WITH_REQUESTER) {
-      response
-          .tokenRequesterPrincipalType(requester.type())
-          .tokenRequesterPrincipalName(requester.name());
-    }
     return broker
         .askController(Commands.CREATE_TOKEN, token, Command.DEFAULT_TIMEOUT_MS, context)
-        .map(Reply.of(response));
+        .map(response);
   }
 
   private static List<String> renewers(CreateDelegationTokenRequest request, Principal owner) {
@@ -121,7 +147,8 @@ final class CreateDelegationTokenHandler implements ApiHandler<CreateDelegationT
   }
 
   @Override
-  public ApiMessage errorResponse(CreateDelegationTokenRequest request, ApiException error) {
+  public CreateDelegationTokenResponse errorResponse(
+      CreateDelegationTokenRequest request, ApiException error) {
     return new CreateDelegationTokenResponse()
         .errorCode(error.errorCode().code())
         .issueTimestampMs(-1)

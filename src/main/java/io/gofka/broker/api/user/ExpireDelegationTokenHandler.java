@@ -31,6 +31,6 @@ final class ExpireDelegationTokenHandler implements ApiHandler<ExpireDelegationT
   public ApiMessage errorResponse(ExpireDelegationTokenRequest request, ApiException error) {
     return new ExpireDelegationTokenResponse()
         .errorCode(error.errorCode().code())
-        .expiryTimestampMs(-1);
+        .expiryTimestampMs(TokenAccess.expiryWith(error));
   }
 }

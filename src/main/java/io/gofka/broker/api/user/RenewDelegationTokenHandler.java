@@ -37,6 +37,6 @@ final class RenewDelegationTokenHandler implements ApiHandler<RenewDelegationTok
   public ApiMessage errorResponse(RenewDelegationTokenRequest request, ApiException error) {
     return new RenewDelegationTokenResponse()
         .errorCode(error.errorCode().code())
-        .expiryTimestampMs(-1);
+        .expiryTimestampMs(TokenAccess.expiryWith(error));
   }
 }

@@ -67,6 +67,11 @@ record TokenAccess(BrokerContext broker, Clock clock) {
         .map(DelegationTokenImage::expiresMs);
   }
 
+  /** The expiry that Kafka returns with this error. */
+  static long expiryWith(ApiException error) {
+    return error.errorCode() == ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED ? -1 : 0;
+  }
+
   /** The period that a client has asked for, if it is positive and within the limit. */
   static long within(long askedMs, long limitMs) {
     return askedMs > 0 ? Math.min(askedMs, limitMs) : limitMs;

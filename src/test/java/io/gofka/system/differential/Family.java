@@ -21,6 +21,9 @@ record Family(String name, Function<Session, Requests> requests, List<Deviation>
           new Family("cluster", ClusterRequests::new, ClusterRequests.DEVIATIONS),
           new Family("replicas", ReplicaRequests::new, ReplicaRequests.DEVIATIONS),
           new Family("topics", TopicRequests::new, TopicRequests.DEVIATIONS),
+          new Family("share-groups", ShareGroupRequests::new, ShareGroupRequests.DEVIATIONS),
+          new Family("share-fetch", ShareFetchRequests::new, ShareFetchRequests.DEVIATIONS),
+          new Family("streams-groups", StreamsGroupRequests::new, StreamsGroupRequests.DEVIATIONS),
           new Family("configs", ConfigRequests::new, ConfigRequests.DEVIATIONS),
           new Family("records", RecordRequests::new, RecordRequests.DEVIATIONS));
 

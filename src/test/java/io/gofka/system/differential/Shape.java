@@ -26,6 +26,13 @@ record Shape(int nodes, int shards) {
             .with(
                 "super.users", "User:admin;User:ANONYMOUS") // Brokers don't log in at controllers.
             .with("controller.quorum.append.linger.ms", "0")
+            .with("share.coordinator.append.linger.ms", "0")
+            .with("group.coordinator.append.linger.ms", "0")
+            .with(
+                "group.streams.topology.description.plugin.class",
+                "org.apache.kafka.server.streams.InMemoryTopologyDescriptionPlugin")
+            .with("group.share.assignor.offload.enable", "false")
+            .with("group.streams.assignor.offload.enable", "false")
             .with("controller.quorum.fetch.timeout.ms", "" + Hang.LIMIT_MS)
             .with("controller.quorum.request.timeout.ms", "" + Hang.LIMIT_MS)
             .with("replica.fetch.backoff.ms", "10")
@@ -68,6 +75,17 @@ record Shape(int nodes, int shards) {
         .with("replica.lag.time.max.ms", "" + Hang.LIMIT_MS)
         .with("auto.leader.rebalance.enable", "false")
         .with("group.initial.rebalance.delay.ms", "0")
+        .with("group.share.session.timeout.ms", NEVER_MS)
+        .with("group.share.max.session.timeout.ms", NEVER_MS)
+        .with("group.share.assignment.interval.ms", "0")
+        .with("group.share.max.size", "3")
+        .with("group.streams.session.timeout.ms", NEVER_MS)
+        .with("group.streams.max.session.timeout.ms", NEVER_MS)
+        .with("group.streams.assignment.interval.ms", "0")
+        .with("group.streams.max.size", "3")
+        .with("group.streams.initial.rebalance.delay.ms", "0")
+        .with("group.share.record.lock.duration.ms", "3600000")
+        .with("group.share.max.record.lock.duration.ms", "3600000")
         .with("group.max.size", "" + ObservedGroup.MAX_SIZE)
         .with("group.consumer.max.size", "" + ObservedGroup.MAX_SIZE)
         .with("group.consumer.session.timeout.ms", "" + ObservedGroup.TIMEOUT_MS)

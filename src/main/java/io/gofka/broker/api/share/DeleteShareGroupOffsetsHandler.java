@@ -8,6 +8,7 @@ import io.gofka.broker.api.group.GroupApis;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
+import io.gofka.common.Uuids;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.share.DeleteShareOffsets;
 import io.gofka.metadata.image.ClusterImage;
@@ -78,7 +79,10 @@ public final class DeleteShareGroupOffsetsHandler
     for (DeleteShareGroupOffsetsResponseTopic answer : response.responses()) {
       ErrorCode error = result.failed().get(answer.topicId());
       if (error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-        answer.errorCode(error.code()).errorMessage("the group has no offsets in this topic");
+        answer
+            .topicId(Uuids.ZERO)
+            .errorCode(error.code())
+            .errorMessage("the group has no offsets in this topic");
       } else if (error != null) {
         fail(answer, error);
       }

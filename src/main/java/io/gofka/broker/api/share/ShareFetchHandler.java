@@ -76,7 +76,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
                     member,
                     acknowledgements,
                     onlyAcknowledges ? List.of() : partitions,
-                    opens ? partitions : List.of(),
+                    opens && !request.isRenewAck() ? partitions : List.of(),
                     limits,
                     client))
         .recover(cause -> delayIfFull(cause, limits.maxWaitMs()));

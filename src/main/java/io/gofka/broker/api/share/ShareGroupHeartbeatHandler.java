@@ -46,6 +46,7 @@ public final class ShareGroupHeartbeatHandler implements ApiHandler<ShareGroupHe
   public Future<Reply> handle(ShareGroupHeartbeatRequest request, RequestContext context) {
     GroupApis.require(GroupType.SHARE, broker);
     broker.require(context, Operation.READ, ResourceType.GROUP, request.groupId());
+    ShareMembers.checkMemberId(request.memberId());
     Optional<List<String>> topics = Optional.ofNullable(request.subscribedTopicNames());
     HeartbeatFields.requireDescribe(broker, context, topics.orElse(List.of()));
     check(request);

@@ -68,12 +68,16 @@ public final class ShareMembers {
           ErrorCode.INVALID_REQUEST,
           "the group id has more than " + RecordSizes.MAX_ID_BYTES + " bytes");
     }
+    checkMemberId(memberId);
+    return new ShareMember(groupId, memberId);
+  }
+
+  static void checkMemberId(String memberId) {
     if (memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_LENGTH) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,
           "the member id must have 1 to " + MAX_MEMBER_ID_LENGTH + " characters");
     }
-    return new ShareMember(groupId, memberId);
   }
 
   /**

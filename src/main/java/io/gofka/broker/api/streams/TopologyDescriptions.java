@@ -26,11 +26,15 @@ final class TopologyDescriptions {
                         part.nodes().stream().map(TopologyDescriptions::read).toList()))
             .toList(),
         sent.globalStores().stream()
-            .map(
-                store ->
-                    new TopologyDescription.GlobalStore(
-                        read(store.source()), read(store.processor())))
+            .map(store -> globalStore(read(store.source()), read(store.processor())))
             .toList());
+  }
+
+  private static TopologyDescription.GlobalStore globalStore(Node source, Node processor) {
+    HeartbeatFields.require(
+        source.type() == Node.SOURCE && processor.type() == Node.PROCESSOR,
+        "A global store needs a source node and a processor node.");
+    return new TopologyDescription.GlobalStore(source, processor);
   }
 
   private static Node read(

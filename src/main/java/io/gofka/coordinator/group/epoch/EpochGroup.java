@@ -90,6 +90,14 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
     return !members().isHeldByOther(member, unit);
   }
 
+  /**
+   * The unit that keeps a copy of this unit's state. A member exchanges the two in one step, so
+   * that its stores stay open and need no restoring.
+   */
+  protected Optional<U> standbyOf(U unit) {
+    return Optional.empty();
+  }
+
   /** What a member should have now: its target may be older than its subscription. */
   protected Set<U> wanted(Member<P, U> member) {
     return member.target();
@@ -160,7 +168,8 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
     // While a new target is needed, the member's subscription may differ from its target.
     if (needsTarget() || !member.hasReached(targetEpoch())) {
       Current<U> next =
-          new Reconciliation<>(targetEpoch(), wanted(member), unit -> isFree(member, unit))
+          new Reconciliation<>(
+                  targetEpoch(), wanted(member), unit -> isFree(member, unit), this::standbyOf)
               .next(before, beat);
       if (next.state() == Current.State.UNREVOKED) {
         next = next.alsoRevoking(unit -> isUnsubscribed(member, unit));

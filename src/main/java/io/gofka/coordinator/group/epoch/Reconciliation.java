@@ -2,8 +2,10 @@ package io.gofka.coordinator.group.epoch;
 
 import io.gofka.coordinator.group.epoch.Current.State;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -18,8 +20,10 @@ import java.util.function.Predicate;
  * </pre>
  *
  * @param isFree whether the member may take a unit of its target now
+ * @param standbyOf see {@link EpochGroup#standbyOf}
  */
-record Reconciliation<U>(int targetEpoch, Set<U> target, Predicate<U> isFree) {
+record Reconciliation<U>(
+    int targetEpoch, Set<U> target, Predicate<U> isFree, Function<U, Optional<U>> standbyOf) {
   Current<U> next(Current<U> current, MemberHeartbeat<U> beat) {
     if (current.state() == State.UNREVOKED && beat.mayOwnAny(current.revoking().keySet())) {
       return current;
@@ -31,15 +35,29 @@ record Reconciliation<U>(int targetEpoch, Set<U> target, Predicate<U> isFree) {
     current
         .assigned()
         .forEach((unit, since) -> (target.contains(unit) ? assigned : surplus).put(unit, since));
+    for (U unit : target) {
+      standbyOf
+          .apply(unit)
+          .filter(surplus::containsKey)
+          .ifPresent(standby -> assigned.put(standby, surplus.remove(standby)));
+    }
     if (beat.mayOwnAny(surplus.keySet())) {
+      for (U unit : surplus.keySet()) {
+        standbyOf
+            .apply(unit)
+            .filter(target::contains)
+            .filter(isFree)
+            .ifPresent(standby -> assigned.put(standby, current.memberEpoch()));
+      }
       return new Current<>(revokingEpoch(current), knownEpoch, State.UNREVOKED, assigned, surplus);
     }
     for (U unit : target) {
       if (!assigned.containsKey(unit) && isFree.test(unit)) {
         assigned.put(unit, targetEpoch);
+        standbyOf.apply(unit).ifPresent(assigned::remove);
       }
     }
-    State state = assigned.size() == target.size() ? State.STABLE : State.UNRELEASED;
+    State state = assigned.keySet().containsAll(target) ? State.STABLE : State.UNRELEASED;
     boolean same =
         current.memberEpoch() == targetEpoch
             && current.state() == state

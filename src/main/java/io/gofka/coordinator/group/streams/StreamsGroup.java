@@ -58,6 +58,9 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
   /** In the latest target assignment, if this coordinator has computed it. */
   private OptionalInt numStandbys = OptionalInt.empty();
 
+  /** Whether the topics were ready at the last heartbeat; the members' tasks follow from that. */
+  private Optional<Boolean> wasReady = Optional.empty();
+
   /** Computed when needed. */
   private Optional<Processes> processes = Optional.empty();
 
@@ -94,7 +97,7 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
    *     of {@link #admit} and {@link #leave}
    */
   StreamsHeartbeat.Result heartbeat(Step<GroupRecord> step, StreamsHeartbeat request) {
-    MemberHeartbeat<Task> beat = request.beat();
+    MemberHeartbeat<Task> beat = withPromotions(request.beat());
     if (beat.leaves()) {
       leave(step, beat);
       results.maybeShutDown(step, request);
@@ -106,7 +109,11 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
       step.admit("topologies", HeapUse.ofValues(GroupTopology.heapBytes(request.topology().get())));
     }
     boolean first = isEmpty();
-    Member<StreamsProfile, Task> member = admit(step, beat, request::profile);
+    Member<StreamsProfile, Task> member =
+        admit(step, beat, known -> checkedProfile(request, beat, known));
+    if (member.epoch() == Current.AWAY) {
+      offsets.forget(member.memberId()); // They were reported before the restart.
+    }
     if (first) {
       description.forget();
       firstAssignmentMs =
@@ -115,10 +122,39 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     if (topology.isEmpty()) {
       write(step, List.of(new TopologyRecord(groupId(), request.topology())));
     }
-    beat.owned().ifPresent(owned -> checkOwned(member, owned));
+    wasReady = Optional.of(resolved().isReady());
     offsets.onReport(step, member.memberId(), request.taskOffsets());
     results.maybeShutDown(step, request);
     return results.of(step, member, request, reconcile(step, member, beat));
+  }
+
+  /** A member reports a promoted task as a standby until it has followed the answer. */
+  private MemberHeartbeat<Task> withPromotions(MemberHeartbeat<Task> beat) {
+    Optional<Current<Task>> current = members().find(beat.memberId()).map(Member::current);
+    if (current.isEmpty() || beat.owned().isEmpty()) {
+      return beat;
+    }
+    Set<Task> owned = new HashSet<>();
+    for (Task task : beat.owned().get()) {
+      boolean isPromoted =
+          task.role() == Task.Role.STANDBY
+              && !current.get().holds(task)
+              && current.get().holds(task.inOtherRole());
+      owned.add(isPromoted ? task.inOtherRole() : task);
+    }
+    return new MemberHeartbeat<>(
+        beat.memberId(), beat.memberEpoch(), beat.instanceId(), Optional.of(owned));
+  }
+
+  /** Runs before the profile is saved, so that a refused heartbeat changes nothing. */
+  private StreamsProfile checkedProfile(
+      StreamsHeartbeat request, MemberHeartbeat<Task> beat, Optional<StreamsProfile> known) {
+    if (!beat.joins()) {
+      beat.owned()
+          .ifPresent(
+              owned -> checkOwned(members().named(beat.memberId(), beat.instanceId()), owned));
+    }
+    return request.profile(known);
   }
 
   private void checkTopology(Topology sent) {
@@ -234,7 +270,12 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
 
   @Override
   protected boolean changesAssignment(StreamsProfile before, StreamsProfile after) {
-    return !before.processId().equals(after.processId());
+    // A static member may restart at another address without a rebalance.
+    return after.client().instanceId().isEmpty()
+        || !before.processId().equals(after.processId())
+        || before.topologyEpoch() != after.topologyEpoch()
+        || !before.client().rackId().equals(after.client().rackId())
+        || !before.clientTags().equals(after.clientTags());
   }
 
   @Override
@@ -254,6 +295,11 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
             ? members().isHeldByOther(member, task)
             : isHeldInProcess(member, task);
     return !taken && !isHeldInProcess(member, task.inOtherRole());
+  }
+
+  @Override
+  protected Optional<Task> standbyOf(Task task) {
+    return task.role() == Task.Role.ACTIVE ? Optional.of(task.inOtherRole()) : Optional.empty();
   }
 
   private boolean isHeldInProcess(Member<StreamsProfile, Task> member, Task task) {
@@ -291,7 +337,7 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
 
   @Override
   public String stateName() {
-    return isEmpty() || (topology.isPresent() && resolved().isReady())
+    return isEmpty() || wasReady.orElseGet(() -> topology.isPresent() && resolved().isReady())
         ? super.stateName()
         : "NotReady";
   }

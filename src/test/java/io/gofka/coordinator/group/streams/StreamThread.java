@@ -53,7 +53,10 @@ final class StreamThread {
    * report without a task means that the member won't open it.
    */
   void sendInVain() {
-    owned = Stream.concat(owned.stream(), told.stream()).collect(Collectors.toSet());
+    owned =
+        Stream.concat(
+                owned.stream().filter(task -> !told.contains(task.inOtherRole())), told.stream())
+            .collect(Collectors.toSet());
     send();
     onFailure();
   }

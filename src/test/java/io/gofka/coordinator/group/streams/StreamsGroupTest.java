@@ -130,6 +130,27 @@ class StreamsGroupTest extends StreamsGroupFixture {
   }
 
   @Test
+  void standbyBecomesActiveInOneStepEvenIfTheAnswerIsLost() {
+    topics(2);
+    standbys(1);
+    settle(a, b);
+    b.leave();
+    a.sendInVain();
+    assertEquals(Optional.of(Set.of(active(0), active(1))), a.beat().tasks());
+  }
+
+  @Test
+  void activeTaskBecomesAStandbyInOneStep() {
+    topics(2);
+    standbys(1);
+    settle(a);
+    b.beat();
+    assertEquals(Optional.of(Set.of(active(0), standby(1))), a.beat().tasks());
+    b.beatAndObey();
+    assertEquals(Set.of(standby(0)), b.owned);
+  }
+
+  @Test
   void tasksAreRepeatedUntilTheMemberHasReportedThem() {
     topics(2);
     settle(a);

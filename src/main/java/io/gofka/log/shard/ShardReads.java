@@ -252,7 +252,7 @@ public final class ShardReads {
       ShardPartition partition = shard.readable(read.partition());
       PartitionLog log = readable(partition, read, request);
       Optional<OffsetAndEpoch> diverging = diverging(log, read);
-      if (diverging.isPresent()) {
+      if (diverging.isPresent() && read.fetchOffset() >= partition.visibleStartOffset()) {
         return new Finding.Diverged(diverging.get());
       }
       if (isOnlyInBucket(partition, read.fetchOffset())) {

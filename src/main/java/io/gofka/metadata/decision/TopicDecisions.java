@@ -220,11 +220,7 @@ public final class TopicDecisions {
 
   private static void checkName(ClusterImage image, String name) {
     if (name.equals(TopicNames.CLUSTER_METADATA)) {
-      throw new ApiException(
-          ErrorCode.INVALID_REQUEST,
-          "Creation of internal topic "
-              + name
-              + " is prohibited: Kafka's metadata log has its name");
+      throw new ApiException(ErrorCode.INVALID_REQUEST, TopicNames.CLUSTER_METADATA_IS_RESERVED);
     }
     TopicNames.mistake(name)
         .ifPresent(

@@ -20,6 +20,11 @@ public final class TopicNames {
   /** Kafka's own metadata log lies under this name; no topic may have it. */
   public static final String CLUSTER_METADATA = "__cluster_metadata";
 
+  public static final String CLUSTER_METADATA_IS_RESERVED =
+      "Creation of internal topic "
+          + CLUSTER_METADATA
+          + " is prohibited: Kafka's metadata log has its name";
+
   private TopicNames() {}
 
   /** Why a name is invalid; empty when it is valid. */

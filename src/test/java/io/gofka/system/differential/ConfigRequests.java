@@ -24,6 +24,7 @@ import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.apache.kafka.server.metrics.ClientMetricsConfigs;
@@ -33,6 +34,9 @@ import org.apache.kafka.storage.internals.log.LogConfig;
  * Reads and changes the settings of topics, brokers, groups and subscriptions to client metrics.
  */
 final class ConfigRequests implements Requests {
+  private static final byte SET_FOR_ONE_BROKER =
+      DescribeConfigsResponse.ConfigSource.DYNAMIC_BROKER_CONFIG.id();
+
   static final List<Deviation> DEVIATIONS =
       List.of(
           Deviation.inAnswer(
@@ -89,6 +93,17 @@ final class ConfigRequests implements Requests {
                               change ->
                                   change.get("configOperation").asInt() == OpType.APPEND.id()
                                       && change.get("value").asText().isEmpty())),
+          Deviation.inAnswer(
+              "settings by the controller's",
+              it ->
+                  it.isOf(ApiKeys.CREATE_TOPICS)
+                      && it.path().startsWith("topics.configs.")
+                      && (it.parent().kafka().path("configSource").asInt() == SET_FOR_ONE_BROKER
+                          || it.parent().gofka().path("configSource").asInt()
+                              == SET_FOR_ONE_BROKER)),
+          Deviation.inState(
+              "refuse a repeated item",
+              it -> isAlteration(it) && it.nearest("errorMessage").contains("duplicate tag keys")),
           Deviation.inState(
               "store a name for dead letters",
               it ->
@@ -105,8 +120,6 @@ final class ConfigRequests implements Requests {
           "log.segment.bytes",
           "log.message.timestamp.type",
           "log.cleaner.min.cleanable.ratio",
-          "log.cleaner.min.compaction.lag.ms",
-          "log.cleaner.max.compaction.lag.ms",
           "compression.type",
           "compression.gzip.level",
           "unclean.leader.election.enable",
@@ -206,7 +219,11 @@ final class ConfigRequests implements Requests {
     String value =
         draw.oneIn(4) ? ConfigDef.convertToString(key.defaultValue, key.type) : valueOf(key);
     Deviation.requireRow("takes blanks and empty items");
-    String padded = key.type == ConfigDef.Type.LIST ? value : " " + value + " ";
+    Deviation.requireRow("store a group's number with blanks");
+    String padded =
+        key.type == ConfigDef.Type.LIST || GroupConfig.CONFIG_DEF.names().contains(key.name)
+            ? value
+            : " " + value + " ";
     return new Setting(
         draw.oneIn(30) ? "no.such.setting" : key.name, draw.mostly(value, null, "", "x", padded));
   }

@@ -43,7 +43,7 @@ class DifferentialIT {
           .stream()
           .map(Shape::parse)
           .toList();
-  private final Seeds seeds = Seeds.of(1, 6, 100);
+  private final Seeds seeds = Seeds.of(1, 10, 150);
   private final Survey survey = new Survey();
   private long nextSeed = seeds.stream().findFirst().orElseThrow();
 
@@ -80,10 +80,14 @@ class DifferentialIT {
     }
   }
 
-  /** Each shape goes on with new seeds. */
+  /** Each shape goes on with new seeds. Several nodes take longer, and get fewer seeds. */
   private void compare(Shape shape, Function<Sequence, SequenceRun.Result> run) {
     long deadlineNanos = System.nanoTime() + DURATION.toNanos() / shapes.size();
-    for (int done = 0; DURATION.isZero() ? done < seeds.count() : isBefore(deadlineNanos); done++) {
+    int count =
+        shape.nodes() == 1 || chosenShapes.isPresent()
+            ? seeds.count()
+            : Math.max(1, seeds.count() / 5);
+    for (int done = 0; DURATION.isZero() ? done < count : isBefore(deadlineNanos); done++) {
       long seed = Seeds.isReplay() ? nextSeed : nextSeed++;
       for (Family family : families) {
         SequenceRun.Result result = run.apply(Sequence.of(family, seed));

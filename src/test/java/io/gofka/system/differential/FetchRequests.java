@@ -23,6 +23,15 @@ final class FetchRequests {
                       && it.kafka().asLong() == -1
                       && it.nearest("errorCode").equals("OFFSET_OUT_OF_RANGE")),
           Deviation.inAnswer(
+              "sometimes null and sometimes empty",
+              it ->
+                  it.at(ApiKeys.FETCH, "responses.partitions.abortedTransactions")
+                      && it.kafka().isNull()
+                      && it.gofka().isEmpty()
+                      && it.request().path("isolationLevel").asInt() == 1
+                      && it.nearest("errorCode").equals("NONE")
+                      && it.parent().kafka().path("records").isEmpty()),
+          Deviation.inAnswer(
               "remembers the name of a deleted topic",
               it ->
                   it.isOf(ApiKeys.FETCH)

@@ -59,6 +59,13 @@ final class RecordRequests implements Requests {
                               && it.kafka().isNumber()
                               && it.gofka().asLong() == -1),
                   Deviation.inAnswer(
+                      "parses batches before",
+                      it ->
+                          it.isError(
+                              ApiKeys.PRODUCE,
+                              Errors.CORRUPT_MESSAGE,
+                              Errors.TOPIC_AUTHORIZATION_FAILED)),
+                  Deviation.inAnswer(
                       "names no record if a record can't be parsed",
                       it ->
                           it.at(ApiKeys.PRODUCE, "responses.partitionResponses.recordErrors")
@@ -219,6 +226,10 @@ final class RecordRequests implements Requests {
       for (int partition : part.partitions()) {
         long timestampMs =
             draw.oneIn(2) ? draw.between(-7, 0) : Batches.BASE_TIMESTAMP_MS + draw.between(0, 22);
+        if (timestampMs == ListOffsetsRequest.MAX_TIMESTAMP
+            && !topics.hasComparableMaxTimestamp(part.topic(), partition)) {
+          timestampMs = ListOffsetsRequest.LATEST_TIMESTAMP;
+        }
         topic
             .partitions()
             .add(

@@ -35,6 +35,7 @@ final class RecordTopics {
 
   private final Session session;
   private final Draw draw;
+  private boolean hasLogAppendTime;
 
   RecordTopics(Session session) {
     this.session = session;
@@ -62,7 +63,22 @@ final class RecordTopics {
             Map.of("max.message.bytes", "100"),
             Map.of("index.interval.bytes", "1"),
             Map.of("min.insync.replicas", draw.oneOf("2", "4")));
-    session.createTopic(session.name("b"), PARTITIONS, draw.from(settings));
+    Map<String, String> drawn = draw.from(settings);
+    hasLogAppendTime = drawn.containsValue("LogAppendTime");
+    session.createTopic(session.name("b"), PARTITIONS, drawn);
+  }
+
+  /** Not with append times, because two batches may or may not arrive in the same millisecond. */
+  boolean hasComparableMaxTimestamp(String topic, int partition) {
+    Deviation.requireRow("may return a deleted record");
+    return !(hasLogAppendTime && topic.equals(session.name("b")))
+        && fetchEnd(
+                    session.leader(topic, partition),
+                    topic,
+                    partition,
+                    logEndOffset(topic, partition))
+                .logStartOffset()
+            <= 0;
   }
 
   TopicPartition existing() {
@@ -152,24 +168,27 @@ final class RecordTopics {
       return;
     }
     long end = logEndOffset(topic, partition);
-    var request =
-        new FetchRequestData()
-            .setTopics(
-                List.of(
-                    new FetchTopic()
-                        .setTopic(topic)
-                        .setPartitions(
-                            List.of(
-                                new FetchPartition()
-                                    .setPartition(partition)
-                                    .setFetchOffset(end)))));
     for (int node : session.cluster().nodes()) {
-      Supplier<FetchResponseData> fetch =
-          () -> session.cluster().ask(node, request, FETCH_BY_NAME, FetchResponseData.class);
+      Supplier<FetchResponseData.PartitionData> fetch = () -> fetchEnd(node, topic, partition, end);
       Await.until(
           () -> "node " + node + " has the high watermark " + end + ": " + fetch.get(),
-          () -> fetch.get().responses().get(0).partitions().get(0).highWatermark() == end);
+          () -> fetch.get().highWatermark() == end);
     }
+  }
+
+  private FetchResponseData.PartitionData fetchEnd(
+      int node, String topic, int partition, long end) {
+    var wanted = new FetchPartition().setPartition(partition).setFetchOffset(end);
+    var request =
+        new FetchRequestData()
+            .setTopics(List.of(new FetchTopic().setTopic(topic).setPartitions(List.of(wanted))));
+    return session
+        .cluster()
+        .ask(node, request, FETCH_BY_NAME, FetchResponseData.class)
+        .responses()
+        .get(0)
+        .partitions()
+        .get(0);
   }
 
   /** Returns 0 for an unknown partition. */

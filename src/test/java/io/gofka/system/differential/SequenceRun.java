@@ -131,7 +131,8 @@ final class SequenceRun {
   private void judge(Difference difference) {
     Optional<Deviation> deviation = Family.deviationFor(difference);
     if (deviation.isPresent()) {
-      hasDiverged |= deviation.get().endsSequence();
+      hasDiverged |=
+          deviation.get().endsSequence() && !difference.request().path("validateOnly").asBoolean();
     } else {
       differences.add(difference);
       hasDiverged |= mayChangeState(difference);

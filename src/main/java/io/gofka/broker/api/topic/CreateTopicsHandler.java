@@ -61,9 +61,12 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                         topic, ErrorCode.INVALID_REQUEST, RepeatedTopics.message(topic.name())));
     for (CreatableTopic topic :
         RepeatedTopics.without(request.topics(), CreatableTopic::name, refuseRepeated)) {
-      // The controller refuses the name of the metadata log to everybody.
-      if (topic.name().equals(TopicNames.CLUSTER_METADATA)
-          || mayCreate(broker, context, topic.name())) {
+      if (topic.name().equals(TopicNames.CLUSTER_METADATA)) {
+        response
+            .topics()
+            .add(
+                refused(topic, ErrorCode.INVALID_REQUEST, TopicNames.CLUSTER_METADATA_IS_RESERVED));
+      } else if (mayCreate(broker, context, topic.name())) {
         allowed.topics().add(topic);
       } else {
         response

@@ -56,6 +56,7 @@ final class ScenarioGenerator {
       local.retention.bytes=-1|0|2000
       local.retention.ms=-1|1|86400000
       max.compaction.lag.ms=1|86400000
+      max.decompressed.message.bytes=1048576
       max.message.bytes=4096
       message.timestamp.after.max.ms=60000|9223372036854775807
       message.timestamp.before.max.ms=86400000

@@ -87,7 +87,6 @@
 
     <!-- the Kafka whose wire schemas are generated from, and whose clients and tools test us -->
     <kafka.version>4.4.0</kafka.version>
-    <kafka.connectors.version>4.3.1</kafka.connectors.version>
     <junit.version>5.14.1</junit.version>
     <selenium.version>4.38.0</selenium.version>
     <axe.version>4.10.1</axe.version>
@@ -2017,7 +2016,7 @@
           <version>${kafka.version}</version>
           <scope>test</scope>
         </dependency>
-        <!-- Kafka Streams, the file connectors and MirrorMaker. Connect itself comes with kafka-tools. -->
+        <!-- Kafka Streams. Connect comes with kafka-tools. -->
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-streams</artifactId>
@@ -2028,25 +2027,6 @@
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-streams-test-utils</artifactId>
           <version>${kafka.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <!-- The connectors would bring their older API, which doesn't fit Connect's runtime. -->
-        <dependency>
-          <groupId>org.apache.kafka</groupId>
-          <artifactId>connect-api</artifactId>
-          <version>${kafka.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.kafka</groupId>
-          <artifactId>connect-file</artifactId>
-          <version>${kafka.connectors.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.kafka</groupId>
-          <artifactId>connect-mirror</artifactId>
-          <version>${kafka.connectors.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -41,7 +41,8 @@ final class MirrorRound {
     try (Broker source = new ApacheKafkaProcess(BrokerSettings.plain("bench-source", "1g"));
         Broker target = process.apply(settings);
         var mirrorMaker =
-            new FrameworkProcess("mirror-maker", "org.apache.kafka.connect.mirror.MirrorMaker")) {
+            FrameworkProcess.withKafkasConnectors(
+                "mirror-maker", "org.apache.kafka.connect.mirror.MirrorMaker")) {
       source.start();
       target.start();
       var load = new Load(source.bootstrap());

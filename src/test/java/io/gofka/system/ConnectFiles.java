@@ -22,7 +22,7 @@ public final class ConnectFiles implements AutoCloseable {
   /** Longer than the test, and the longest transaction timeout that a broker allows. */
   public static final Duration NEVER = Duration.ofMinutes(15);
 
-  private final ConnectWorker connect = new ConnectWorker();
+  private final ConnectWorker connect = ConnectWorker.withKafkasConnectors();
   private final FrameworkProcess worker = connect.process();
   private final Path folder = TestFolders.create("connect-files");
   private final Path sourceFile = folder.resolve("source");

@@ -16,10 +16,23 @@ import java.util.Map;
 
 /** A distributed worker of Kafka Connect. */
 final class ConnectWorker {
-  private final FrameworkProcess worker =
-      new FrameworkProcess("connect", "org.apache.kafka.connect.cli.ConnectDistributed");
+  private static final String MAIN = "org.apache.kafka.connect.cli.ConnectDistributed";
+
+  private final FrameworkProcess worker;
   private final int restPort = Ports.free();
   private final HttpClient http = HttpClient.newHttpClient();
+
+  ConnectWorker() {
+    this(new FrameworkProcess("connect", MAIN));
+  }
+
+  private ConnectWorker(FrameworkProcess worker) {
+    this.worker = worker;
+  }
+
+  static ConnectWorker withKafkasConnectors() {
+    return new ConnectWorker(FrameworkProcess.withKafkasConnectors("connect", MAIN));
+  }
 
   FrameworkProcess process() {
     return worker;

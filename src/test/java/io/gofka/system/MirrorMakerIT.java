@@ -55,7 +55,8 @@ class MirrorMakerIT {
   }
 
   private final FrameworkProcess mirrorMaker =
-      new FrameworkProcess("mirror-maker", "org.apache.kafka.connect.mirror.MirrorMaker");
+      FrameworkProcess.withKafkasConnectors(
+          "mirror-maker", "org.apache.kafka.connect.mirror.MirrorMaker");
 
   @Test
   void recordsSettingsAndGroupOffsetsArriveInBothDirections() throws Exception {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -34,15 +35,36 @@ public final class FrameworkProcess implements AutoCloseable {
       </configuration>
       """;
 
+  /** The newest release whose file connectors and MirrorMaker Maven serves. */
+  private static final String CONNECTORS_VERSION = "4.3.1";
+
+  private final Supplier<String> classPath;
   private final String mainClass;
   private final Path folder;
   private final Path logFile;
   private ForkedProcess process;
 
   public FrameworkProcess(String name, String mainClass) {
+    this(name, mainClass, Java::testClassPath);
+  }
+
+  private FrameworkProcess(String name, String mainClass, Supplier<String> classPath) {
+    this.classPath = classPath;
     this.mainClass = mainClass;
     this.folder = TestFolders.create(name);
     this.logFile = folder.resolve("framework.log");
+  }
+
+  /** A process with Kafka's own connectors, which only run with the jars of their release. */
+  public static FrameworkProcess withKafkasConnectors(String name, String mainClass) {
+    return new FrameworkProcess(
+        name,
+        mainClass,
+        () ->
+            MavenJars.classPath(
+                "ch.qos.logback:logback-classic:1.2.13",
+                "org.apache.kafka:connect-mirror:" + CONNECTORS_VERSION,
+                "org.apache.kafka:connect-file:" + CONNECTORS_VERSION));
   }
 
   /** Starts the process and does not wait. */
@@ -62,7 +84,7 @@ public final class FrameworkProcess implements AutoCloseable {
     Path logging = Files.writeString(folder.resolve("logback.xml"), LOGGING);
     var options = new ArrayList<>(jvmOptions);
     options.add("-Dlogback.configurationFile=" + logging);
-    options.addAll(List.of("-cp", Java.testClassPath(), mainClass, file.toString()));
+    options.addAll(List.of("-cp", classPath.get(), mainClass, file.toString()));
     process = ForkedProcess.logging(Java.command(heap, options), Map.of(), logFile);
   }
 

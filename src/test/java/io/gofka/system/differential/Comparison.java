@@ -47,6 +47,7 @@ final class Comparison {
 
   static {
     Deviation.requireRow("list topics, partitions and other elements in the order");
+    Deviation.requireRow("merge the entries of a repeated topic");
   }
 
   /** The fields of an answer that hold its topics, and a topic's partitions. */
@@ -54,6 +55,10 @@ final class Comparison {
 
   private static final Map<ApiKeys, Grouping> GROUPINGS =
       Map.of(
+          ApiKeys.OFFSET_COMMIT,
+          new Grouping("topics", "partitions"),
+          ApiKeys.OFFSET_DELETE,
+          new Grouping("topics", "partitions"),
           ApiKeys.PRODUCE,
           new Grouping("responses", "partitionResponses"),
           ApiKeys.FETCH,

@@ -1,9 +1,6 @@
 package io.gofka.system.differential;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -77,33 +74,9 @@ final class GroupDeviations {
               "an empty member id without an epoch",
               it ->
                   it.isError(ApiKeys.OFFSET_FETCH, Errors.UNKNOWN_MEMBER_ID, Errors.NONE)
-                      && it.request().findValuesAsText("memberId").contains("")),
-          Deviation.inAnswer(
-              "merge the entries of a repeated topic", GroupDeviations::differsOnlyInGrouping));
+                      && it.request().findValuesAsText("memberId").contains("")));
 
   private GroupDeviations() {}
-
-  private static boolean differsOnlyInGrouping(Difference difference) {
-    Difference answers = difference;
-    while (answers.parent() != null) {
-      answers = answers.parent();
-    }
-    return Set.of(ApiKeys.OFFSET_COMMIT, ApiKeys.OFFSET_DELETE)
-            .contains(difference.exchange().api())
-        && difference.path().startsWith("topics")
-        && partitions(answers.kafka()).equals(partitions(answers.gofka()));
-  }
-
-  private static List<String> partitions(JsonNode answer) {
-    List<String> partitions = new ArrayList<>();
-    for (JsonNode topic : answer.path("topics")) {
-      topic
-          .path("partitions")
-          .forEach(
-              it -> partitions.add(topic.path("name") + " " + topic.path("topicId") + " " + it));
-    }
-    return partitions.stream().sorted().toList();
-  }
 
   private static int gofkaEpoch(Difference answers) {
     return answers.gofka().path("memberEpoch").asInt();

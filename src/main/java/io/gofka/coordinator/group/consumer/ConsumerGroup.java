@@ -252,7 +252,21 @@ public final class ConsumerGroup extends EpochGroup<ConsumerProfile, PartitionId
 
   /** The one that most members ask for; of equals, the first in the broker's list. */
   String assignorName() {
-    Map<String, Integer> votes = new HashMap<>();
+    return electAssignor(new HashMap<>());
+  }
+
+  private boolean changesAssignor(ConsumerProfile before, ConsumerProfile after) {
+    if (before.assignor().equals(after.assignor())) {
+      return false;
+    }
+    Map<String, Integer> change = new HashMap<>();
+    before.assignor().ifPresent(name -> change.put(name, -1));
+    after.assignor().ifPresent(name -> change.put(name, 1));
+    return !electAssignor(change).equals(assignorName());
+  }
+
+  /** Adds the members' votes to these votes. */
+  private String electAssignor(Map<String, Integer> votes) {
     members()
         .all()
         .forEach(
@@ -299,7 +313,7 @@ public final class ConsumerGroup extends EpochGroup<ConsumerProfile, PartitionId
   protected boolean changesAssignment(ConsumerProfile before, ConsumerProfile after) {
     return !before.topics().equals(after.topics())
         || !before.regex().equals(after.regex())
-        || !before.assignor().equals(after.assignor())
+        || changesAssignor(before, after)
         || !before.client().rackId().equals(after.client().rackId());
   }
 

@@ -91,15 +91,8 @@ final class ClassicMembers {
     var request =
         new MemberHeartbeat<>(
             memberId, Current.JOINING, join.groupInstanceId(), Optional.of(subscription.owned()));
-    // A static member stays static if a request has no instance id.
-    Optional<String> instanceId =
-        group
-            .members()
-            .find(memberId)
-            .flatMap(known -> known.profile().client().instanceId())
-            .or(join::groupInstanceId);
-    ConsumerProfile profile = profile(join, instanceId, subscription);
-    Member<ConsumerProfile, PartitionId> member = group.admit(step, request, known -> profile);
+    Member<ConsumerProfile, PartitionId> member =
+        group.admit(step, request, known -> profile(join, subscription, known));
     group.reconcile(step, member, request);
     group.stopExpecting(member, MemberTimer.Kind.JOIN);
     group.stopExpecting(member, MemberTimer.Kind.SYNC);
@@ -144,14 +137,17 @@ final class ClassicMembers {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
+  /** A member keeps its instance id, and its predecessor's vote for an assignor. */
   private static ConsumerProfile profile(
-      JoinGroup join, Optional<String> instanceId, ClassicFormat.Subscription subscription) {
+      JoinGroup join, ClassicFormat.Subscription subscription, Optional<ConsumerProfile> known) {
+    Optional<String> instanceId =
+        known.flatMap(before -> before.client().instanceId()).or(join::groupInstanceId);
     return new ConsumerProfile(
         new Profile.Client(instanceId, subscription.rackId(), join.clientId(), join.clientHost()),
         join.rebalanceTimeoutMs(),
         subscription.topics(),
         Optional.empty(),
-        Optional.empty(),
+        known.flatMap(ConsumerProfile::assignor),
         Optional.of(new ConsumerProfile.Classic(join.sessionTimeoutMs(), join.protocols())));
   }
 

@@ -26,6 +26,15 @@ final class UserRequests implements Requests {
   static final List<Deviation> DEVIATIONS =
       List.of(
           Deviation.inAnswer(
+              "at a second request before the login",
+              it ->
+                  it.at(ApiKeys.API_VERSIONS, "")
+                      && it.exchange().user().equals("nobody")
+                      && it.gofkaHas(Errors.NONE)),
+          Deviation.inAnswer(
+              "between a handshake and the end of the login",
+              it -> it.at(ApiKeys.DESCRIBE_CLUSTER, "") && it.kafkaHas(Errors.ILLEGAL_SASL_STATE)),
+          Deviation.inAnswer(
               "without a handshake",
               it ->
                   it.at(ApiKeys.SASL_AUTHENTICATE, "")

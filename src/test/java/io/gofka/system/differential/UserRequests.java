@@ -130,8 +130,11 @@ final class UserRequests implements Requests {
   }
 
   private void describe() {
+    Deviation.requireRow("never answers a request for all users");
     List<UserName> users =
-        draw.oneIn(4) ? null : draw.some(() -> new UserName().setName(draw.mostly(user(), "")));
+        draw.oneIn(4) && session.user().equals(ComparedCluster.ADMIN)
+            ? null
+            : draw.some(() -> new UserName().setName(draw.mostly(user(), "")));
     session.compare(
         session.anyNode(),
         new DescribeUserScramCredentialsRequestData().setUsers(users),

@@ -36,16 +36,24 @@ final class StreamsGroupRequests implements Requests {
 
   static final List<Deviation> DEVIATIONS =
       List.of(
+          Deviation.inAnswer(
+              "because that member runs no task",
+              it ->
+                  it.isError(ApiKeys.OFFSET_COMMIT, Errors.NONE, Errors.STALE_MEMBER_EPOCH)
+                      && it.request().path("generationIdOrMemberEpoch").asInt()
+                          == StreamsGroupRequests.AWAY),
           Deviation.inState(
               "a topology that can never work",
               it ->
                   it.isError(
                           HEARTBEAT, Errors.UNKNOWN_SERVER_ERROR, Errors.STREAMS_INVALID_TOPOLOGY)
                       || (it.isError(HEARTBEAT, Errors.NONE, Errors.STREAMS_INVALID_TOPOLOGY)
-                          && it.parent()
-                              .kafka()
-                              .findValuesAsText("statusCode")
-                              .contains("" + Status.MISSING_SOURCE_TOPICS.code()))),
+                          && it.parent().kafka().findValuesAsText("statusCode").stream()
+                              .anyMatch(
+                                  Set.of(
+                                          "" + Status.MISSING_SOURCE_TOPICS.code(),
+                                          "" + Status.INCORRECTLY_PARTITIONED_TOPICS.code())
+                                      ::contains))),
           Deviation.inState(
               "has missed several responses",
               it ->
@@ -195,6 +203,7 @@ final class StreamsGroupRequests implements Requests {
         new Action(8, this::updateDescription),
         new Action(6, this::commit),
         new Action(3, this::deleteGroup),
+        new Action(2, this::contestInstanceId),
         new Action(1, this::changeStandbys),
         new Action(3, this::createOrDeleteSource),
         new Action(4, this::startApplication),
@@ -250,24 +259,49 @@ final class StreamsGroupRequests implements Requests {
                 ? draw.oneOf(JOINING, LEAVING, LEAVING, AWAY, AWAY, -3, epoch + 1, epoch - 1)
                 : epoch);
     Deviation.requireRow("a static member that repeats its join");
-    boolean isRival =
-        member.instanceId != null && member.epoch > 0 && request.memberEpoch() == JOINING;
-    boolean mayChangeId = member.instanceId != null || request.memberEpoch() != JOINING;
-    if (isRival || (mayChangeId && draw.oneIn(member.epoch < 0 ? 2 : 15))) {
+    boolean isStatic = member.instanceId != null;
+    if (isStatic && member.epoch > 0 && request.memberEpoch() == JOINING) {
+      contestInstanceId();
+      return;
+    }
+    boolean hasNewId =
+        request.memberEpoch() == JOINING ? isStatic && draw.oneIn(2) : !isStatic && draw.oneIn(15);
+    if (hasNewId) {
       request.setMemberId(member.id + "'");
     }
     draw.times(draw.oneOf(0, 0, 1, 2), () -> optionalField(member, request)).forEach(Runnable::run);
-    if (!isRival && draw.oneIn(5)) {
+    if (!hasNewId && draw.oneIn(5)) {
       nearMiss(request).run();
     }
     if (send(setup.mostlyCoordinator(request.groupId()), member, request).memberEpoch()
         == LEAVING) {
       withOutdatedDescription.add(member.groupId);
       // The task gets its next owner while the group has only one candidate.
+      letMembersCatchUp(member.groupId);
+    }
+  }
+
+  /** The second round confirms revocations. */
+  private void letMembersCatchUp(String groupId) {
+    Deviation.requireRow("needs a further heartbeat to return a task");
+    for (int round = 0; round < 2; round++) {
       members.stream()
-          .filter(it -> it.groupId.equals(member.groupId) && it.epoch != LEAVING)
+          .filter(it -> it.groupId.equals(groupId) && it.epoch != LEAVING)
           .forEach(it -> sendUncompared(it, Math.max(JOINING, it.epoch)));
     }
+  }
+
+  private void contestInstanceId() {
+    Deviation.requireRow("after it has refused another member");
+    var member =
+        new Member(session.name("new" + ofNewGroups.size()), "m", topologies.oneStatefulTask());
+    member.instanceId = "contested";
+    ofNewGroups.add(member);
+    sendUncompared(member, JOINING);
+    send(
+        session.coordinator(member.groupId),
+        member,
+        member.heartbeat(draw.oneOf(JOINING, member.epoch, LEAVING, AWAY)).setMemberId("rival"));
   }
 
   private Runnable optionalField(Member member, StreamsGroupHeartbeatRequestData request) {
@@ -392,11 +426,14 @@ final class StreamsGroupRequests implements Requests {
 
   private void changeStandbys() {
     setup.configure(session.name("a"), Map.of("streams.num.standby.replicas", draw.between(0, 2)));
+    Deviation.requireRow("includes the change in the assignment that is due");
+    letMembersCatchUp(session.name("a"));
   }
 
   private void createOrDeleteSource() {
     String topic = session.name("c");
     if (session.partitions(topic).isEmpty()) {
+      letMembersCatchUp(session.name("b"));
       session.createTopic(topic, 2, Map.of());
     } else {
       session.cluster().deleteTopics(List.of(topic));

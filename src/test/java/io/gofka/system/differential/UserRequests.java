@@ -26,6 +26,12 @@ final class UserRequests implements Requests {
   static final List<Deviation> DEVIATIONS =
       List.of(
           Deviation.inAnswer(
+              "leaves the users' names out of a refusal",
+              it ->
+                  it.at(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, "results")
+                      && it.nearest("errorCode")
+                          .equals(Errors.CLUSTER_AUTHORIZATION_FAILED.name())),
+          Deviation.inAnswer(
               "at a second request before the login",
               it ->
                   it.at(ApiKeys.API_VERSIONS, "")

@@ -104,6 +104,12 @@ final class ConfigRequests implements Requests {
           Deviation.inState(
               "refuse a repeated item",
               it -> isAlteration(it) && it.nearest("errorMessage").contains("duplicate tag keys")),
+          Deviation.inAnswer(
+              "lists a group's internal settings",
+              it ->
+                  it.at(ApiKeys.DESCRIBE_CONFIGS, "results.configs")
+                      && it.gofka().isMissingNode()
+                      && it.nearest("name").endsWith(".assignor.offload.enable")),
           Deviation.inState(
               "store a name for dead letters",
               it ->

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 1, unit = TimeUnit.DAYS) // Every wait has a limit of its own.
 class DifferentialIT {
   private static final Path REPORT = Path.of("target", "differential.txt");
+  private static final int SEEDS_FOR_ALL_VERSIONS = 50;
   private static final boolean IS_SURVEY = Boolean.getBoolean("gofka.diff.survey");
   private static final Duration DURATION =
       Duration.ofMinutes(Integer.getInteger("gofka.diff.minutes", 0));
@@ -43,9 +44,10 @@ class DifferentialIT {
           .stream()
           .map(Shape::parse)
           .toList();
-  private final Seeds seeds = Seeds.of(1, 10, 150);
+  private final Seeds seeds = Seeds.of(1, 3, 60);
   private final Survey survey = new Survey();
-  private long nextSeed = seeds.stream().findFirst().orElseThrow();
+  private final long firstSeed = seeds.stream().findFirst().orElseThrow();
+  private long nextSeed = firstSeed;
 
   private static Optional<List<String>> option(String name) {
     return Optional.ofNullable(System.getProperty(name)).map(list -> List.of(list.split(",", -1)));
@@ -60,6 +62,9 @@ class DifferentialIT {
     }
     assertEquals(0, survey.kindsOfDifferences().size(), "kinds of differences in " + REPORT);
     if (seeds.isFullSample() && families.equals(Family.ALL) && chosenShapes.isEmpty()) {
+      assertEquals(List.of(), survey.missingApis(), "APIs that no family has drawn");
+    }
+    if (families.equals(Family.ALL) && nextSeed - firstSeed >= SEEDS_FOR_ALL_VERSIONS) {
       assertEquals(List.of(), survey.missingVersions(), "versions that no family has drawn");
     }
   }

@@ -43,6 +43,13 @@ final class Survey {
     return examples.keySet();
   }
 
+  List<String> missingApis() {
+    return ApiKeys.brokerApis().stream()
+        .map(api -> api.name)
+        .filter(name -> !errorsByApi.containsKey(name))
+        .toList();
+  }
+
   /** The released versions of the APIs of Kafka's brokers that no sequence has compared. */
   List<String> missingVersions() {
     return ApiKeys.brokerApis().stream()
@@ -62,6 +69,6 @@ final class Survey {
         "Compared %d answers in %d sequences. Kafka's error codes:\n"
             .formatted(answers, sequences));
     errorsByApi.forEach((api, errors) -> text.append("  " + api + " " + errors + "\n"));
-    return text.toString();
+    return text + "Not compared: " + missingVersions() + "\n";
   }
 }

@@ -15,6 +15,7 @@ import io.gofka.coordinator.transaction.InitProducer;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.decision.Features;
+import io.gofka.platform.config.BrokerGroupKeys;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
@@ -105,6 +106,15 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
           TransactionApis.NOT_OFFERED);
       throw new ApiException(
           ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, TransactionApis.NOT_OFFERED);
+    }
+    // As in Kafka, a broker that isn't the coordinator refuses the timeout too. An empty id goes
+    // first.
+    int timeoutMs = request.transactionTimeoutMs();
+    int maxMs = broker.config().get().get(BrokerGroupKeys.TRANSACTION_MAX_TIMEOUT_MS);
+    if (!request.transactionalId().isEmpty() && (timeoutMs <= 0 || timeoutMs > maxMs)) {
+      throw new ApiException(
+          ErrorCode.INVALID_TRANSACTION_TIMEOUT,
+          "the timeout must be from 1 to " + maxMs + " ms, not " + timeoutMs);
     }
     InitProducer init =
         new InitProducer(

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** What many sequences have compared, with the shortest example of each kind of difference. */
@@ -43,16 +44,21 @@ final class Survey {
     return examples.keySet();
   }
 
+  /** Only brokers send the requests for share state. */
+  private static Stream<ApiKeys> apisOfClients() {
+    return ApiKeys.brokerApis().stream().filter(api -> !api.name.contains("ShareGroupState"));
+  }
+
   List<String> missingApis() {
-    return ApiKeys.brokerApis().stream()
+    return apisOfClients()
         .map(api -> api.name)
         .filter(name -> !errorsByApi.containsKey(name))
         .toList();
   }
 
-  /** The released versions of the APIs of Kafka's brokers that no sequence has compared. */
+  /** The released versions that no sequence has compared. */
   List<String> missingVersions() {
-    return ApiKeys.brokerApis().stream()
+    return apisOfClients()
         .flatMap(
             api ->
                 IntStream.rangeClosed(api.oldestVersion(), api.latestVersion(false))

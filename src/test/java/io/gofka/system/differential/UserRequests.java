@@ -94,6 +94,25 @@ final class UserRequests implements Requests {
     }
   }
 
+  /** Gives each mechanism a user that no action deletes. */
+  @Override
+  public void prepare() {
+    Deviation.requireRow("deletes the last user of a mechanism");
+    var request = new AlterUserScramCredentialsRequestData();
+    SALTED.forEach(
+        (mechanism, password) ->
+            request
+                .upsertions()
+                .add(
+                    new ScramCredentialUpsertion()
+                        .setName(session.name("kept-" + mechanism))
+                        .setMechanism(mechanism.type())
+                        .setIterations(ITERATIONS)
+                        .setSalt(SALT)
+                        .setSaltedPassword(password)));
+    session.compare(1, request, 0);
+  }
+
   @Override
   public List<Action> actions() {
     return List.of(

@@ -60,16 +60,16 @@ class ShareGroupHandlersTest extends GroupBroker {
     BrokerContext context =
         broker.context.withAuthorizer(
             new RefusingAuthorizer(question -> question.matches(refused)));
+    ApiHandler<?> ofKey =
+        switch (key) {
+          case SHARE_GROUP_HEARTBEAT -> new ShareGroupHeartbeatHandler(context);
+          case SHARE_GROUP_DESCRIBE -> new ShareGroupDescribeHandler(context);
+          case DESCRIBE_SHARE_GROUP_OFFSETS -> new DescribeShareGroupOffsetsHandler(context);
+          case ALTER_SHARE_GROUP_OFFSETS -> new AlterShareGroupOffsetsHandler(context);
+          default -> new DeleteShareGroupOffsetsHandler(context);
+        };
     @SuppressWarnings("unchecked") // Each key has the handler of its requests.
-    var handler =
-        (ApiHandler<ApiMessage>)
-            switch (key) {
-              case SHARE_GROUP_HEARTBEAT -> new ShareGroupHeartbeatHandler(context);
-              case SHARE_GROUP_DESCRIBE -> new ShareGroupDescribeHandler(context);
-              case DESCRIBE_SHARE_GROUP_OFFSETS -> new DescribeShareGroupOffsetsHandler(context);
-              case ALTER_SHARE_GROUP_OFFSETS -> new AlterShareGroupOffsetsHandler(context);
-              default -> new DeleteShareGroupOffsetsHandler(context);
-            };
+    var handler = (ApiHandler<ApiMessage>) ofKey;
     int version =
         key == ApiKey.ALTER_SHARE_GROUP_OFFSETS || key == ApiKey.DELETE_SHARE_GROUP_OFFSETS ? 0 : 1;
     return broker.ask(

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class DifferentialIT {
   private static final Path REPORT = Path.of("target", "differential.txt");
   private static final int SEEDS_FOR_ALL_VERSIONS = 50;
+  private static final long SEEDS_BETWEEN_SHAPES = 10_000;
   private static final boolean IS_SURVEY = Boolean.getBoolean("gofka.diff.survey");
   private static final Duration DURATION =
       Duration.ofMinutes(Integer.getInteger("gofka.diff.minutes", 0));
@@ -47,7 +48,7 @@ class DifferentialIT {
   private final Seeds seeds = Seeds.of(1, 3, 60);
   private final Survey survey = new Survey();
   private final long firstSeed = seeds.stream().findFirst().orElseThrow();
-  private long nextSeed = firstSeed;
+  private int comparedSeeds;
 
   private static Optional<List<String>> option(String name) {
     return Optional.ofNullable(System.getProperty(name)).map(list -> List.of(list.split(",", -1)));
@@ -64,7 +65,7 @@ class DifferentialIT {
     if (seeds.isFullSample() && families.equals(Family.ALL) && chosenShapes.isEmpty()) {
       assertEquals(List.of(), survey.missingApis(), "APIs that no family has drawn");
     }
-    if (families.equals(Family.ALL) && nextSeed - firstSeed >= SEEDS_FOR_ALL_VERSIONS) {
+    if (families.equals(Family.ALL) && comparedSeeds >= SEEDS_FOR_ALL_VERSIONS) {
       assertEquals(List.of(), survey.missingVersions(), "versions that no family has drawn");
     }
   }
@@ -85,7 +86,7 @@ class DifferentialIT {
     }
   }
 
-  /** Each shape goes on with new seeds. Several nodes take longer, and get fewer seeds. */
+  /** Each shape has its own seeds. Several nodes take longer, and get fewer seeds. */
   private void compare(Shape shape, Function<Sequence, SequenceRun.Result> run) {
     long deadlineNanos = System.nanoTime() + DURATION.toNanos() / shapes.size();
     int count =
@@ -93,9 +94,20 @@ class DifferentialIT {
             ? seeds.count()
             : Math.max(1, seeds.count() / 5);
     for (int done = 0; DURATION.isZero() ? done < count : isBefore(deadlineNanos); done++) {
-      long seed = Seeds.isReplay() ? nextSeed : nextSeed++;
+      long seed =
+          firstSeed + (Seeds.isReplay() ? 0 : shapes.indexOf(shape) * SEEDS_BETWEEN_SHAPES + done);
+      comparedSeeds++;
       for (Family family : families) {
-        SequenceRun.Result result = run.apply(Sequence.of(family, seed));
+        SequenceRun.Result result;
+        try {
+          result = run.apply(Sequence.of(family, seed));
+        } catch (AssertionError failure) {
+          if (!IS_SURVEY) {
+            throw failure;
+          }
+          survey.addFailure(shape, family, failure);
+          continue;
+        }
         survey.add(shape, result);
         if (Seeds.isReplay()) {
           System.out.println(result.trace());
@@ -111,6 +123,7 @@ class DifferentialIT {
                   + shrink(result, run));
         }
       }
+      System.out.println(survey.progress(shape));
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -23,17 +24,31 @@ final class SequenceRun {
   /**
    * @param performed the steps that ran
    * @param exchanges with Kafka
+   * @param gofkaExchanges in the same order
    * @param differences that no deviation allows
    */
-  record Result(Sequence performed, List<Exchange> exchanges, List<Difference> differences) {
+  record Result(
+      Sequence performed,
+      List<Exchange> exchanges,
+      List<Exchange> gofkaExchanges,
+      List<Difference> differences) {
     Optional<Difference> find(String kind) {
       return differences.stream().filter(it -> it.kind().equals(kind)).findFirst();
     }
 
     String trace() {
-      return exchanges.stream()
-          .map(it -> it.describeRequest() + "\n    Kafka: " + Exchange.brief(it.answer()))
+      return IntStream.range(0, exchanges.size())
+          .mapToObj(i -> describe(exchanges.get(i), gofkaExchanges.get(i)))
           .collect(Collectors.joining("\n"));
+    }
+
+    private static String describe(Exchange kafka, Exchange gofka) {
+      return kafka.describeRequest()
+          + "\n    Kafka: "
+          + Exchange.brief(kafka.answer())
+          + (Comparison.of(kafka, gofka).isEmpty()
+              ? ""
+              : "\n    Gofka: " + Exchange.brief(gofka.answer()));
     }
   }
 
@@ -71,6 +86,7 @@ final class SequenceRun {
   }
 
   private final List<Exchange> exchanges = new ArrayList<>();
+  private final List<Exchange> gofkaExchanges = new ArrayList<>();
   private final List<Difference> differences = new ArrayList<>();
   private boolean hasDiverged;
 
@@ -88,12 +104,15 @@ final class SequenceRun {
         run.compare(kafka.perform(step), gofka.perform(step));
       }
     } catch (RuntimeException | AssertionError failure) {
-      System.out.println(new Result(sequence, run.exchanges, run.differences).trace());
+      System.out.println("Trace of " + sequence + "\n" + run.result(sequence).trace());
       throw new AssertionError(
           "Step " + performed + " of " + sequence + " failed: " + failure, failure);
     }
-    return new Result(
-        sequence.with(sequence.steps().subList(0, performed)), run.exchanges, run.differences);
+    return run.result(sequence.with(sequence.steps().subList(0, performed)));
+  }
+
+  private Result result(Sequence performed) {
+    return new Result(performed, exchanges, gofkaExchanges, differences);
   }
 
   private void compare(List<Exchange> kafka, List<Exchange> gofka) {
@@ -104,6 +123,7 @@ final class SequenceRun {
         return;
       }
       exchanges.add(kafka.get(i));
+      gofkaExchanges.add(gofka.get(i));
       Comparison.of(kafka.get(i), gofka.get(i)).forEach(this::judge);
       hasDisconnected = kafka.get(i).answer().isTextual() || gofka.get(i).answer().isTextual();
     }

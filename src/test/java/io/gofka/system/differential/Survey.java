@@ -2,6 +2,7 @@ package io.gofka.system.differential;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.utils.Utils;
 
 /** What many sequences have compared, with the shortest example of each kind of difference. */
 final class Survey {
@@ -16,13 +18,26 @@ final class Survey {
   private final Map<String, Integer> counts = new HashMap<>();
   private final Map<String, Map<String, Integer>> errorsByApi = new TreeMap<>();
   private final Set<String> versions = new HashSet<>();
-  private int sequences;
-  private int answers;
+  private final Map<Shape, Progress> progressByShape = new LinkedHashMap<>();
+
+  private record Progress(long firstSeed, long lastSeed, int sequences, int answers) {
+    Progress plus(Progress later) {
+      return new Progress(
+          firstSeed, later.lastSeed, sequences + later.sequences, answers + later.answers);
+    }
+
+    @Override
+    public String toString() {
+      return "seeds %d to %d, %d sequences, %d answers"
+          .formatted(firstSeed, lastSeed, sequences, answers);
+    }
+  }
 
   void add(Shape shape, SequenceRun.Result result) {
-    sequences++;
+    long seed = result.performed().seed();
+    progressByShape.merge(
+        shape, new Progress(seed, seed, 1, result.exchanges().size()), Progress::plus);
     for (Exchange exchange : result.exchanges()) {
-      answers++;
       versions.add(exchange.apiAndVersion());
       var errors = errorsByApi.computeIfAbsent(exchange.api().name, api -> new TreeMap<>());
       exchange
@@ -30,14 +45,32 @@ final class Survey {
           .findValuesAsText("errorCode")
           .forEach(it -> errors.merge(it, 1, Integer::sum));
     }
-    for (Difference difference : result.differences()) {
-      String example = difference + "\n  -Dgofka.diff.shapes=" + shape + " " + result.performed();
-      if (counts.merge(difference.kind(), 1, Integer::sum) == 1) {
-        System.out.println("New difference: " + example);
-      }
-      examples.merge(
-          difference.kind(), example, (old, next) -> next.length() < old.length() ? next : old);
+    if (!result.differences().stream().map(Difference::kind).allMatch(counts::containsKey)) {
+      System.out.println("Trace of " + result.performed() + "\n" + result.trace());
     }
+    for (Difference difference : result.differences()) {
+      note(
+          difference.kind(),
+          difference + "\n  -Dgofka.diff.shapes=" + shape + " " + result.performed());
+    }
+  }
+
+  /** A sequence that can't be completed counts as a difference. */
+  void addFailure(Shape shape, Family family, AssertionError failure) {
+    note(
+        family.name() + " " + failure.getCause(),
+        "-Dgofka.diff.shapes=" + shape + " " + Utils.stackTrace(failure));
+  }
+
+  private void note(String kind, String example) {
+    if (counts.merge(kind, 1, Integer::sum) == 1) {
+      System.out.println("New difference: " + example);
+    }
+    examples.merge(kind, example, (old, next) -> next.length() < old.length() ? next : old);
+  }
+
+  String progress(Shape shape) {
+    return "Compared on " + shape + ": " + progressByShape.get(shape);
   }
 
   Set<String> kindsOfDifferences() {
@@ -71,9 +104,8 @@ final class Survey {
   public String toString() {
     var text = new StringBuilder();
     examples.forEach((kind, example) -> text.append(counts.get(kind) + " times " + example + "\n"));
-    text.append(
-        "Compared %d answers in %d sequences. Kafka's error codes:\n"
-            .formatted(answers, sequences));
+    progressByShape.keySet().forEach(shape -> text.append(progress(shape) + "\n"));
+    text.append("Kafka's error codes:\n");
     errorsByApi.forEach((api, errors) -> text.append("  " + api + " " + errors + "\n"));
     return text + "Not compared: " + missingVersions() + "\n";
   }

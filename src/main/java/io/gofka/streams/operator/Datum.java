@@ -7,6 +7,7 @@ import io.gofka.client.value.CodecFailures;
 import io.gofka.client.value.Codecs;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A key or a value, as an object and as bytes. Each is made from the other when it is needed. */
@@ -132,9 +133,22 @@ public final class Datum<T> {
     try {
       return decodeRequired(bytes, codec, isKey ? "a key of the state" : "a value of the state");
     } catch (GofkaException.BadData bad) {
-      throw new GofkaException.BadData(
-          bad.getMessage(), new UndecodableStateException(bad.getCause()));
+      throw undecodableState(bad);
     }
+  }
+
+  /** Decodes a stored value that may be a tombstone. */
+  public static <T> Optional<T> decodeOptional(byte[] bytes, Codec<T> codec) {
+    try {
+      return Optional.ofNullable(decodeOrNull(bytes, codec, () -> "a value of the state"));
+    } catch (GofkaException.BadData bad) {
+      throw undecodableState(bad);
+    }
+  }
+
+  private static GofkaException.BadData undecodableState(GofkaException.BadData bad) {
+    return new GofkaException.BadData(
+        bad.getMessage(), new UndecodableStateException(bad.getCause()));
   }
 
   private static <T> T decodeRequired(byte[] bytes, Codec<T> codec, String what) {

@@ -2,7 +2,6 @@ package io.gofka.streams.task;
 
 import io.gofka.client.Codec;
 import io.gofka.client.value.StoredRecord;
-import io.gofka.client.value.TypedTopic;
 import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
@@ -22,7 +21,7 @@ import java.util.Optional;
 final class DelayedStream<K, V> extends DelayedLane {
   private final Codec<K> keyCodec;
   private final Codec<V> codec;
-  private final Optional<TypedTopic<K, V>> inputTopic;
+  private final Optional<StreamCodecs.Input<V>> inputTopic;
   private Datum<K> chosenKey;
 
   DelayedStream(
@@ -34,10 +33,7 @@ final class DelayedStream<K, V> extends DelayedLane {
     super(way, stage, keeper, task);
     this.keyCodec = codecs.key();
     this.inputTopic = codecs.input();
-    this.codec =
-        inputTopic.isPresent()
-            ? codecs.value()
-            : PlacedCodec.value(codecs.value(), changelog + "." + name);
+    this.codec = PlacedCodec.value(codecs.value(), changelog + "." + name);
   }
 
   @Override
@@ -59,8 +55,14 @@ final class DelayedStream<K, V> extends DelayedLane {
   /** An input's codec may be unable to write, or may write less than it has read. */
   private byte[] bytesOf(V value) {
     return inputTopic.isPresent()
-        ? PlacedCodec.withIdsInData(task.step.origin(), inputTopic.get()).value()
+        ? PlacedCodec.withIdsInData(task.step.origin(), inputTopic.get().topic()).value()
         : Datum.encode(value, codec);
+  }
+
+  private V valueOf(StoredRecord stored) {
+    return inputTopic.isPresent()
+        ? inputTopic.get().decode().apply(stored)
+        : Datum.decode(stored.value(), PlacedCodec.withHeaders(codec, stored.headers()));
   }
 
   @Override
@@ -90,7 +92,7 @@ final class DelayedStream<K, V> extends DelayedLane {
     return new Release() {
       @Override
       public void run() {
-        V value = Datum.decode(stored.value(), PlacedCodec.withHeaders(codec, stored.headers()));
+        V value = valueOf(stored);
         stage.accept(way.port(), new Element<>(key, value, timestampMs, stored.headers()));
         queue.removeFirst();
       }

@@ -46,7 +46,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   final boolean hasGrace;
 
   /** See {@link StreamCodecs#input}. */
-  private Optional<TypedTopic<K, V>> input = Optional.empty();
+  private Optional<StreamCodecs.Input<V>> input = Optional.empty();
 
   /** A merge has added values that the program has never stored with {@link #codec}. */
   private boolean hasForeignValues;
@@ -68,7 +68,16 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       Description app, Node.Input records, TypedTopic<K, V> topic) {
     var stream =
         new DescribedStream<>(app, records, topic.key(), Optional.of(topic.value()), false);
-    stream.input = Optional.of(topic);
+    stream.input = Optional.of(StreamCodecs.Input.of(topic));
+    return stream;
+  }
+
+  static <K, V> DescribedStream<K, Optional<V>> readingWithTombstones(
+      Description app, Node.Input records, TypedTopic<K, V> topic) {
+    var stream =
+        new DescribedStream<>(
+            app, records, topic.key(), Optional.of(OwnCodecs.optional(topic.value())), false);
+    stream.input = Optional.of(StreamCodecs.Input.withTombstones(topic));
     return stream;
   }
 

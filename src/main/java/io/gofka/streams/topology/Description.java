@@ -15,7 +15,6 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
-import io.gofka.streams.operator.OwnCodecs;
 import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.operator.Tables;
 import io.gofka.streams.operator.Times;
@@ -109,8 +108,7 @@ public final class Description implements Streams {
     TypedTopic<K, V> typed = input(topic);
     Node.Input records = use(readable(typed, Source.Kind.STREAM, Optional.empty()));
     uses.get(typed.name()).keepTombstones();
-    return new DescribedStream<>(
-        this, records, typed.key(), Optional.of(OwnCodecs.optional(typed.value())), false);
+    return DescribedStream.readingWithTombstones(this, records, typed);
   }
 
   @Override

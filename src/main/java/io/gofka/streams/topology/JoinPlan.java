@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -115,10 +116,7 @@ public final class JoinPlan {
         waits.computeIfAbsent(wait.lane(), any -> new LinkedHashSet<>()).add(wait.awaited());
         await(wait.awaited());
       } else {
-        Optional<Delayed> way =
-            toDelay(wait)
-                .or(() -> toDelayInCycle(wait))
-                .or(() -> tableToDelay(wait.at().inputs().get(0).node(), wait));
+        Optional<Delayed> way = bestToDelay(wait);
         if (way.isPresent()) {
           return way;
         }
@@ -129,6 +127,33 @@ public final class JoinPlan {
     return Optional.empty();
   }
 
+  private Optional<Delayed> bestToDelay(Wait wait) {
+    List<Delayed> ways =
+        Stream.of(
+                toDelay(wait).stream(),
+                toDelayInCycle(wait),
+                tableToDelay(wait.at().inputs().get(0).node(), wait).stream())
+            .flatMap(Function.identity())
+            .toList();
+    return ways.stream().filter(way -> !splitsAJoin(way)).findFirst().or(ways.stream()::findFirst);
+  }
+
+  /** A join whose stream and table come from one lane also orders equal timestamps, by offset. */
+  private boolean splitsAJoin(Delayed way) {
+    List<Node> joins = topology.nodes().stream().filter(this::isJoinOfOneLane).toList();
+    delayed.add(way);
+    boolean splits = !joins.stream().allMatch(this::isJoinOfOneLane);
+    delayed.remove(way);
+    return splits;
+  }
+
+  private boolean isJoinOfOneLane(Node node) {
+    return IntStream.range(0, node.inputs().size())
+        .filter(port -> node.inputs().get(port).isLookup())
+        .mapToObj(port -> lanesInto(node, port, null))
+        .anyMatch(rows -> rows.size() == 1 && rows.equals(lanesBefore(node)));
+  }
+
   private Optional<Delayed> toDelay(Wait wait) {
     Optional<Delayed> table =
         wait.reason() == Reason.ORDER ? tableToDelay(wait.at(), wait) : Optional.empty();
@@ -136,16 +161,16 @@ public final class JoinPlan {
   }
 
   /** The awaited results may come from another lane, which waits for the waiting lane. */
-  private Optional<Delayed> toDelayInCycle(Wait impossible) {
+  private Stream<Delayed> toDelayInCycle(Wait impossible) {
     return wanted.stream()
+        .filter(wait -> !wait.lane().equals(wait.awaited()))
         .filter(wait -> awaitedBy(wait.lane()).contains(wait.awaited()))
         .filter(wait -> dependsOnResults(impossible.awaited(), wait.lane()))
         .filter(wait -> reached(Stream.of(wait.awaited()), this::needs).contains(impossible.lane()))
         .flatMap(
             wait ->
                 toDelay(new Wait(wait.lane(), impossible.awaited(), wait.at(), Reason.ORDER))
-                    .stream())
-        .findFirst();
+                    .stream());
   }
 
   private void wantJoins(Node node) {

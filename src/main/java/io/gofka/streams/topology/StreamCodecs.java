@@ -1,12 +1,34 @@
 package io.gofka.streams.topology;
 
 import io.gofka.client.Codec;
+import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.PlacedCodec;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The codecs with which a stream's records can wait in state.
  *
  * @param input the topic whose unchanged values the stream has. They are stored as they were read.
  */
-public record StreamCodecs<K, V>(Codec<K> key, Codec<V> value, Optional<TypedTopic<K, V>> input) {}
+public record StreamCodecs<K, V>(Codec<K> key, Codec<V> value, Optional<Input<V>> input) {
+  /**
+   * @param decode makes the stream's value of a record as it was read from the topic
+   */
+  public record Input<V>(TypedTopic<?, ?> topic, Function<StoredRecord, V> decode) {
+    static <V> Input<V> of(TypedTopic<?, V> topic) {
+      return new Input<>(topic, record -> Datum.decode(record.value(), codecFor(record, topic)));
+    }
+
+    static <V> Input<Optional<V>> withTombstones(TypedTopic<?, V> topic) {
+      return new Input<>(
+          topic, record -> Datum.decodeOptional(record.value(), codecFor(record, topic)));
+    }
+
+    private static <V> Codec<V> codecFor(StoredRecord record, TypedTopic<?, V> topic) {
+      return PlacedCodec.withHeaders(topic.value(), record.headers());
+    }
+  }
+}

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.streams.Streams;
 import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.JoinPlan;
 import io.gofka.support.InCi;
 import io.gofka.support.Seeds;
 import io.smallrye.mutiny.Uni;
@@ -64,12 +65,29 @@ class StreamsOracleTest {
   /** Planning is much cheaper than running, and so reaches far more programs. */
   @Test
   void everyJoinGetsItsInputsInOrder() {
-    for (long seed : Seeds.of(100, 4_000, 200_000)) {
-      Scenario scenario = Scenarios.ofSharedInputs(seed);
-      Streams app = Streams.named("planned");
-      new Wiring(scenario, app, Uni.createFrom()::item).describe(0);
-      assertEquals(List.of(), Description.of(app).finish().joins().unordered(), scenario::toString);
+    for (long seed : Seeds.of(100, 2_000, 100_000)) {
+      assertPlanIsComplete(Scenarios.ofSharedInputs(seed));
+      assertPlanIsComplete(Scenarios.ofSharedInputs(seed, Step.Kind.STREAM_AND_TABLE));
     }
+  }
+
+  private static void assertPlanIsComplete(Scenario scenario) {
+    Streams app = Streams.named("planned");
+    new Wiring(scenario, app, Uni.createFrom()::item).describe(0);
+    JoinPlan plan = Description.of(app).finish().joins();
+    assertEquals(List.of(), plan.unordered(), scenario::toString);
+    assertEquals(List.of(), plan.withoutCodec(), scenario::toString);
+  }
+
+  @Test
+  void recordSeesItsOwnRowWhateverALaterJoinWaitsFor() {
+    check(Scenarios.ofJoins(500_700));
+    check(Scenarios.ofSharedInputs(501_375, Step.Kind.STREAM_AND_TABLE));
+  }
+
+  @Test
+  void randomProgramsWithATopicAsStreamAndTableAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.ofSharedInputs(seed, Step.Kind.STREAM_AND_TABLE)));
   }
 
   @Test

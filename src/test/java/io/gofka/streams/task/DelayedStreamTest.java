@@ -76,7 +76,13 @@ class DelayedStreamTest {
   private static void fetchWithHeader(OwnedTask owner, String value) {
     var record =
         new StoredRecord(
-            "in", 0, 0, 5, bytes("k"), bytes(value), List.of(new Header("type", bytes("text"))));
+            "in",
+            0,
+            0,
+            5,
+            bytes("k"),
+            value == null ? null : bytes(value),
+            List.of(new Header("type", bytes("text"))));
     owner.skipOffsets("in", 1);
     owner.task.onFetched(
         new Fetched(new TopicPartition("in", 0), List.of(record), 1, 1, 1, owner.now()));
@@ -89,6 +95,23 @@ class DelayedStreamTest {
     fetchWithHeader(owner, "inA");
 
     assertEquals(list("k=A@5"), outputAfterWaiting(owner));
+  }
+
+  @Test
+  void tombstonesWaitLikeOtherInput() {
+    Codec<String> readOnly =
+        Codecs.of(
+            bytes -> text(bytes).equals("deleted") ? null : text(bytes),
+            value -> {
+              throw new UnsupportedOperationException();
+            });
+    var input = app.streamWithTombstones(Topic.of("in", TEXT, readOnly));
+    OwnedTask owner =
+        join(input.map(value -> value.orElse("none")), input.map(value -> "").withCodec(TEXT));
+    fetchWithHeader(owner, null);
+    owner.fetch("in", "k=a@6", "k=deleted@7");
+
+    assertEquals(list("k=none@5 k=a@6 k=none@7"), outputAfterWaiting(owner));
   }
 
   @Test

@@ -201,12 +201,28 @@ public record BrokerContext(
       throw new ApiException(
           type.refusal(),
           String.format(
-              Locale.ROOT, "%s may not %s %s %s", client.principal(), operation, type, name));
+              Locale.ROOT,
+              "%s failed: %s may not %s %s %s",
+              authorizationOf(type),
+              client.principal(),
+              operation,
+              type,
+              name));
     }
   }
 
   /** The same for the cluster as a whole. */
   public void requireOnCluster(RequestContext client, Operation operation) {
     require(client, operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+  }
+
+  private static String authorizationOf(ResourceType type) {
+    return switch (type) {
+      case TOPIC -> "Topic authorization";
+      case GROUP -> "Group authorization";
+      case CLUSTER -> "Cluster authorization";
+      case TRANSACTIONAL_ID -> "Transactional Id authorization";
+      case DELEGATION_TOKEN, USER -> "Authorization";
+    };
   }
 }

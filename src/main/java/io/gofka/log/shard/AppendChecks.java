@@ -187,7 +187,7 @@ public final class AppendChecks {
     if (queued.isFromClient() && TopicImage.isInternal(queued.id().topic())) {
       throw new ApiException(
           ErrorCode.INVALID_TOPIC_EXCEPTION,
-          queued.id().topic() + " is an internal topic, clients can't write to it");
+          "Cannot append to internal topic " + queued.id().topic() + ": only brokers write to it");
     }
   }
 
@@ -204,7 +204,8 @@ public final class AppendChecks {
     if (queued.requiredAcks() == ACKS_ALL && partition.isrSize() < minIsr && !endsGap(queued)) {
       throw new ApiException(
           ErrorCode.NOT_ENOUGH_REPLICAS,
-          queued.id()
+          "Messages are rejected with fewer in-sync replicas than required: "
+              + queued.id()
               + " has "
               + partition.isrSize()
               + " in-sync replicas, min.insync.replicas is "

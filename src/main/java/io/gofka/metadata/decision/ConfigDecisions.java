@@ -244,14 +244,12 @@ public final class ConfigDecisions {
       if (before.containsKey(MIN_ISR) && !after.containsKey(MIN_ISR)) {
         throw new ApiException(
             ErrorCode.INVALID_CONFIG,
-            MIN_ISR
-                + " of the cluster can be changed and not removed while eligible leader replicas"
-                + " are enabled");
+            "Cluster-level min.insync.replicas cannot be removed while ELR (eligible leader replicas) is enabled; set another value");
       }
     } else if (after.containsKey(MIN_ISR)) {
       throw new ApiException(
           ErrorCode.INVALID_CONFIG,
-          MIN_ISR + " can't be set for a single broker while eligible leader replicas are enabled");
+          "Broker-level min.insync.replicas cannot be altered while ELR (eligible leader replicas) is enabled; set it for all brokers or for a topic");
     }
   }
 
@@ -300,7 +298,7 @@ public final class ConfigDecisions {
       id = Integer.parseInt(name);
     } catch (NumberFormatException notANumber) {
       throw new ApiException(
-          ErrorCode.INVALID_REQUEST, "a broker's id is a number, not '" + name + "'");
+          ErrorCode.INVALID_REQUEST, "Broker id must be an integer, not '" + name + "'");
     }
     if (!image.brokers().containsKey(id) && !image.controllers().containsKey(id)) {
       throw new ApiException(

@@ -284,7 +284,10 @@ final class LeaderDecisions {
       throw new ApiException(
           ErrorCode.ELECTION_NOT_NEEDED,
           String.format(
-              Locale.ROOT, "%s is led by %d already", topic.partition(partition), state.leader()));
+              Locale.ROOT,
+              "Leader election not needed: %s is led by %d already",
+              topic.partition(partition),
+              state.leader()));
     }
     Election election = type == ElectionType.PREFERRED ? Election.PREFERRED : Election.UNCLEAN;
     Optional<PartitionImage> next = new PartitionChange(state, rules).with(election).result();

@@ -79,7 +79,11 @@ public final class QuotaDecisions {
     for (EntityData part : parts) {
       String type = part.entityType();
       if (!TYPES.contains(type)) {
-        throw invalid("quotas are set for " + TYPES + ", not for " + ClientName.shown(type));
+        throw invalid(
+            "Unhandled client quota entity type: quotas are set for "
+                + TYPES
+                + ", not for "
+                + ClientName.shown(type));
       }
       if ("".equals(part.entityName())) {
         throw invalid("the name of the " + type + " is empty");
@@ -89,14 +93,16 @@ public final class QuotaDecisions {
       }
     }
     if (names.isEmpty()) {
-      throw invalid("the entity is empty; it needs one of " + TYPES);
+      throw invalid(
+          "Invalid empty client quota entity: the entity is empty; it needs one of " + TYPES);
     }
     if (names.containsKey(QuotaKind.IP) && names.size() > 1) {
-      throw invalid("an ip can't be combined with a user or a client-id");
+      throw invalid(
+          "Invalid quota entity combination: an ip can't be combined with a user or a client-id");
     }
     Optional<String> address = names.getOrDefault(QuotaKind.IP, Optional.empty());
     if (address.isPresent() && QuotaRules.canonical(address.get()).isEmpty()) {
-      throw invalid(ClientName.shown(address.get()) + " is not an IP address");
+      throw invalid("Not a valid IP: " + ClientName.shown(address.get()) + " is not an IP address");
     }
     return new QuotaEntity(names);
   }
@@ -130,7 +136,10 @@ public final class QuotaDecisions {
             .toList();
     if (!allowed.contains(operation.key())) {
       throw invalid(
-          ClientName.shown(operation.key()) + " is not a quota of this entity; it has " + allowed);
+          "Invalid configuration key: "
+              + ClientName.shown(operation.key())
+              + " is not a quota of this entity; it has "
+              + allowed);
     }
     Optional<String> problem =
         QuotaKind.ofKey(operation.key()).orElseThrow().problem(operation.value());

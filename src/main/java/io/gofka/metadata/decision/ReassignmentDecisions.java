@@ -160,7 +160,7 @@ final class ReassignmentDecisions {
     if (withoutAll(state.isr(), state.addingReplicas()).isEmpty()) {
       throw new ApiException(
           ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-          "%s can't go back to %s: none of these is in sync, only %s"
+          "Unable to revert partition assignment without an unclean leader election: %s can't go back to %s: none of these is in sync, only %s"
               .formatted(partition, original, state.isr()));
     }
     // An added replica in sync may be needed until enough of the old ones are in sync.

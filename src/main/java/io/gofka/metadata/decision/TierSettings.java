@@ -51,7 +51,7 @@ final class TierSettings {
     if (!settings.get(TopicConfigs.REMOTE_LOG_DELETE_ON_DISABLE)) {
       throw new ApiException(
           ErrorCode.INVALID_CONFIG,
-          "Disabling tiered storage deletes the records of topic '%s' in the bucket."
+          "It is invalid to disable remote storage without deleting remote data. Disabling tiered storage deletes the records of topic '%s' in the bucket."
                   .formatted(name)
               + " To do so, also set remote.log.delete.on.disable=true; to keep them and only"
               + " stop uploads, set remote.log.copy.disable=true instead.");
@@ -68,7 +68,9 @@ final class TierSettings {
     BrokerBucket.whyNotShared(image)
         .ifPresent(
             why -> {
-              throw notTiered(name, why);
+              throw new ApiException(
+                  ErrorCode.INVALID_CONFIG,
+                  "Tiered Storage functionality is disabled for topic '" + name + "': " + why);
             });
     String folder;
     do {

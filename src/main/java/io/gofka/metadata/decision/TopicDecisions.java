@@ -255,7 +255,7 @@ public final class TopicDecisions {
             ErrorCode.INVALID_REQUEST,
             String.format(
                 Locale.ROOT,
-                "with assignments, partitions and replication factor are -1, not %d and %d",
+                "A manual partition assignment was specified, so partitions and replication factor must be -1, not %d and %d",
                 topic.numPartitions(),
                 topic.replicationFactor()));
       }
@@ -295,7 +295,8 @@ public final class TopicDecisions {
       if (partition != expected++) {
         throw new ApiException(
             ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-            "partitions are numbered from 0 without gaps, not " + byPartition.keySet());
+            "Partitions should be a consecutive 0-based integer sequence, not "
+                + byPartition.keySet());
       }
     }
     return List.copyOf(byPartition.values());

@@ -46,7 +46,7 @@ public final class TopicNames {
     }
     if (!name.chars().allMatch(TopicNames::isAllowed)) {
       return Optional.of(
-          "'" + name + "' contains other characters than ASCII letters, digits, '.', '_' and '-'");
+          "'" + name + "' contains characters other than ASCII alphanumerics, '.', '_' and '-'");
     }
     return Optional.empty();
   }

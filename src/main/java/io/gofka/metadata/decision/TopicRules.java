@@ -50,7 +50,7 @@ public final class TopicRules {
         .orElseThrow(
             () ->
                 new ApiException(
-                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + partition));
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Unable to find partition " + partition));
   }
 
   /**

@@ -143,7 +143,7 @@ final class UserDecisions {
 
   private static Scram mechanism(String user, byte code, Set<Scram> seen) {
     if (user.isEmpty()) {
-      throw unacceptable("the user name must not be empty");
+      throw unacceptable("Username must not be empty");
     }
     Scram scram =
         Scram.of(code)
@@ -160,7 +160,8 @@ final class UserDecisions {
   private static ScramCredentialImage credential(Scram scram, ScramCredentialUpsertion asked) {
     if (asked.iterations() < Scram.MIN_ITERATIONS || asked.iterations() > Scram.MAX_ITERATIONS) {
       throw unacceptable(
-          "iterations must be from "
+          (asked.iterations() < Scram.MIN_ITERATIONS ? "Too few" : "Too many")
+              + " iterations: they must be from "
               + Scram.MIN_ITERATIONS
               + " to "
               + Scram.MAX_ITERATIONS

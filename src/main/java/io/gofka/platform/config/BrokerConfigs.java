@@ -53,6 +53,7 @@ public final class BrokerConfigs {
     List<KeySection> all = new ArrayList<>(SECTIONS);
     Map<String, ValueRule> rules = new TreeMap<>(BrokerRemoteKeys.COPY_LAG_RULES);
     rules.put("built-in class", BrokerSaslKeys.BUILT_IN_CLASS);
+    rules.put("no topology plug-in", ModernGroupKeys.NO_TOPOLOGY_PLUGIN);
     all.add(KeysWithoutEffect.of("broker", rules));
     return all;
   }

@@ -44,11 +44,13 @@ final class BrokerRules {
   static List<ConfigError> checkElsewhere(BrokerConfig config) {
     BrokerRules rules = new BrokerRules(config);
     rules.checkIdentity();
-    if (config.isSet(TopicPolicyKeys.MIN_REPLICATION_FACTOR)
-        && config.isSet(TopicPolicyKeys.MAX_REPLICATION_FACTOR)) {
-      rules.checkOrder(
-          TopicPolicyKeys.MIN_REPLICATION_FACTOR.name(),
-          TopicPolicyKeys.MAX_REPLICATION_FACTOR.name());
+    if (config.isSet(TopicPolicyKeys.MAX_REPLICATION_FACTOR)) {
+      for (ConfigKey<Long> least :
+          List.of(TopicPolicyKeys.MIN_REPLICATION_FACTOR, TopicPolicyKeys.MIN_INSYNC_REPLICAS)) {
+        if (config.isSet(least)) {
+          rules.checkOrder(least.name(), TopicPolicyKeys.MAX_REPLICATION_FACTOR.name());
+        }
+      }
     }
     rules.checkOrder("group.min.session.timeout.ms", "group.max.session.timeout.ms");
     rules.checkOrder("log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms");

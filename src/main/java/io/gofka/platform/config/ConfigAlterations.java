@@ -230,9 +230,9 @@ public final class ConfigAlterations {
               name,
               shown,
               "set before the start only",
-              "Cannot update configuration "
+              "Cannot update these configs dynamically: "
                   + name
-                  + " dynamically: it can only be set in the broker's configuration file"));
+                  + " can only be set in the broker's configuration file"));
     }
     if (mode == UpdateMode.PER_BROKER && source == ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) {
       return Optional.of(
@@ -240,7 +240,9 @@ public final class ConfigAlterations {
               name,
               shown,
               "set for each broker by itself",
-              "Cannot update configuration " + name + " for all brokers, only for a single one"));
+              "Cannot update these configs at default cluster level: "
+                  + name
+                  + " needs a broker id"));
     }
     return Optional.empty();
   }

@@ -292,6 +292,12 @@ public final class ModernGroupKeys {
           ofInt("share.coordinator.write.timeout.ms", 5000, atLeast(1)),
           "Time that a write of share-group state waits for its replicas.");
 
+  /** For {@link KeysWithoutEffect}: Kafka's own classes ask for nothing that isn't built in. */
+  static final ValueRule NO_TOPOLOGY_PLUGIN =
+      ValueRule.matching(
+          "of Apache Kafka itself; remove the setting, since Gofka keeps topology descriptions without a plug-in",
+          "(org\\.apache\\.kafka\\..+)?");
+
   private ModernGroupKeys() {}
 
   /** A setting for each of the three types. */

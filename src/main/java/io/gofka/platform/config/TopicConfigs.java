@@ -307,7 +307,7 @@ public final class TopicConfigs {
             ConfigError.of(
                 CLEANUP_POLICY.name(),
                 String.join(",", policy),
-                "delete or empty with remote.storage.enable=true, because compacted topics can't be tiered"));
+                "delete or empty with remote.storage.enable=true, because remote log storage is unsupported for compacted topics"));
       }
       localConflict(config, LOCAL_RETENTION_MS, RETENTION_MS).ifPresent(errors::add);
       localConflict(config, LOCAL_RETENTION_BYTES, RETENTION_BYTES).ifPresent(errors::add);

@@ -54,7 +54,8 @@ public final class TopicPolicyKeys {
       NamePattern.check(text, "topics");
       return !text.isEmpty();
     } catch (ApiException invalid) {
-      return false;
+      throw new RefusedValueException(
+          "a regular expression (RE2: no lookaround, no backreferences); " + invalid.getMessage());
     }
   }
 

@@ -217,7 +217,9 @@ public final class BatchValidator {
         inOrder &= reader.offsetDelta() == reader.index();
         if (rules.keysRequired() && !reader.hasKey()) {
           faults.add(
-              ErrorCode.INVALID_RECORD, reader.index(), "records in a compacted topic need a key");
+              ErrorCode.INVALID_RECORD,
+              reader.index(),
+              "Compacted topic cannot accept message without key: give each record a key");
         } else if (createTime && outOfRange(timestampMs, rules, nowMs)) {
           faults.add(
               ErrorCode.INVALID_TIMESTAMP,
@@ -318,14 +320,15 @@ public final class BatchValidator {
   }
 
   private static String describeRange(long timestampMs, RecordRules rules, long nowMs) {
-    return "timestamp "
+    return "Timestamp "
         + timestampMs
-        + " is more than "
+        + " of message is out of range: it is more than "
         + rules.timestampBeforeMaxMs()
         + " ms before or "
         + rules.timestampAfterMaxMs()
         + " ms after the broker's "
-        + nowMs;
+        + nowMs
+        + "; see the topic's message.timestamp.before.max.ms and message.timestamp.after.max.ms";
   }
 
   private static RecordsRefusedException refused(ErrorCode error, String message) {

@@ -149,6 +149,8 @@ class BrokerConfigTest {
     "controller.quorum.voters,1@localhost:9093,server.cluster.peers",
     "metric.reporters,a.B,loads no classes",
     "create.topic.policy.class.name,a.B,gofka.topic.policy.name.pattern",
+    "gofka.topic.policy.name.pattern,(?!test).*,no lookaround",
+    "group.streams.topology.description.plugin.class,a.B,remove the setting",
     "metadata.log.dir,/m,server.data_dir",
     "listener.name.x.ssl.engine.factory.class,a.B,loads no classes",
     "listener.name.x.plain.sasl.jaas.config,secret,PlainLoginModule",
@@ -160,6 +162,21 @@ class BrokerConfigTest {
     List<ConfigError> errors = BrokerConfigs.validate(Map.of(name, value));
     assertEquals(1, errors.size());
     assertTrue(errors.get(0).message().contains(reason), errors.get(0).message());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gofka.topic.policy.min.replication.factor",
+    "gofka.topic.policy.min.insync.replicas"
+  })
+  void ruleMayNotAskForMoreReplicasThanATopicMayHave(String rule) {
+    String most = "gofka.topic.policy.max.replication.factor";
+    assertEquals(List.of(), BrokerConfigs.validate(Map.of(rule, "2", most, "2")));
+    assertEquals(
+        List.of(rule),
+        BrokerConfigs.validate(Map.of(rule, "3", most, "2")).stream()
+            .map(ConfigError::key)
+            .toList());
   }
 
   @Test

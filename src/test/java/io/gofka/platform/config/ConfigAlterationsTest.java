@@ -136,7 +136,10 @@ class ConfigAlterationsTest {
     for (ConfigResource resource : List.of(BROKER, ConfigResource.ALL_BROKERS)) {
       ApiException refused = refused(resource, Map.of(), ConfigOp.of("num.partitions", SET, "3"));
       assertEquals(ErrorCode.INVALID_REQUEST, refused.errorCode());
-      assertTrue(refused.getMessage().startsWith("Cannot update configuration num.partitions"));
+      assertTrue(
+          refused
+              .getMessage()
+              .startsWith("Cannot update these configs dynamically: num.partitions"));
       assertEquals(
           Map.of("log.retention.ms", "5"),
           altered(resource, Map.of(), ConfigOp.of("log.retention.ms", SET, "5")));

@@ -31,9 +31,9 @@ public final class AclApis {
     if (!node.authorizer().isEnabled()) {
       throw new ApiException(
           ErrorCode.SECURITY_DISABLED,
-          "node "
+          "No Authorizer is configured on node "
               + node.brokerId()
-              + " has no authorizer; set authorizer.class.name to StandardAuthorizer");
+              + "; set authorizer.class.name to StandardAuthorizer");
     }
   }
 

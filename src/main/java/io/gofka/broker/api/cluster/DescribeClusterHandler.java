@@ -112,8 +112,8 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
       throw new ApiException(
           ErrorCode.MISMATCHED_ENDPOINT_TYPE,
           broker.endpointType() == EndpointType.BROKERS
-              ? "this is a broker's listener; controllers are described by a controller's"
-              : "this is a controller's listener; brokers are described by a broker's");
+              ? "The request was sent to an endpoint of type BROKER: this is a broker's listener; controllers are described by a controller's"
+              : "The request was sent to an endpoint of type CONTROLLER: this is a controller's listener; brokers are described by a broker's");
     }
   }
 

@@ -61,7 +61,7 @@ final class LogbackLoggers implements BrokerLoggers {
         if (!LEVELS.containsKey(level.toUpperCase(Locale.ROOT))) {
           throw new ApiException(
               ErrorCode.INVALID_CONFIG,
-              "logger %s can't have the level '%s'; there are FATAL, ERROR, WARN, INFO, DEBUG, TRACE"
+              "Not a supported log level: logger %s can't have the level '%s'; there are FATAL, ERROR, WARN, INFO, DEBUG, TRACE"
                   .formatted(name, level));
         }
       }
@@ -69,7 +69,8 @@ final class LogbackLoggers implements BrokerLoggers {
         requireLogger(name);
         if (name.equals(ROOT)) {
           throw new ApiException(
-              ErrorCode.INVALID_REQUEST, "the root logger's level can be set, but not taken away");
+              ErrorCode.INVALID_REQUEST,
+              "Removing the log level of the root logger is not allowed; set another level");
         }
       }
       default ->
@@ -90,7 +91,9 @@ final class LogbackLoggers implements BrokerLoggers {
   private Logger requireLogger(String name) {
     Logger logger = context.exists(name.equals(ROOT) ? org.slf4j.Logger.ROOT_LOGGER_NAME : name);
     if (logger == null) {
-      throw new ApiException(ErrorCode.INVALID_CONFIG, "there is no logger '" + name + "'");
+      throw new ApiException(
+          ErrorCode.INVALID_CONFIG,
+          "Logger " + name + " does not exist; describe the broker's loggers for their names");
     }
     return logger;
   }

@@ -45,14 +45,14 @@ final class OwnConfigResource {
       asked = Integer.parseInt(name);
     } catch (NumberFormatException notANumber) {
       throw new ApiException(
-          ErrorCode.INVALID_REQUEST, "a broker's id is a number, not '" + name + "'");
+          ErrorCode.INVALID_REQUEST, "Broker id must be an integer, not '" + name + "'");
     }
     if (asked != brokerId) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,
           String.format(
               Locale.ROOT,
-              "this is broker %d; what concerns broker %d must be asked there",
+              "Unexpected broker id: this is broker %d; what concerns broker %d must be asked there",
               brokerId,
               asked));
     }

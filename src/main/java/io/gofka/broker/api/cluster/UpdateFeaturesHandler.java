@@ -67,7 +67,7 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
   public ApiMessage errorResponse(UpdateFeaturesRequest request, ApiException error) {
     String message =
         OF_A_FEATURE.contains(error.errorCode())
-            ? "No feature is updated, because of one: " + error.getMessage()
+            ? "The update failed for all features, because of this error: " + error.getMessage()
             : error.getMessage();
     return new UpdateFeaturesResponse().errorCode(error.errorCode().code()).errorMessage(message);
   }

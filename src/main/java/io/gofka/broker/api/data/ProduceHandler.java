@@ -296,7 +296,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             : result.error();
     answer
         .errorCode(error.code())
-        .errorMessage(result.errorMessage().orElse(null))
+        .errorMessage(
+            result.errorMessage().map(cause -> ProduceErrors.message(error, cause)).orElse(null))
         .baseOffset(result.baseOffset())
         .logAppendTimeMs(result.logAppendTimeMs())
         .logStartOffset(WITHOUT_LOG_START.contains(error) ? -1 : result.logStartOffset());

@@ -80,7 +80,8 @@ public final class DescribeClientQuotasHandler implements ApiHandler<DescribeCli
       }
     }
     if (types.contains(QuotaKind.IP) && types.size() > 1) {
-      throw invalid("an ip can't be combined with a user or a client-id");
+      throw invalid(
+          "Invalid entity filter component combination: an ip can't be combined with a user or a client-id");
     }
   }
 

@@ -22,7 +22,7 @@ import java.util.function.ToIntFunction;
 public final class Mutations {
   /** The error message of a topic that is refused. */
   public static final String EXCEEDED =
-      "the quota controller_mutation_rate is used up; try again after the throttle time";
+      "The throttling quota has been exceeded: the quota controller_mutation_rate is used up; try again after the throttle time";
 
   /** The controller refuses more partitions in one request. */
   private static final int MOST_PARTITIONS = 10_000;

@@ -42,7 +42,10 @@ final class DescribeUserScramCredentialsHandler
       results.put(
           user,
           results.containsKey(user)
-              ? failed(user, ErrorCode.DUPLICATE_RESOURCE, "the request names the user twice")
+              ? failed(
+                  user,
+                  ErrorCode.DUPLICATE_RESOURCE,
+                  "Cannot describe SCRAM credentials for the same user twice in a request")
               : describe(image, user));
     }
     return Future.succeededFuture(
@@ -68,7 +71,10 @@ final class DescribeUserScramCredentialsHandler
                         .iterations(stored.iterations()))
             .toList();
     return credentials.isEmpty()
-        ? failed(user, ErrorCode.RESOURCE_NOT_FOUND, "the user has no SCRAM credential")
+        ? failed(
+            user,
+            ErrorCode.RESOURCE_NOT_FOUND,
+            "Attempt to describe a user credential that does not exist: the user has no SCRAM credential")
         : new DescribeUserScramCredentialsResult()
             .user(user)
             .errorMessage(null)

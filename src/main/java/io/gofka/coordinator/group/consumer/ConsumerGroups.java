@@ -80,7 +80,7 @@ public final class ConsumerGroups {
     if (!offered.contains(name)) {
       throw new ApiException(
           ErrorCode.UNSUPPORTED_ASSIGNOR,
-          "the broker has no such assignor; set group.remote.assignor to one of " + offered);
+          "ServerAssignor is not supported; set group.remote.assignor to one of " + offered);
     }
   }
 

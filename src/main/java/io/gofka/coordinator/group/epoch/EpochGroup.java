@@ -239,7 +239,7 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
     } else {
       throw new ApiException(
           ErrorCode.UNRELEASED_INSTANCE_ID,
-          "the instance id "
+          "Static member cannot join the group: the instance id "
               + beat.instanceId().orElseThrow()
               + " is in use by a member at "
               + former.get().profile().client().clientHost()
@@ -256,7 +256,13 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
     if (size() >= maxSize) {
       throw new ApiException(
           ErrorCode.GROUP_MAX_SIZE_REACHED,
-          "the group has " + maxSize + " members, as many as group." + type() + ".max.size allows");
+          "The "
+              + type()
+              + " group has reached its maximum capacity of "
+              + maxSize
+              + " members, as many as group."
+              + type()
+              + ".max.size allows");
     }
   }
 

@@ -54,7 +54,7 @@ public record MemberHeartbeat<U>(
     if (memberEpoch != current.memberEpoch() && !missedAnswer) {
       throw new ApiException(
           ErrorCode.FENCED_MEMBER_EPOCH,
-          "member "
+          "The member epoch is fenced by the group coordinator: member "
               + memberId
               + " has epoch "
               + current.memberEpoch()

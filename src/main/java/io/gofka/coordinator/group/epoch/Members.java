@@ -59,7 +59,7 @@ public final class Members<P extends Profile, U> {
       if (!holder.memberId().equals(memberId)) {
         throw new ApiException(
             ErrorCode.FENCED_INSTANCE_ID,
-            "another member has taken over the instance id "
+            "Static member was fenced: another member has taken over the instance id "
                 + instanceId.get()
                 + "; give each process its own group.instance.id");
       }

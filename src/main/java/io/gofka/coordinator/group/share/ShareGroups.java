@@ -143,7 +143,9 @@ public final class ShareGroups {
     if (!group.isEmpty()) {
       throw new ApiException(
           ErrorCode.NON_EMPTY_GROUP,
-          "group " + group.groupId() + " has members; stop them before you change its offsets");
+          "The group is not empty: group "
+              + group.groupId()
+              + " has members; stop them before you change its offsets");
     }
   }
 }

@@ -205,7 +205,7 @@ final class SharePartition {
   static ApiException notHeld(long offset) {
     return new ApiException(
         ErrorCode.INVALID_RECORD_STATE,
-        "this member doesn't hold offset "
+        "The record state is invalid: this member doesn't hold offset "
             + offset
             + ": it is acknowledged already, its lock has expired, or the leader has changed");
   }

@@ -33,12 +33,14 @@ public record Acl(
    */
   public Acl {
     if (name.isEmpty()) {
-      throw new ApiException(ErrorCode.INVALID_REQUEST, "an ACL needs the name of a resource");
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "Invalid empty resource name: an ACL needs the name of a resource");
     }
     if (type == ResourceType.CLUSTER && !name.equals(ResourceType.CLUSTER_NAME)) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,
-          "the only name of the resource CLUSTER is " + ResourceType.CLUSTER_NAME);
+          "The only valid name for the CLUSTER resource is " + ResourceType.CLUSTER_NAME);
     }
   }
 

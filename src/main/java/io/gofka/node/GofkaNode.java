@@ -4,12 +4,14 @@ import io.gofka.chaos.demo.Processes;
 import io.gofka.chaos.fault.FaultVerticle;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.cluster.rpc.report.ReportAddresses;
+import io.gofka.common.Loggers;
 import io.gofka.common.MovableClock;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.BeforeStopVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataFollowerVerticle;
@@ -225,8 +227,23 @@ public final class GofkaNode implements RunningNode {
             next -> stages.data(1, only -> new LoginVerticle(bus, config.kafka(), context.clock())))
         .compose(next -> httpOpen)
         .compose(next -> startRole())
+        .onSuccess(started -> warnOfRestrictions())
         .compose(next -> traffic.serve(server.isBroker() ? context.shards().count() : 0))
         .compose(next -> allowFaults());
+  }
+
+  private void warnOfRestrictions() {
+    context
+        .bus()
+        .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .onSuccess(
+            image ->
+                RestrictionWarnings.of(
+                        config.kafka(),
+                        config.server().nodeId(),
+                        config.server().isController(),
+                        image)
+                    .forEach(warning -> Loggers.of(GofkaNode.class).warn(warning)));
   }
 
   private Future<Void> startRole() {

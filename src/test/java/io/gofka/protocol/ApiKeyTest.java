@@ -73,7 +73,7 @@ class ApiKeyTest {
     for (ApiKey key : ApiKey.values()) {
       assertEquals(Optional.of(key), ApiKey.of(key.id()));
     }
-    for (int id : new int[] {-1, 4, 5, 6, 7, 93, Short.MIN_VALUE, Short.MAX_VALUE}) {
+    for (int id : new int[] {-1, 4, 5, 6, 7, 9_999, Short.MIN_VALUE, Short.MAX_VALUE}) {
       assertEquals(Optional.empty(), ApiKey.of((short) id), "number " + id);
     }
   }

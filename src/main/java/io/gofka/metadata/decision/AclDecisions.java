@@ -55,14 +55,13 @@ final class AclDecisions {
     return new Decision<>(List.copyOf(records), response);
   }
 
-  /** Release 0.2.0 matches no subnet, so its brokers would ignore an ACL that denies. */
   private static List<MetadataRecord> allowingHost(ClusterImage image, Acl acl) {
     if (acl.host().isEmpty()) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,
           "the host is empty; give an IP address, a subnet, or * for all hosts");
     }
-    if (!acl.isForSubnet()) {
+    if (!Acl.isSubnet(acl.host())) {
       return List.of();
     }
     if (Subnet.parse(acl.host()).isEmpty()) {
@@ -71,6 +70,11 @@ final class AclDecisions {
           "Invalid CIDR notation '%.100s': write a subnet as 10.0.0.0/8 or 2001:db8::/32"
               .formatted(acl.host()));
     }
+    return allowingSubnets(image);
+  }
+
+  /** Release 0.2.0 matches no subnet, so its brokers would ignore an ACL that denies. */
+  static List<MetadataRecord> allowingSubnets(ClusterImage image) {
     return FeatureDecisions.allowing(
         image, "subnets in ACLs", Features.FIRST_GOFKA_VERSION_WITH_KAFKA_4_4);
   }

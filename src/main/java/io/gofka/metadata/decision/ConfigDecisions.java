@@ -128,7 +128,8 @@ public final class ConfigDecisions {
         MirrorOwnership.checkSettings(image, resource, changes);
         checkPolicy(current, alteration);
         records.addAll(changes);
-        current = TierSettings.after(current, changes);
+        // Changes that are allowed by themselves may break a rule together.
+        current = ImageUpdate.apply(current, image.metadataOffset(), changes).image();
         results.add(new Result(resource, ErrorCode.NONE, Optional.empty()));
       } catch (ApiException refused) {
         results.add(new Result(resource, refused.errorCode(), Optional.of(refused.getMessage())));

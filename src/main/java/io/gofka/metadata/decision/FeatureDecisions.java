@@ -110,7 +110,7 @@ final class FeatureDecisions {
       throw refused(
           Features.GOFKA_VERSION,
           release,
-          "the cluster may have used mirrors or tiered storage, whose data earlier releases can't read, or schema validation");
+          "the cluster may have used features that earlier releases lack, such as mirrors or tiered storage, or schema validation; docs/upgrade.md lists them");
     }
     if (!image.delegationTokens().isEmpty() && release == 0) {
       throw refused(

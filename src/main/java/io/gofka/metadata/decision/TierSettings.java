@@ -8,12 +8,10 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
-import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.TieredTopicRecord;
 import java.util.ArrayList;
@@ -79,24 +77,6 @@ final class TierSettings {
     } while (image.tiers().deletedFolders().containsKey(folder));
     records.add(new TieredTopicRecord().topicId(id).folder(folder));
     return records;
-  }
-
-  /**
-   * The image for a request's further changes: with the folders and the brokers' cleanup policy of
-   * these records, because the two exclude each other.
-   */
-  static ClusterImage after(ClusterImage image, List<MetadataRecord> records) {
-    List<MetadataRecord> relevant =
-        records.stream()
-            .filter(
-                it ->
-                    it instanceof TieredTopicRecord
-                        || (it instanceof ConfigRecord set
-                            && set.key().equals(LOG_CLEANUP_POLICY.name())))
-            .toList();
-    return relevant.isEmpty()
-        ? image
-        : ImageUpdate.apply(image, image.metadataOffset(), relevant).image();
   }
 
   private static ApiException notTiered(String name, String why) {

@@ -103,7 +103,7 @@ public final class TopicDecisions {
                 new CreatableTopicResult()
                     .name(topic.name())
                     .errorMessage(null)
-                    .topicId(request.validateOnly() ? Uuids.ZERO : created.id())
+                    .topicId(created.id())
                     .numPartitions(created.partitions().size())
                     .replicationFactor((short) created.partitions().get(0).replicas().size()));
       } catch (ApiException refused) {

@@ -66,6 +66,9 @@ final class BrokerRules {
       rules.checkOrder(
           "group." + kind + ".heartbeat.interval.ms", "group." + kind + ".session.timeout.ms");
     }
+    rules.checkOrder(
+        "group.streams.min.task.offset.interval.ms", "group.streams.task.offset.interval.ms");
+    rules.checkOrder("group.streams.num.warmup.replicas", "group.streams.max.warmup.replicas");
     rules.checkBounds("group.share.", "delivery.count.limit");
     rules.checkBounds("group.share.", "record.lock.duration.ms");
     rules.checkBounds("group.share.", "partition.max.record.locks");

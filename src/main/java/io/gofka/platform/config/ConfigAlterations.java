@@ -76,6 +76,22 @@ public final class ConfigAlterations {
     return new TreeMap<>(values);
   }
 
+  /**
+   * Checks dynamic settings of brokers one by one, without looking for conflicts.
+   *
+   * @throws ApiException INVALID_REQUEST
+   */
+  public static void checkBrokerValues(ConfigResource brokers, Map<String, String> values) {
+    String mistakes =
+        values.entrySet().stream()
+            .flatMap(entry -> refusal(brokerSource(brokers), entry).stream())
+            .map(ConfigError::message)
+            .collect(Collectors.joining("; "));
+    if (!mistakes.isEmpty()) {
+      throw new ApiException(ErrorCode.INVALID_REQUEST, mistakes);
+    }
+  }
+
   private static void alter(
       ConfigResource resource,
       ConfigSet keys,
@@ -132,7 +148,7 @@ public final class ConfigAlterations {
     return String.join(",", items);
   }
 
-  private static List<String> items(String text) {
+  static List<String> items(String text) {
     return Stream.of(text.split(",", -1))
         .map(String::trim)
         .filter(item -> !item.isEmpty())
@@ -163,11 +179,8 @@ public final class ConfigAlterations {
     List<ConfigError> errors = new ArrayList<>();
     if (resource.type() == ConfigResource.Type.BROKER) {
       requireRoom(changed, all);
-      ConfigSource source = brokerSource(resource);
-      changed.entrySet().forEach(entry -> refusal(source, entry).ifPresent(errors::add));
-      if (errors.isEmpty()) {
-        errors.addAll(BrokerRules.checkElsewhere(withOverrides(broker, source, all)));
-      }
+      checkBrokerValues(resource, changed);
+      errors.addAll(BrokerRules.checkElsewhere(withOverrides(broker, brokerSource(resource), all)));
     } else {
       errors.addAll(keys(resource).validate(changed));
       if (errors.isEmpty()) {

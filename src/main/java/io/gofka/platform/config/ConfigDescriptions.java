@@ -51,7 +51,12 @@ public final class ConfigDescriptions {
 
   private static List<ConfigEntry> describe(
       ConfigSet keys, ConfigSource source, Map<String, String> overrides, BrokerConfig broker) {
-    return shown(keys, overrides::containsKey)
+    Predicate<String> isSetForAllGroups =
+        name ->
+            source == ConfigSource.DYNAMIC_GROUP_CONFIG
+                && keys.get(name).inherited().stream()
+                    .anyMatch(from -> broker.setText(from.name()).isPresent());
+    return shown(keys, isSetForAllGroups.or(overrides::containsKey))
         .map(key -> entry(key, source, overrides, broker))
         .toList();
   }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings of single groups, with the names and limits of Kafka 4.4. They apply to the group
@@ -187,6 +188,7 @@ public final class GroupConfigs {
           .ifPresent(key -> checkBounds(key, overrides.get(name), broker, errors));
     }
     deadLetterConflict(overrides, broker).ifPresent(errors::add);
+    repeatedTag(overrides).ifPresent(errors::add);
     STREAMS_ASSIGNOR_NAME
         .overrideIn(overrides)
         .filter(name -> !name.equals(ModernGroupKeys.STREAMS_ASSIGNOR))
@@ -246,6 +248,16 @@ public final class GroupConfigs {
     long least = bound("min.", name).map(min -> number(min, broker)).orElse((long) value);
     long most = bound("max.", name).map(max -> number(max, broker)).orElse((long) value);
     return (int) (value < least ? least : Math.min(value, most));
+  }
+
+  /** Reads the text, because a parsed list has each item once. */
+  private static Optional<ConfigError> repeatedTag(Map<String, String> overrides) {
+    String name = STREAMS_RACK_AWARE_ASSIGNMENT_TAGS.name();
+    String text = overrides.getOrDefault(name, "");
+    List<String> tags = ConfigAlterations.items(text);
+    return Set.copyOf(tags).size() == tags.size()
+        ? Optional.empty()
+        : Optional.of(ConfigError.of(name, text, "a list without duplicate tag keys"));
   }
 
   /** The broker setting that limits a group's setting, if there is one. */

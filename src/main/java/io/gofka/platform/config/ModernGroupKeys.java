@@ -23,7 +23,6 @@ import java.util.function.Function;
 
 /** Broker settings for the group protocols after the classic one. */
 public final class ModernGroupKeys {
-  /** Ends the documentation of the settings for dead letters. */
   static final List<GroupType> TYPES =
       List.of(GroupType.CONSUMER, GroupType.SHARE, GroupType.STREAMS);
 

@@ -1,6 +1,7 @@
 package io.gofka.platform.config;
 
 import io.gofka.common.ApiException;
+import java.util.List;
 
 /** The settings with which a cluster restricts its topics. A rule without a value is off. */
 public final class TopicPolicyKeys {
@@ -35,6 +36,11 @@ public final class TopicPolicyKeys {
   /** Whether a name has the prefix of these settings, even if the rest is misspelled. */
   public static boolean hasPrefix(String name) {
     return name.startsWith(PREFIX);
+  }
+
+  /** The names of the rules that have a value. */
+  public static List<String> setIn(BrokerConfig config) {
+    return SECTION.keys().stream().filter(config::isSet).map(ConfigKey::name).toList();
   }
 
   private static ConfigKey<Long> bound(String name, String documentation) {

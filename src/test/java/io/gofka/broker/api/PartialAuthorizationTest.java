@@ -386,12 +386,6 @@ class PartialAuthorizationTest extends GroupBroker {
     String error = "errorCode: TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
     assertAnswer(
         refused,
-        ApiKey.PRODUCE,
-        9,
-        "{transactionalId: t, acks: -1, topicData: [{name: topic, partitionData: [{}]}]}",
-        "responses: [{name: topic, partitionResponses: [{" + error + ", baseOffset: -1}]}]");
-    assertAnswer(
-        refused,
         ApiKey.INIT_PRODUCER_ID,
         5,
         "transactionalId: t",

@@ -6,10 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ControllerImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class BrokerDecisionsTest {
@@ -48,5 +56,33 @@ class BrokerDecisionsTest {
                     BrokerDecisions.allocateProducerIds(
                         held, new AllocateProducerIdsRequest().brokerId(3)))
             .errorCode());
+  }
+
+  @Test
+  void controllerIsUnregisteredOnlyWithoutAVoteAndWhenAllNodesCanReadThat() {
+    var controller =
+        new ControllerImage(
+            7, "n7", new UUID(7, 7), List.of(), Optional.empty(), Features.supported());
+    ClusterImage image = Images.apply(Images.cluster(1), ToRecord.controller(controller));
+    ClusterImage mixed =
+        Images.apply(
+            image,
+            Images.broker(
+                2, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2))));
+    assertEquals(ErrorCode.INVALID_REQUEST, refusalToUnregister(image, "n7"));
+    assertEquals(ErrorCode.UNSUPPORTED_VERSION, refusalToUnregister(mixed, "n1"));
+
+    ClusterImage without =
+        after(image, BrokerDecisions.unregisterController(image, 7, Set.of("n1")));
+
+    assertEquals(ErrorCode.CONTROLLER_ID_NOT_REGISTERED, refusalToUnregister(without, "n1"));
+    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), without.featureLevels());
+    assertEquals(7, without.nodeIds().get("n7"), "no other node may get its id");
+  }
+
+  private static ErrorCode refusalToUnregister(ClusterImage image, String voter) {
+    return assertThrows(
+            ApiException.class, () -> BrokerDecisions.unregisterController(image, 7, Set.of(voter)))
+        .errorCode();
   }
 }

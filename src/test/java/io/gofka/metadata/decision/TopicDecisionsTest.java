@@ -6,6 +6,7 @@ import static io.gofka.support.Requests.assigned;
 import static io.gofka.support.Requests.on;
 import static io.gofka.support.Requests.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -230,7 +231,7 @@ class TopicDecisionsTest {
     var decision = decisions.create(CLUSTER, command);
     assertEquals(List.of(), decision.records());
     assertEquals(3, decision.reply().topics().get(0).numPartitions());
-    assertEquals(Uuids.ZERO, decision.reply().topics().get(0).topicId());
+    assertNotEquals(Uuids.ZERO, decision.reply().topics().get(0).topicId());
     assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS, error(decision, 1));
   }
 

@@ -26,6 +26,7 @@ import io.gofka.protocol.message.CreatePartitionsResponse;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsResponse;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
+import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
 import io.gofka.support.Requests;
 import java.util.List;
@@ -38,22 +39,26 @@ class TopicRestrictionsTest {
   private final MirrorController controller = new MirrorController(1);
 
   /** A null value deletes the setting. */
-  private ErrorCode set(ConfigResource resource, String key, String value) {
+  private static AlterConfigsResource change(ConfigResource resource, String key, String value) {
     var change =
         new IncrementalAlterConfigsRequest.AlterableConfig()
             .name(key)
             .value(value)
             .configOperation((byte) (value == null ? 1 : 0));
-    var request = new IncrementalAlterConfigsRequest();
-    request
-        .resources()
-        .add(
-            new IncrementalAlterConfigsRequest.AlterConfigsResource()
-                .resourceType(resource.type().code())
-                .resourceName(resource.name())
-                .configs(List.of(change)));
-    return ErrorCode.of(
-        ((IncrementalAlterConfigsResponse) controller.ask(request)).responses().get(0).errorCode());
+    return new AlterConfigsResource()
+        .resourceType(resource.type().code())
+        .resourceName(resource.name())
+        .configs(List.of(change));
+  }
+
+  private List<ErrorCode> alter(AlterConfigsResource... changes) {
+    var request = new IncrementalAlterConfigsRequest().resources(List.of(changes));
+    return ((IncrementalAlterConfigsResponse) controller.ask(request))
+        .responses().stream().map(it -> ErrorCode.of(it.errorCode())).toList();
+  }
+
+  private ErrorCode set(ConfigResource resource, String key, String value) {
+    return alter(change(resource, key, value)).get(0);
   }
 
   private void rule(String name, String value) {
@@ -190,5 +195,30 @@ class TopicRestrictionsTest {
         .orElseThrow()
         .partitions()
         .forEach(partition -> assertEquals(List.of(1), partition.replicas()));
+  }
+
+  @Test
+  void changesOfOneRequestCannotBreakARuleTogether() {
+    set(ALL_BROKERS, "log.cleanup.policy", "compact");
+    set(ALL_BROKERS, "log.retention.ms", "1000");
+    rule("max.retention.ms", "1000");
+    create(topic("t", 1, 1));
+
+    assertEquals(
+        List.of(NONE, POLICY_VIOLATION),
+        alter(
+            change(TOPIC, "retention.ms", "-1"),
+            change(ALL_BROKERS, "log.cleanup.policy", "delete")));
+  }
+
+  @Test
+  void ruleAppliesToTheLaterChangesOfItsRequest() {
+    create(topic("t", 1, 1));
+
+    assertEquals(
+        List.of(NONE, POLICY_VIOLATION),
+        alter(
+            change(ALL_BROKERS, "gofka.topic.policy.max.retention.ms", "1000"),
+            change(TOPIC, "retention.ms", "-1")));
   }
 }

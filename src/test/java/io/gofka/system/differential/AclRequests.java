@@ -31,6 +31,7 @@ final class AclRequests implements Requests {
               it ->
                   it.isOf(ApiKeys.CREATE_ACLS, ApiKeys.DELETE_ACLS, ApiKeys.DESCRIBE_ACLS)
                       && it.kafka().asText().equals(Session.DISCONNECTED)
+                      && it.request().toString().matches(".*(Type|TypeFilter|operation)\":0\\b.*")
                       && (it.gofkaHas(Errors.INVALID_REQUEST)
                           || it.gofkaHas(Errors.CLUSTER_AUTHORIZATION_FAILED))),
           Deviation.inState(

@@ -102,18 +102,10 @@ final class ConfigRequests implements Requests {
                           || it.parent().gofka().path("configSource").asInt()
                               == SET_FOR_ONE_BROKER)),
           Deviation.inState(
-              "refuse a repeated item",
-              it -> isAlteration(it) && it.nearest("errorMessage").contains("duplicate tag keys")),
-          Deviation.inAnswer(
-              "lists a group's internal settings",
-              it ->
-                  it.at(ApiKeys.DESCRIBE_CONFIGS, "results.configs")
-                      && it.gofka().isMissingNode()
-                      && it.nearest("name").endsWith(".assignor.offload.enable")),
-          Deviation.inState(
               "store a name for dead letters",
               it ->
                   isAlteration(it)
+                      && it.kafka().asText().equals("NONE")
                       && it.gofkaMessage().contains("errors.deadletterqueue.topic.name")));
 
   /** No value of these settings keeps a broker from serving the next sequence. */

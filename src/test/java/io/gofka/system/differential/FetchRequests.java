@@ -17,12 +17,6 @@ final class FetchRequests {
   static final List<Deviation> DEVIATIONS =
       List.of(
           Deviation.inAnswer(
-              "returns no offsets with `OFFSET_OUT_OF_RANGE`",
-              it ->
-                  it.isOf(ApiKeys.FETCH)
-                      && it.kafka().asLong() == -1
-                      && it.nearest("errorCode").equals("OFFSET_OUT_OF_RANGE")),
-          Deviation.inAnswer(
               "sometimes null and sometimes empty",
               it ->
                   it.at(ApiKeys.FETCH, "responses.partitions.abortedTransactions")
@@ -34,7 +28,8 @@ final class FetchRequests {
           Deviation.inAnswer(
               "remembers the name of a deleted topic",
               it ->
-                  it.isOf(ApiKeys.FETCH)
+                  it.at(ApiKeys.FETCH, "responses.partitions.errorCode")
+                      && it.exchange().version() >= 13
                       && it.request().path("sessionEpoch").asInt() > 0
                       && it.gofka().asText().equals("UNKNOWN_TOPIC_ID")
                       && !it.kafka().asText().equals("NONE")),

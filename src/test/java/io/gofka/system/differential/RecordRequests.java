@@ -44,7 +44,9 @@ final class RecordRequests implements Requests {
                       "a batch that is marked with `LogAppendTime`",
                       it ->
                           it.isOf(ApiKeys.PRODUCE)
-                              && it.request().toString().contains("LogAppendTime")),
+                              && it.request().toString().contains("LogAppendTime")
+                              && (it.kafkaHas(Errors.INVALID_TIMESTAMP)
+                                  || it.gofkaHas(Errors.INVALID_TIMESTAMP))),
                   Deviation.inAnswer(
                       "refuses an old batch that an idempotent producer repeats",
                       it ->

@@ -33,7 +33,8 @@ final class ReplicaRequests implements Requests {
               "ignores an unknown election type",
               it ->
                   it.isError(ApiKeys.ELECT_LEADERS, Errors.NONE, Errors.INVALID_REQUEST)
-                      && it.request().path("electionType").asInt() == 2));
+                      && it.request().path("electionType").asInt() == 2
+                      && it.request().path("topicPartitions").isEmpty()));
 
   private final Session session;
   private final Draw draw;

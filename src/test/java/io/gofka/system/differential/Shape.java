@@ -31,8 +31,6 @@ record Shape(int nodes, int shards) {
             .with(
                 "group.streams.topology.description.plugin.class",
                 "org.apache.kafka.server.streams.InMemoryTopologyDescriptionPlugin")
-            .with("group.share.assignor.offload.enable", "false")
-            .with("group.streams.assignor.offload.enable", "false")
             .with("controller.quorum.fetch.timeout.ms", "" + Hang.LIMIT_MS)
             .with("controller.quorum.request.timeout.ms", "" + Hang.LIMIT_MS)
             .with("replica.fetch.backoff.ms", "10")
@@ -64,6 +62,8 @@ record Shape(int nodes, int shards) {
         .with("listener.name.plaintext.scram-sha-256.sasl.jaas.config", SCRAM)
         .with("listener.name.plaintext.scram-sha-512.sasl.jaas.config", SCRAM)
         .with("delegation.token.secret.key", "secret")
+        .with("group.share.assignor.offload.enable", "false")
+        .with("group.streams.assignor.offload.enable", "false")
         .with("connection.failed.authentication.delay.ms", "0")
         .with(
             "listener.name.plaintext.plain.sasl.jaas.config",

@@ -27,11 +27,6 @@ final class TopicRequests implements Requests {
 
   static final List<Deviation> DEVIATIONS =
       List.of(
-          Deviation.inAnswer(
-              "returns a topic id when a request is only validated",
-              it ->
-                  it.at(ApiKeys.CREATE_TOPICS, "topics.topicId")
-                      && it.request().path("validateOnly").asBoolean()),
           Deviation.inState(
               "differ only in `.` and `_`",
               it ->

@@ -42,14 +42,6 @@ final class TransactionRequests implements Requests {
                           .asText()
                           .matches("INVALID_REQUEST|INVALID_PRODUCER_ID_MAPPING")),
           Deviation.inState(
-              "ignores the transactional id of a request",
-              it ->
-                  it.isOf(ApiKeys.PRODUCE)
-                      && it.gofkaHas(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
-                      && it.exchange().user().equals(Rights.USER)
-                      && it.request().path("transactionalId").isTextual()
-                      && !it.request().findPath("format").asText().contains("transactional")),
-          Deviation.inState(
               "the epoch of its last markers",
               it ->
                   it.at(ApiKeys.INIT_PRODUCER_ID, "producerEpoch")

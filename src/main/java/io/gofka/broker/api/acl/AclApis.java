@@ -43,7 +43,6 @@ public final class AclApis {
    */
   static <Q, R extends ApiMessage> Future<Reply> change(
       BrokerContext node, RequestContext client, Command<Q, R> command, Q request) {
-    require(node, client, Operation.ALTER);
     return node.askController(command, request, Command.DEFAULT_TIMEOUT_MS, client)
         .compose(
             response ->

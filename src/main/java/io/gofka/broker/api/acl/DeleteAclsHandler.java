@@ -6,6 +6,7 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Commands;
+import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DeleteAclsRequest;
 import io.gofka.protocol.message.DeleteAclsResponse;
@@ -26,6 +27,7 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest> {
 
   @Override
   public Future<Reply> handle(DeleteAclsRequest request, RequestContext context) {
+    AclApis.require(node, context, Operation.ALTER);
     return AclApis.change(node, context, Commands.DELETE_ACLS, request);
   }
 

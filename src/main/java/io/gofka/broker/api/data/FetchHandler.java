@@ -304,6 +304,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
             .logStartOffset(result.logStartOffset())
             .records(result.records())
             .preferredReadReplica(result.preferredReadReplica().orElse(NO_REPLICA));
+    if (result.error() == ErrorCode.OFFSET_OUT_OF_RANGE) { // Kafka returns no offsets with it.
+      data.highWatermark(-1).lastStableOffset(-1).logStartOffset(-1);
+    }
     result
         .divergingEpoch()
         .ifPresent(

@@ -119,14 +119,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
   @Override
   public Future<Reply> handle(ProduceRequest request, RequestContext context) {
     short acks = request.acks();
-
-    if (request.transactionalId() != null) {
-      broker.require(
-          context, Operation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactionalId());
-    } else if (hasTransactionalBatch(request)) {
-      throw new ApiException(
-          ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
-          "the request has transactional records, but no transactional id");
+    boolean isTransactional = hasTransactionalBatch(request);
+    if (isTransactional) {
+      requireTransactionalId(request, context);
     }
     int timeoutMs = ShardRequests.boundedMs(request.timeoutMs());
     ClusterImage image = broker.image().get();
@@ -167,7 +162,6 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
           partAnswer.errorCode(error.code());
           idempotentBatch(part)
               .ifPresent(batch -> early.refused(new Destination(context, data, part), batch));
-
         } else if (malformation.isPresent()) {
           partAnswer
               .errorCode(malformation.get().errorCode().code())
@@ -186,7 +180,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
         broker.traffic().onError(Api.PRODUCE, topic, ErrorCode.of(partAnswer.errorCode()));
       }
     }
-    Optional<Transaction> transaction = transaction(request, context, image);
+    Optional<Transaction> transaction =
+        isTransactional ? transaction(request, context, image) : Optional.empty();
     return new ShardRequests<PartitionAppend, AppendRecords, AppendResult>(
             broker,
             LogAddresses.LOG_APPEND,
@@ -264,7 +259,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
 
   private Optional<Transaction> transaction(
       ProduceRequest request, RequestContext context, ClusterImage image) {
-    if (request.transactionalId() == null || !Features.hasTransactions(image)) {
+    if (!Features.hasTransactions(image)) {
       return Optional.empty();
     }
     Optional<Mode> verification =
@@ -274,6 +269,16 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
                 .filter(
                     mode -> broker.config().get().get(TRANSACTION_PARTITION_VERIFICATION_ENABLE));
     return Optional.of(new Transaction(request.transactionalId(), verification));
+  }
+
+  private void requireTransactionalId(ProduceRequest request, RequestContext context) {
+    if (request.transactionalId() == null) {
+      throw new ApiException(
+          ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+          "the request has transactional records, but no transactional id");
+    }
+    broker.require(
+        context, Operation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactionalId());
   }
 
   private static boolean hasTransactionalBatch(ProduceRequest request) {

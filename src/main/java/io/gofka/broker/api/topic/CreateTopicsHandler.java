@@ -32,8 +32,8 @@ import java.util.function.Consumer;
  * (KIP-464); v5 the topic's configuration in the response (KIP-525); v6 throttling by quota; v7
  * topic id.
  *
- * <p>The answer comes when the topics are committed and this node knows them. A topic that is only
- * validated has no id in the response; in Kafka it has one that is never used.
+ * <p>The answer comes when the topics are committed and this node knows them. As in Kafka, a topic
+ * that is only validated gets an id that is never used.
  */
 public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest> {
   private static final short FIRST_WITH_CONFIGS = 5;

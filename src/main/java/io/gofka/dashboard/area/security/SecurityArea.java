@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.security;
 
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
+import static io.gofka.platform.security.acl.Acl.hostMatches;
 
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
@@ -24,7 +25,6 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -43,7 +43,7 @@ public final class SecurityArea implements Area {
               Stream.of(
                   Field.optional("prefix", Field.Type.TRUTH, "Whether the name is a prefix."),
                   Field.optional("allows", Field.Type.TRUTH, "False for a rule that denies."),
-                  Field.optional("host", Field.Type.TEXT, "An address. Default: all.")))
+                  Field.optional("host", Field.Type.TEXT, "An address or a subnet. Default: all.")))
           .toList();
 
   private final DashboardContext context;
@@ -156,7 +156,7 @@ public final class SecurityArea implements Area {
     Rules.of(context.cluster().image())
         .filter(acl -> acl.allows() == allowed && acl.covers(wanted.type(), wanted.name()))
         .filter(acl -> List.of(wanted.principal(), Rules.EVERYBODY).contains(acl.principal()))
-        .filter(acl -> Set.of(Acl.ALL, user.host().getHostAddress()).contains(acl.host()))
+        .filter(acl -> hostMatches(acl.host(), user.host()))
         .filter(acl -> List.of(Acl.Operation.ALL, wanted.operation()).contains(acl.operation()))
         .min(Acl.ORDER)
         .ifPresent(acl -> answer.put("rule", Rules.shown(acl)));

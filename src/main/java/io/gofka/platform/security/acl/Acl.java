@@ -81,16 +81,18 @@ public record Acl(
   /** Whether it allows or denies this operation to a client at this address. */
   boolean decides(Operation asked, InetAddress client) {
     return (operation == asked || operation == Operation.ALL || implies(asked))
-        && appliesTo(client);
+        && hostMatches(host, client);
   }
 
-  private boolean appliesTo(InetAddress client) {
-    return isForSubnet()
+  /** Whether an ACL with this host applies to a client. */
+  public static boolean hostMatches(String host, InetAddress client) {
+    return isSubnet(host)
         ? Subnet.parse(host).filter(subnet -> subnet.contains(client)).isPresent()
         : host.equals(WILDCARD) || host.equals(client.getHostAddress());
   }
 
-  public boolean isForSubnet() {
+  /** Whether a host is meant as a subnet, which may be malformed. */
+  public static boolean isSubnet(String host) {
     return host.indexOf('/') >= 0;
   }
 

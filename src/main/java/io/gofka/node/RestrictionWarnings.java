@@ -1,0 +1,48 @@
+package io.gofka.node;
+
+import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
+
+import io.gofka.metadata.decision.EarlierControllers;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicPolicyKeys;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Says when the active controller may not follow the rules for topics or the cordon in a node's
+ * file.
+ */
+final class RestrictionWarnings {
+  private RestrictionWarnings() {}
+
+  /**
+   * @param own of the node's file and environment
+   */
+  static List<String> of(
+      BrokerConfig own, String nodeId, boolean isController, ClusterImage image) {
+    List<String> warnings = new ArrayList<>();
+    List<String> restrictions = new ArrayList<>(TopicPolicyKeys.setIn(own));
+    if (!isController && !restrictions.isEmpty()) {
+      warnings.add(
+          "The settings %s have no effect on a node that is no controller. Set them in every controller's file, or with kafka-configs.sh for all brokers."
+              .formatted(restrictions));
+      restrictions.clear();
+    }
+    if (!own.get(CORDONED_LOG_DIRS).entries().isEmpty()) {
+      restrictions.add(CORDONED_LOG_DIRS.name());
+    }
+    if (restrictions.isEmpty()) {
+      return warnings;
+    }
+    // The image may still have this node's registration from before its upgrade.
+    List<String> earlier =
+        EarlierControllers.in(image).stream().filter(name -> !name.equals(nodeId)).toList();
+    if (!earlier.isEmpty()) {
+      warnings.add(
+          "The controllers %s have registered an earlier release, which ignores the settings %s. Upgrade these controllers."
+              .formatted(earlier, restrictions));
+    }
+    return warnings;
+  }
+}

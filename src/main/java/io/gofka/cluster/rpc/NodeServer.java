@@ -223,7 +223,7 @@ public final class NodeServer {
   }
 
   private void onConnection(HttpConnection connection) {
-    acceptor.onAccepted(LinkFaults.channel(connection));
+    acceptor.onAccepted(connection);
     if (connected.size() >= Limits.MAX_CONNECTIONS) {
       LOG.debug("No more than {} connections are accepted", Limits.MAX_CONNECTIONS);
       connection.close();

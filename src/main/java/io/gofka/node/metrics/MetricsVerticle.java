@@ -4,6 +4,7 @@ import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.message.FollowGroups.Followed;
 import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.VertxAcceptor;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -63,6 +64,7 @@ public final class MetricsVerticle extends VerticleBase {
   private final HttpSettings settings;
   private final ReadinessShell readiness;
   private Optional<Parts> parts = Optional.empty();
+  private final VertxAcceptor acceptor = new VertxAcceptor();
   private HttpServer server;
   private Optional<UnaryOperator<HttpServerOptions>> tls = Optional.empty();
   private Optional<BiConsumer<HttpServerRequest, Runnable>> login = Optional.empty();
@@ -101,6 +103,7 @@ public final class MetricsVerticle extends VerticleBase {
     server =
         vertx
             .createHttpServer(tls.map(keys -> keys.apply(options)).orElse(options))
+            .connectionHandler(acceptor::onAccepted)
             .requestHandler(this::answer);
     return readiness
         .listen()
@@ -142,7 +145,7 @@ public final class MetricsVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return server.close();
+    return acceptor.close().compose(closed -> server.close());
   }
 
   /** The port that the server listens at. */

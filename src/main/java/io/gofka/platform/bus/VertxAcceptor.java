@@ -3,7 +3,9 @@ package io.gofka.platform.bus;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.net.impl.ConnectionBase;
 
 /**
  * The listening socket of a server, to be closed before that server. Vert.x takes a server's event
@@ -16,6 +18,10 @@ public final class VertxAcceptor {
 
   public void onAccepted(Channel connection) {
     listening = connection.parent();
+  }
+
+  public void onAccepted(HttpConnection connection) {
+    onAccepted(((ConnectionBase) connection).channel());
   }
 
   /** Accepted connections stay open. */

@@ -36,5 +36,5 @@ done
 exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" "${options[@]}" \
   -Dgofka.jar=target/gofka.jar -Dgofka.it=target/bench \
   -Dlogback.configurationFile="$PWD/src/test/resources/logback-test.xml" \
-  -cp "target/test-classes:$(cat target/test-class-path.txt)" \
+  -cp "target/test-classes:$(cat target/test-class-path.txt):target/gofka.jar" \
   io.gofka.bench.Benchmark "$@"

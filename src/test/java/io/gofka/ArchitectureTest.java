@@ -24,6 +24,8 @@ import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.gofka.common.Clock;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.ApiKey;
 import io.gofka.support.PackageOrder;
 import java.nio.file.NoSuchFileException;
@@ -649,6 +651,17 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule LOGGERS_ARE_NAMED_IN_ONE_PLACE =
       noClasses().should().callMethod(LoggerFactory.class, "getLogger", Class.class);
+
+  @ArchTest
+  static final ArchRule VERTICLES_THAT_USE_THE_BUS_EXTEND_BUS_VERTICLE =
+      noClasses()
+          .that()
+          .areAssignableTo(io.vertx.core.VerticleBase.class)
+          .and()
+          .areNotAssignableTo(BusVerticle.class)
+          .should()
+          .dependOnClassesThat()
+          .areAssignableTo(Bus.class);
 
   @ArchTest
   static final ArchRule VERTICLES_END_IN_VERTICLE =

@@ -7,9 +7,9 @@ import io.gofka.common.FoundNodes;
 import io.gofka.common.Loggers;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,7 @@ import org.slf4j.Logger;
  * start doesn't wait for them. While Hazelcast can't start, for example because this node's name
  * has no address yet, it tries again.
  */
-public final class DiscoveryVerticle extends VerticleBase {
+public final class DiscoveryVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(DiscoveryVerticle.class);
 
   private static final long FIRST_PAUSE_MS = 500;
@@ -39,7 +39,6 @@ public final class DiscoveryVerticle extends VerticleBase {
   /** Maximum time that the stop of the node waits for Hazelcast. */
   private static final long STOP_TIMEOUT_MS = 300;
 
-  private final Bus bus;
   private final Places places;
   private final SeenNodes seen;
   private final AloneNotice alone;
@@ -51,15 +50,13 @@ public final class DiscoveryVerticle extends VerticleBase {
   private HazelcastShell hazelcast;
   private FoundNodes announced = new FoundNodes(List.of());
   private long timer = -1;
-  private long repeating = -1;
   private String told = "";
   private long nextRejoinMs = Long.MIN_VALUE;
   private boolean checking;
   private boolean joined;
-  private boolean stopped;
 
   public DiscoveryVerticle(Bus bus, Places places) {
-    this.bus = bus;
+    super(bus);
     this.places = places;
     this.seen = new SeenNodes(places.self(), places.secret());
     this.alone = new AloneNotice(places);
@@ -68,7 +65,7 @@ public final class DiscoveryVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     LOG.info("{} looks for other nodes {}", places.self().nodeId(), places);
-    repeating = vertx.setPeriodic(REPEAT_MS, due -> onRepeatDue());
+    every(REPEAT_MS, this::onRepeatDue);
     begin();
     return Future.succeededFuture();
   }
@@ -81,7 +78,7 @@ public final class DiscoveryVerticle extends VerticleBase {
 
   /** That there is nobody else is news, too. */
   private void onJoined() {
-    if (!stopped) {
+    if (!isStopped()) {
       look();
       joined = true;
       told = "";
@@ -126,7 +123,7 @@ public final class DiscoveryVerticle extends VerticleBase {
   }
 
   private void onFailed(Throwable cause) {
-    if (stopped) {
+    if (isStopped()) {
       return;
     }
     String why = String.valueOf(cause.getMessage());
@@ -138,7 +135,7 @@ public final class DiscoveryVerticle extends VerticleBase {
   }
 
   private void look() {
-    if (stopped || hazelcast.isMerging()) {
+    if (isStopped() || hazelcast.isMerging()) {
       return;
     }
     if (joined && hazelcast.hasFailed()) {
@@ -169,7 +166,7 @@ public final class DiscoveryVerticle extends VerticleBase {
               checking = false;
               if (!missed.get()) {
                 rejoins.reset();
-              } else if (joined && !stopped && checked == hazelcast && !checked.isMerging()) {
+              } else if (joined && !isStopped() && checked == hazelcast && !checked.isMerging()) {
                 rejoin();
               }
             });
@@ -182,7 +179,7 @@ public final class DiscoveryVerticle extends VerticleBase {
     run(hazelcast::stop)
         .onComplete(
             ended -> {
-              if (!stopped) {
+              if (!isStopped()) {
                 begin();
               }
             });
@@ -207,9 +204,8 @@ public final class DiscoveryVerticle extends VerticleBase {
   /** Completes when Hazelcast has ended, or after {@link #STOP_TIMEOUT_MS}. */
   @Override
   public Future<?> stop() {
-    stopped = true;
+    Future<?> withdrawn = super.stop();
     vertx.cancelTimer(timer);
-    vertx.cancelTimer(repeating);
     Promise<Void> ended = Promise.promise();
     long late = vertx.setTimer(STOP_TIMEOUT_MS, due -> ended.tryComplete());
     run(hazelcast::stop)
@@ -218,6 +214,6 @@ public final class DiscoveryVerticle extends VerticleBase {
               vertx.cancelTimer(late);
               ended.tryComplete();
             });
-    return ended.future();
+    return withdrawn.eventually(ended::future);
   }
 }

@@ -25,10 +25,10 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,11 +55,10 @@ import org.slf4j.Logger;
  * <p>A coordinator that has lost its end also gives out epochs that partitions refuse as outdated.
  * The second step takes it past them.
  */
-public final class OrphanVerticle extends VerticleBase {
+public final class OrphanVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(OrphanVerticle.class);
   private static final int ROUND_MS = 2_000;
 
-  private final Bus bus;
   private final BrokerBus brokers;
   private final LogShards shards;
   private final EffectiveConfigs configs;
@@ -69,7 +68,7 @@ public final class OrphanVerticle extends VerticleBase {
   private boolean busy;
 
   public OrphanVerticle(Bus bus, int brokerId, LogShards shards, BrokerConfig config, Clock clock) {
-    this.bus = bus;
+    super(bus);
     this.brokers = new BrokerBus(bus, brokerId);
     this.shards = shards;
     this.configs = new EffectiveConfigs(config, brokerId);
@@ -78,7 +77,7 @@ public final class OrphanVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    vertx.setPeriodic(ROUND_MS, id -> maybeBeginRound());
+    every(ROUND_MS, this::maybeBeginRound);
     return Future.succeededFuture();
   }
 

@@ -12,23 +12,23 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.MeasureTiers.Partition;
 import io.gofka.log.message.MeasureTiers.Status;
+import io.gofka.log.tier.owner.OwnerCallsShell;
 import io.gofka.log.tier.owner.OwnerShell;
-import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
-import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.VertxLoop;
 import io.gofka.protocol.message.UpdateTiersCommand;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.protocol.message.UpdateTiersReply;
 import io.gofka.protocol.message.UpdateTiersReply.TierRefusal;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.WorkerExecutor;
+import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,8 +37,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -66,24 +64,20 @@ public final class TierVerticle extends ImageVerticle {
 
   private static final long CHECK_WAIT_MS = 3_000;
 
-  /** One is for the check. */
-  private static final int THREADS = 1 + OwnerShell.THREADS;
-
-  /** Above the bucket's deadlines, so that Vert.x doesn't warn. */
-  private static final long MAX_WORK_MINUTES = 60;
-
   private record Asked(TierUpdate update, Promise<Void> answer) {}
 
   private record Key(UUID topicId, int partition) {}
 
   private final int brokerId;
+  private final long brokerEpoch;
   private final LogShards shards;
   private final LazyBucket bucket;
   private final Clock clock;
   private final RandomGenerator random;
-  private final OwnerShell owner;
   private final List<Asked> waiting = new ArrayList<>();
-  private WorkerExecutor workers;
+  private VertxLoop loop;
+  private OwnerCallsShell calls;
+  private OwnerShell owner;
   private boolean isAsking;
   private boolean hasAskedInTick;
   private Future<?> check = Future.succeededFuture();
@@ -101,16 +95,18 @@ public final class TierVerticle extends ImageVerticle {
       RandomGenerator random) {
     super(bus);
     this.brokerId = brokerId;
+    this.brokerEpoch = brokerEpoch;
     this.shards = shards;
     this.bucket = bucket;
     this.clock = clock;
     this.random = random;
-    this.owner = new OwnerShell(new Host(), brokerId, brokerEpoch);
   }
 
   @Override
   public Future<?> start() {
-    workers = vertx.createSharedWorkerExecutor("tier", THREADS, MAX_WORK_MINUTES, TimeUnit.MINUTES);
+    loop = new VertxLoop(context, bus, clock);
+    calls = new OwnerCallsShell(loop, bucket, this::image, this::updateUploads);
+    owner = new OwnerShell(calls, brokerId, brokerEpoch, random);
     return followMetadata()
         .compose(v -> handlers.serve(LogAddresses.TIER_UPDATE, this::update))
         .compose(v -> handlers.serve(LogAddresses.TIER_STATUS, this::status))
@@ -126,9 +122,10 @@ public final class TierVerticle extends ImageVerticle {
 
   @Override
   public Future<?> stop() {
+    calls.stop();
     return super.stop()
         .eventually(() -> vertx.executeBlocking(Executors.callable(bucket::close)))
-        .eventually(() -> workers.close());
+        .eventually(loop::close);
   }
 
   @Override
@@ -174,15 +171,13 @@ public final class TierVerticle extends ImageVerticle {
         new UpdateTiersCommand()
             .partitions(sent.stream().map(Asked::update).toList())
             .emptiedFolders(emptied);
-    askController(Commands.UPDATE_TIERS, command)
+    ForwardingVerticle.ask(
+            bus,
+            new CommandRequest<>(
+                Commands.UPDATE_TIERS, command, Principal.ANONYMOUS, COMMAND_TIMEOUT_MS))
         .andThen(done -> isAsking = false)
         .onComplete(
             reply -> answer(sent, reply), cause -> sent.forEach(it -> it.answer().fail(cause)));
-  }
-
-  private <Q, R> Future<R> askController(Command<Q, R> command, Q asked) {
-    return ForwardingVerticle.ask(
-        bus, new CommandRequest<>(command, asked, Principal.ANONYMOUS, COMMAND_TIMEOUT_MS));
   }
 
   private static void answer(List<Asked> sent, UpdateTiersReply reply) {
@@ -202,7 +197,7 @@ public final class TierVerticle extends ImageVerticle {
 
   private void tickOwner() {
     if (!isStopped()) {
-      vertx.setTimer(owner.tickMs(), id -> tickOwner());
+      loop.after(owner.tickMs(), this::tickOwner);
       runOwner();
     }
   }
@@ -210,51 +205,12 @@ public final class TierVerticle extends ImageVerticle {
   private void runOwner() {
     if (!isStopped()) {
       owner.proceed();
-      bucket.whyUploadsWait(owner.whyUploadsWait());
+      updateUploads();
     }
   }
 
-  private final class Host implements OwnerShell.Host {
-    @Override
-    public ClusterImage image() {
-      return TierVerticle.this.image();
-    }
-
-    @Override
-    public long nowMs() {
-      return clock.nowMs();
-    }
-
-    @Override
-    public long randomLong() {
-      return random.nextLong();
-    }
-
-    @Override
-    public <T> Future<T> call(Function<Bucket, T> work) {
-      return unlessStopped(() -> workers.executeBlocking(() -> work.apply(bucket), false));
-    }
-
-    @Override
-    public <Q, R> Future<R> ask(Command<Q, R> command, Q asked) {
-      return unlessStopped(() -> askController(command, asked));
-    }
-
-    /** After the stop, the future never completes, so that the owner's work just ends. */
-    private <T> Future<T> unlessStopped(Supplier<Future<T>> work) {
-      Promise<T> answer = Promise.promise();
-      if (!isStopped()) {
-        work.get()
-            .onComplete(
-                done -> {
-                  if (!isStopped()) {
-                    answer.handle(done);
-                    bucket.whyUploadsWait(owner.whyUploadsWait());
-                  }
-                });
-      }
-      return answer.future();
-    }
+  private void updateUploads() {
+    bucket.whyUploadsWait(owner.whyUploadsWait());
   }
 
   // ---- the status
@@ -264,9 +220,16 @@ public final class TierVerticle extends ImageVerticle {
       return;
     }
     String key = image().clusterId() + "/check-" + brokerId;
+    // Only a future of the context times out on this loop.
+    Promise<String> checked = ((ContextInternal) context).promise();
+    loop.work(
+        OwnerCallsShell.POOL,
+        Executors.callable(() -> bucket.check(key), ""),
+        checked::succeed,
+        checked::fail);
     check =
-        workers
-            .executeBlocking(Executors.callable(() -> bucket.check(key), ""), false)
+        checked
+            .future()
             .otherwise(
                 cause -> cause instanceof BucketException ? cause.getMessage() : cause.toString())
             .andThen(done -> onChecked(done.result()));

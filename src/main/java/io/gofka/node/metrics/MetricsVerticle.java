@@ -4,11 +4,11 @@ import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.message.FollowGroups.Followed;
 import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.bus.VertxAcceptor;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -30,7 +30,7 @@ import org.slf4j.Logger;
  * <p>It opens its port before the rest of the node starts: a node may have to wait for other
  * controllers, or to recover its logs, and is alive all the while. {@link #serve} adds the rest.
  */
-public final class MetricsVerticle extends VerticleBase {
+public final class MetricsVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(MetricsVerticle.class);
 
   /** Time without data after which a connection is closed. Hidden pages send some once a minute. */
@@ -60,7 +60,6 @@ public final class MetricsVerticle extends VerticleBase {
       Optional<Handler<HttpServerRequest>> dashboard,
       Function<List<Followed>, Future<List<TopicLag>>> lags) {}
 
-  private final Bus bus;
   private final HttpSettings settings;
   private final ReadinessShell readiness;
   private Optional<Parts> parts = Optional.empty();
@@ -70,7 +69,7 @@ public final class MetricsVerticle extends VerticleBase {
   private Optional<BiConsumer<HttpServerRequest, Runnable>> login = Optional.empty();
 
   public MetricsVerticle(Bus bus, HttpSettings settings) {
-    this.bus = bus;
+    super(bus);
     this.settings = settings;
     this.readiness = new ReadinessShell(bus, () -> scrape().measures());
   }
@@ -106,7 +105,7 @@ public final class MetricsVerticle extends VerticleBase {
             .connectionHandler(acceptor::onAccepted)
             .requestHandler(this::answer);
     return readiness
-        .listen()
+        .listen(handlers)
         .compose(listening -> server.listen())
         .onSuccess(
             listening ->
@@ -145,7 +144,7 @@ public final class MetricsVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return acceptor.close().compose(closed -> server.close());
+    return acceptor.close().compose(closed -> server.close()).eventually(super::stop);
   }
 
   /** The port that the server listens at. */

@@ -9,6 +9,7 @@ import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageShell;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +40,8 @@ final class ReadinessShell {
     this.measures = measures;
   }
 
-  Future<Void> listen() {
-    return bus.listen(ImageAddresses.BROKER_LEASE, announced -> lease = announced);
+  Future<Void> listen(BusHandlers handlers) {
+    return handlers.listen(ImageAddresses.BROKER_LEASE, announced -> lease = announced);
   }
 
   /**

@@ -9,19 +9,18 @@ import io.gofka.coordinator.share.partition.message.ReleaseRecords;
 import io.gofka.coordinator.share.partition.message.ShareMember;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.List;
 
 /** Shell of {@link ShareSessions}. */
-public final class ShareSessionVerticle extends VerticleBase {
-  private final Bus bus;
+public final class ShareSessionVerticle extends BusVerticle {
   private final LogShards shards;
   private final ShareSessions sessions;
 
   public ShareSessionVerticle(Bus bus, LogShards shards, BrokerConfig config) {
-    this.bus = bus;
+    super(bus);
     this.shards = shards;
     this.sessions =
         new ShareSessions(
@@ -32,8 +31,8 @@ public final class ShareSessionVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(ShareAddresses.SHARE_SESSION, this::onRequest),
-        bus.serve(ShareAddresses.SHARE_CONNECTION_CLOSED, this::onConnectionClosed));
+        handlers.serve(ShareAddresses.SHARE_SESSION, this::onRequest),
+        handlers.serve(ShareAddresses.SHARE_CONNECTION_CLOSED, this::onConnectionClosed));
   }
 
   private Future<List<PartitionId>> onRequest(SessionRequest request) {

@@ -21,16 +21,16 @@ import java.util.stream.Stream;
  * keys, so they are checked again and again.
  */
 final class LoansShell {
-  private final OwnerShell.Host host;
+  private final OwnerCallsShell calls;
   private List<String> returned = List.of();
 
-  LoansShell(OwnerShell.Host host) {
-    this.host = host;
+  LoansShell(OwnerCallsShell calls) {
+    this.calls = calls;
   }
 
   /** Puts the keys that are missing, and removes the keys that were unused for the delete delay. */
   Future<Void> renew() {
-    ClusterImage image = host.image();
+    ClusterImage image = calls.image();
     TiersImage tiers = image.tiers();
     DeleteDelay delay = DeleteDelay.of(image);
     Set<String> held = tiers.borrowedFolders();
@@ -48,7 +48,8 @@ final class LoansShell {
     if (held.isEmpty() && ended.isEmpty()) {
       return Future.succeededFuture();
     }
-    return host.change(
+    return calls
+        .change(
             bucket -> {
               putMissing(bucket, held, image.clusterId());
               keys(ended, image.clusterId()).forEach(key -> bucket.delete(key.toString()));

@@ -5,21 +5,18 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.WarningInterval;
 import io.gofka.log.message.ClaimBucket;
-import io.gofka.metadata.command.Command;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
-import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -31,39 +28,10 @@ import org.slf4j.Logger;
 public final class OwnerShell {
   private static final Logger LOG = Loggers.of(OwnerShell.class);
 
-  /** Also one each for rounds, loans and a claim's preview. */
-  public static final int THREADS = SweepShell.PARALLEL_DELETES + 3;
-
   private static final long LONGEST_TICK_MS = 1_000;
   private static final long LONGEST_RETRY_MS = 5_000;
   private static final int MOST_ROUNDS_OVERDUE = 3;
   private static final long PROBLEM_LOG_INTERVAL_MS = 60_000;
-
-  /** What the shell needs of its broker. Futures complete on the shell's thread. */
-  public interface Host {
-    /** May be behind the controllers' answers. */
-    ClusterImage image();
-
-    /** Also for workers. */
-    long nowMs();
-
-    /** Must differ between a process and its copy. */
-    long randomLong();
-
-    /** Calls the bucket on a worker; at most {@link #THREADS} are needed at a time. */
-    <T> Future<T> call(Function<Bucket, T> work);
-
-    /** Asks the active controller. After a failure, the change may be made or not. */
-    <Q, R> Future<R> ask(Command<Q, R> command, Q asked);
-
-    default Future<Void> change(Consumer<Bucket> work) {
-      return call(
-          bucket -> {
-            work.accept(bucket);
-            return null;
-          });
-    }
-  }
 
   /** Work that is repeated, never twice at a time. */
   private final class Job {
@@ -73,24 +41,24 @@ public final class OwnerShell {
     private String problem = "";
 
     void maybeRun(long pauseMs, Supplier<Future<?>> work) {
-      if (isRunning || host.nowMs() < nextAtMs) {
+      if (isRunning || calls.nowMs() < nextAtMs) {
         return;
       }
       Future<?> begun = work.get();
       isRunning = true;
-      nextAtMs = host.nowMs() + pauseMs;
+      nextAtMs = calls.nowMs() + pauseMs;
       begun.onComplete(
           done -> {
             isRunning = false;
             problem = done.failed() ? sentence(done.cause()) : "";
-            if (done.failed() && warningInterval.tryBegin(host.nowMs())) {
+            if (done.failed() && warningInterval.tryBegin(calls.nowMs())) {
               LOG.warn("The upkeep of the bucket fails: {}", problem);
             }
           });
     }
   }
 
-  private final Host host;
+  private final OwnerCallsShell calls;
   private final int brokerId;
   private final long brokerEpoch;
   private final LoansShell loans;
@@ -104,24 +72,25 @@ public final class OwnerShell {
 
   /**
    * @param brokerEpoch of this process; an earlier registration may have another bucket
+   * @param random must give different numbers in a process and in a copy of its memory
    */
-  public OwnerShell(Host host, int brokerId, long brokerEpoch) {
-    this.host = host;
+  public OwnerShell(OwnerCallsShell calls, int brokerId, long brokerEpoch, RandomGenerator random) {
+    this.calls = calls;
     this.brokerId = brokerId;
     this.brokerEpoch = brokerEpoch;
-    this.loans = new LoansShell(host);
-    this.rounds = new RoundsShell(host, brokerId, loans);
+    this.loans = new LoansShell(calls);
+    this.rounds = new RoundsShell(calls, brokerId, loans, random);
     this.schedule = new SweepSchedule(brokerId);
   }
 
   /** The time until the next call of {@link #proceed}. */
   public long tickMs() {
-    return Math.min(LONGEST_TICK_MS, DeleteDelay.of(host.image()).roundIntervalMs() / 2);
+    return Math.min(LONGEST_TICK_MS, DeleteDelay.of(calls.image()).roundIntervalMs() / 2);
   }
 
   /** Begins what is due. Also to be called after each change of the image. */
   public void proceed() {
-    ClusterImage image = host.image();
+    ClusterImage image = calls.image();
     rounds.onImage();
     if (!image.tiers().usesBucket() || !isRegistered()) {
       return;
@@ -144,12 +113,13 @@ public final class OwnerShell {
       marking.maybeRun(Math.min(intervalMs, LONGEST_RETRY_MS), rounds::check);
     }
     if (rounds.hasMarked() && !hadConflict) {
-      sweeping.maybeRun(intervalMs, () -> new SweepShell(host, rounds, schedule).run());
+      sweeping.maybeRun(intervalMs, () -> new SweepShell(calls, rounds, schedule).run());
     }
   }
 
   private boolean isRegistered() {
-    return host.image()
+    return calls
+        .image()
         .broker(brokerId)
         .filter(broker -> broker.epoch() >= brokerEpoch)
         .isPresent();
@@ -184,13 +154,13 @@ public final class OwnerShell {
   public Optional<String> whyUploadsWait() {
     boolean mayUpload =
         rounds.hasMarked()
-            || (isRegistered() && !Features.nodesWithoutMarks(host.image()).isEmpty());
+            || (isRegistered() && !Features.nodesWithoutMarks(calls.image()).isEmpty());
     return mayUpload ? Optional.empty() : Optional.of(marking.problem);
   }
 
   /** Why this broker deletes nothing, or what else fails; empty if all is well. */
   public String problem() {
-    ClusterImage image = host.image();
+    ClusterImage image = calls.image();
     if (!image.tiers().usesBucket()) {
       return "";
     }
@@ -212,7 +182,7 @@ public final class OwnerShell {
 
   /** The deleted folders that the controllers can forget, until the image shows that. */
   public List<String> emptiedFolders(int most) {
-    return schedule.emptied(host.image()).limit(most).toList();
+    return schedule.emptied(calls.image()).limit(most).toList();
   }
 
   /** See {@link io.gofka.log.message.LogAddresses#TIER_CLAIM}. */
@@ -223,7 +193,7 @@ public final class OwnerShell {
   /** Counts uploads for half of the request's time. */
   public Future<ClaimBucket.Preview> preview(ClaimBucket asked) {
     String location = rounds.location();
-    return exclusively(() -> preview(location, host.nowMs() + asked.maxWaitMs() / 2));
+    return exclusively(() -> preview(location, calls.nowMs() + asked.maxWaitMs() / 2));
   }
 
   private <T> Future<T> exclusively(Supplier<Future<T>> work) {
@@ -242,15 +212,16 @@ public final class OwnerShell {
   }
 
   private Future<ClaimBucket.Preview> preview(String location, long deadlineMs) {
-    String clusterId = host.image().clusterId();
-    return host.call(bucket -> MarkListing.read(bucket, clusterId))
+    String clusterId = calls.image().clusterId();
+    return calls
+        .call(bucket -> MarkListing.read(bucket, clusterId))
         .compose(
             listing -> {
-              ClusterImage image = host.image();
-              return host.call(
+              ClusterImage image = calls.image();
+              return calls.call(
                   bucket ->
                       ClaimPreview.read(
-                          bucket, listing, image, location, () -> host.nowMs() < deadlineMs));
+                          bucket, listing, image, location, () -> calls.nowMs() < deadlineMs));
             });
   }
 }

@@ -19,6 +19,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 
 /**
  * One broker's rounds of marks, one at a time. In a round, the controllers commit a mark, the
@@ -35,7 +36,8 @@ final class RoundsShell {
     CLAIM
   }
 
-  private final OwnerShell.Host host;
+  private final OwnerCallsShell calls;
+  private final RandomGenerator random;
   private final int brokerId;
   private final LoansShell loans;
   private Future<?> latest = Future.succeededFuture();
@@ -45,22 +47,23 @@ final class RoundsShell {
   private long seenRound = -1;
   private long seenAtMs;
 
-  RoundsShell(OwnerShell.Host host, int brokerId, LoansShell loans) {
-    this.host = host;
+  RoundsShell(OwnerCallsShell calls, int brokerId, LoansShell loans, RandomGenerator random) {
+    this.calls = calls;
     this.brokerId = brokerId;
     this.loans = loans;
-    this.run = host.randomLong();
+    this.random = random;
+    this.run = random.nextLong();
   }
 
   void onImage() {
-    BucketOwnership ownership = host.image().tiers().ownership();
+    BucketOwnership ownership = calls.image().tiers().ownership();
     if (ownership.lastRound() != seenRound) {
       seenRound = ownership.lastRound();
-      seenAtMs = host.nowMs();
+      seenAtMs = calls.nowMs();
     }
     if (ownership.hasConflict() && !hadConflict) {
       run =
-          host.randomLong(); // A copy of this process's memory would take the old run for its own.
+          random.nextLong(); // A copy of this process's memory would take the old run for its own.
     }
     hadConflict = ownership.hasConflict();
   }
@@ -76,7 +79,7 @@ final class RoundsShell {
 
   /** Since the image has shown the last round of any broker. */
   long idleMs() {
-    return host.nowMs() - seenAtMs;
+    return calls.nowMs() - seenAtMs;
   }
 
   /** A round that begins after this call. */
@@ -96,11 +99,12 @@ final class RoundsShell {
   }
 
   private Future<Verdict> round(Purpose purpose) {
-    ClusterImage image = host.image();
+    ClusterImage image = calls.image();
     String location = location();
     var begin = new BeginRoundCommand().location(location).run(run).claim(purpose == Purpose.CLAIM);
     // The first listing also keeps an outage of the bucket from filling the metadata with marks.
-    return host.call(
+    return calls
+        .call(
             bucket ->
                 purpose == Purpose.CHECK
                     && MarkListing.read(bucket, image.clusterId())
@@ -109,7 +113,7 @@ final class RoundsShell {
             isNew ->
                 isNew
                     ? Future.failedFuture(newLocation(image, location))
-                    : host.ask(Commands.BEGIN_ROUND, begin))
+                    : calls.ask(Commands.BEGIN_ROUND, begin))
         .compose(
             issued -> {
               Mark mark = new Mark(issued.round(), begin.run());
@@ -128,7 +132,8 @@ final class RoundsShell {
   }
 
   String location() {
-    return host.image()
+    return calls
+        .image()
         .broker(brokerId)
         .flatMap(broker -> BrokerBucket.resolvedIn(broker.features()))
         .orElseThrow(
@@ -149,9 +154,9 @@ final class RoundsShell {
   }
 
   private Future<MarkListing> putAndList(Mark mark, Lineage lineage, Purpose purpose) {
-    String clusterId = host.image().clusterId();
+    String clusterId = calls.image().clusterId();
 
-    return host.call(
+    return calls.call(
         bucket -> {
           bucket.put(MarkObject.key(clusterId, mark), MarkObject.encode(lineage));
           MarkListing listing = MarkListing.read(bucket, clusterId);
@@ -186,7 +191,8 @@ final class RoundsShell {
             .previousRound(seenRound)
             .elapsedMs(idleMs())
             .claim(purpose == Purpose.CLAIM);
-    return host.ask(Commands.FINISH_ROUND, command)
+    return calls
+        .ask(Commands.FINISH_ROUND, command)
         .compose(
             reply -> {
               firstOwnRound = Math.min(firstOwnRound, mark.round());
@@ -196,10 +202,10 @@ final class RoundsShell {
   }
 
   private Future<Void> removeMarksBefore(Mark mark, MarkListing listing) {
-    ClusterImage image = host.image();
+    ClusterImage image = calls.image();
     List<Mark> older =
         listing.marksThat(listed -> listed.round() < mark.round() && image.tiers().isOwn(listed));
-    return host.change(
+    return calls.change(
         bucket -> older.forEach(own -> bucket.delete(MarkObject.key(image.clusterId(), own))));
   }
 }

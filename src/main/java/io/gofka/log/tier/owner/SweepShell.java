@@ -28,7 +28,7 @@ final class SweepShell {
 
   private record Chosen(Sweep.Target target, List<Bucket.Entry> objects, boolean isLastPage) {}
 
-  private final OwnerShell.Host host;
+  private final OwnerCallsShell calls;
   private final RoundsShell rounds;
   private final SweepSchedule schedule;
   private final long claimRound;
@@ -38,14 +38,14 @@ final class SweepShell {
   private final Promise<Void> ended = Promise.promise();
   private Future<Void> outcome = Future.succeededFuture();
 
-  SweepShell(OwnerShell.Host host, RoundsShell rounds, SweepSchedule schedule) {
-    this.host = host;
+  SweepShell(OwnerCallsShell calls, RoundsShell rounds, SweepSchedule schedule) {
+    this.calls = calls;
     this.rounds = rounds;
     this.schedule = schedule;
-    ClusterImage image = host.image();
+    ClusterImage image = calls.image();
     claimRound = image.tiers().ownership().lastClaim().round();
     retryAfterMs = RETRY_AFTER_ROUNDS * DeleteDelay.of(image).roundIntervalMs();
-    schedule.due(image, host.nowMs()).forEach(target -> sweeps.add(new Sweep(target)));
+    schedule.due(image, calls.nowMs()).forEach(target -> sweeps.add(new Sweep(target)));
   }
 
   /** Fails if any folder's sweep has failed; the other folders are swept all the same. */
@@ -71,7 +71,8 @@ final class SweepShell {
   }
 
   private void choose(Sweep sweep) {
-    host.call(sweep::nextPage)
+    calls
+        .call(sweep::nextPage)
         .onComplete(
             page -> {
               if (page.failed()) {
@@ -126,14 +127,14 @@ final class SweepShell {
     List<Future<Void>> parts = new ArrayList<>();
     for (int from = 0; from < objects.size(); from += share) {
       List<Bucket.Entry> part = objects.subList(from, Math.min(from + share, objects.size()));
-      parts.add(host.change(bucket -> part.forEach(object -> bucket.delete(object.key()))));
+      parts.add(calls.change(bucket -> part.forEach(object -> bucket.delete(object.key()))));
     }
     return Future.join(parts);
   }
 
   private void onDeleted(Chosen page) {
     if (page.isLastPage()) {
-      schedule.onSwept(page.target(), host.nowMs());
+      schedule.onSwept(page.target(), calls.nowMs());
     }
   }
 
@@ -144,7 +145,7 @@ final class SweepShell {
 
   /** The next sweep begins anew, because a server may refuse an old token for ever. */
   private void postpone(Sweep.Target target) {
-    schedule.postpone(target, host.nowMs() + retryAfterMs);
+    schedule.postpone(target, calls.nowMs() + retryAfterMs);
     batch.removeIf(page -> page.target().equals(target));
     if (!sweeps.isEmpty() && sweeps.getFirst().target().equals(target)) {
       sweeps.removeFirst();

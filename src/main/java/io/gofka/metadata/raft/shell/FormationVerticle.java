@@ -138,8 +138,9 @@ public final class FormationVerticle extends BusVerticle {
   public Future<?> start() {
     return Future.all(
             handlers.serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status())),
-            bus.listen(RaftAddresses.LEADERSHIP_CHANGED, now -> leaderNodeId = now.leaderNodeId()),
-            bus.listen(PlatformAddresses.NODES_FOUND, found -> lookForNamesake(found.nodes())))
+            handlers.listen(
+                RaftAddresses.LEADERSHIP_CHANGED, now -> leaderNodeId = now.leaderNodeId()),
+            handlers.listen(PlatformAddresses.NODES_FOUND, found -> lookForNamesake(found.nodes())))
         .compose(
             served ->
                 self.controllers().isPresent()
@@ -164,7 +165,7 @@ public final class FormationVerticle extends BusVerticle {
     promises = Optional.of(shell);
     return Future.all(
             shell.start(),
-            bus.listen(
+            handlers.listen(
                 PlatformAddresses.NODES_FOUND,
                 found -> {
                   if (contacts.size() < KnownPeers.MAX_CONTACTS) {

@@ -2,23 +2,29 @@ package io.gofka.log.tier.owner;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandRequest;
+import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
+import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import io.gofka.protocol.message.UpdateTiersCommand;
+import io.gofka.simulation.Violation;
 import io.gofka.simulation.World;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import java.util.function.Function;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /**
  * One life of a simulated broker: a real {@link OwnerShell} whose image, calls and commands are
  * late.
  */
-final class OwnerProcess implements OwnerShell.Host {
+final class OwnerProcess implements Loop {
   final OwnerShell owner;
+  private final OwnerCallsShell calls;
   private final BucketCluster cluster;
   private final SharedBucket bucket;
   private final World world;
@@ -30,7 +36,8 @@ final class OwnerProcess implements OwnerShell.Host {
     this.bucket = cluster.bucket;
     this.world = bucket.world;
     this.image = cluster.image;
-    this.owner = new OwnerShell(this, brokerId, 0);
+    this.calls = new OwnerCallsShell(this, bucket, () -> image, () -> {});
+    this.owner = new OwnerShell(calls, brokerId, 0, world.random());
     later(this::tick);
   }
 
@@ -41,7 +48,8 @@ final class OwnerProcess implements OwnerShell.Host {
   private void tick() {
     owner.proceed();
     if (!owner.emptiedFolders(1).isEmpty()) {
-      ask(Commands.UPDATE_TIERS, new UpdateTiersCommand().emptiedFolders(owner.emptiedFolders(10)));
+      calls.ask(
+          Commands.UPDATE_TIERS, new UpdateTiersCommand().emptiedFolders(owner.emptiedFolders(10)));
     }
     world.after(5 * World.SECONDS, () -> later(this::tick));
   }
@@ -67,44 +75,67 @@ final class OwnerProcess implements OwnerShell.Host {
   }
 
   @Override
-  public ClusterImage image() {
-    return image;
-  }
-
-  @Override
   public long nowMs() {
     return world.nowMicros() / World.MILLIS;
   }
 
   @Override
-  public long randomLong() {
-    return world.random().nextLong();
+  public long timestampMs() {
+    throw new AssertionError("an owner must not trust the wall clock");
   }
 
   @Override
-  public <T> Future<T> call(Function<Bucket, T> work) {
-    Promise<T> answer = Promise.promise();
+  public <T> void work(Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
     later(
         () -> {
           try {
-            T result = work.apply(bucket);
-            later(() -> answer.complete(result));
-          } catch (BucketException | ApiException failed) {
-            later(() -> answer.fail(failed));
+            T result = work.call();
+            later(() -> done.accept(result));
+          } catch (BucketException | ApiException refused) {
+            later(() -> failed.accept(refused));
+          } catch (Violation found) {
+            throw found;
+          } catch (Exception bug) {
+            throw new IllegalStateException(bug);
           }
         });
-    return answer.future();
   }
 
   @Override
-  @SuppressWarnings("unchecked") // A command is answered with what its type says.
-  public <Q, R> Future<R> ask(Command<Q, R> command, Q asked) {
+  @SuppressWarnings("unchecked") // An owner only sends commands.
+  public <Q, R> void ask(
+      Address<Q, R> address, Q message, Consumer<R> answered, Consumer<Throwable> failed) {
+    Object asked = ((CommandRequest<?, ?>) message).asked();
     if (world.chance(bucket.faultProbability)) {
-      call(any -> cluster.decide(asked)); // It arrives twice.
+      calls.call(any -> cluster.decide(asked)); // It arrives twice.
     }
-    Future<R> answer = call(any -> (R) cluster.decide(asked));
-    return world.chance(bucket.faultProbability)
-        ? Future.failedFuture(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "no answer"))
-        : answer;
+    Future<R> answer =
+        calls.call(
+            any -> (R) new CommandResult<>(cluster.decide(asked), cluster.image.metadataOffset()));
+    if (world.chance(bucket.faultProbability)) {
+      soon(() -> failed.accept(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "no answer")));
+    } else {
+      answer.onComplete(answered::accept, failed::accept);
+    }
+  }
+
+  @Override
+  public void soon(Runnable action) {
+    world.after(0, action);
+  }
+
+  @Override
+  public long after(long delayMs, Runnable action) {
+    throw new AssertionError("an owner has no timers");
+  }
+
+  @Override
+  public void cancel(long timer) {
+    throw new AssertionError("an owner has no timers");
+  }
+
+  @Override
+  public <T> void announce(Announcement<T> announcement, T event) {
+    throw new AssertionError("an owner announces nothing");
   }
 }

@@ -287,4 +287,17 @@ class TransactionCoordinatorTest extends TransactionsTestBase {
     assertEquals(FENCED, end(producer(7, Short.MAX_VALUE), ABORT, NEXT).get());
     assertEquals(producer(100, 0), bump(last).get().producer());
   }
+
+  @Test
+  void transactionWithoutPartitionsSurvivesAFailoverAndEndsWithoutMarkers() {
+    ProducerIdAndEpoch producer = init().get().producer();
+    assertEquals(List.of(), ask(producer, List.of(), Mode.ADD).get());
+
+    world.failOver();
+
+    assertEquals(TransactionState.ONGOING, state());
+    assertEquals(ProducerResult.of(producer), end(producer, COMMIT, SAME).get());
+    assertEquals(TransactionState.COMPLETE_COMMIT, state());
+    assertEquals(List.of(), world.markers());
+  }
 }

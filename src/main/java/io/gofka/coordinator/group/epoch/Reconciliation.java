@@ -32,8 +32,7 @@ record Reconciliation<U>(
         beat.joins() ? Math.max(Current.JOINING, current.memberEpoch()) : beat.memberEpoch();
     Map<U, Integer> assigned = new TreeMap<>();
     Map<U, Integer> surplus = new TreeMap<>();
-    current
-        .assigned()
+    usable(current)
         .forEach((unit, since) -> (target.contains(unit) ? assigned : surplus).put(unit, since));
     for (U unit : target) {
       standbyOf
@@ -63,6 +62,19 @@ record Reconciliation<U>(
             && current.state() == state
             && current.assigned().equals(assigned);
     return same ? current : new Current<>(targetEpoch, knownEpoch, state, assigned, Map.of());
+  }
+
+  /**
+   * A static member that returns gets only the units back that are free. A stream thread may return
+   * in another process, where a second thread has one of its tasks.
+   */
+  private Map<U, Integer> usable(Current<U> current) {
+    if (current.memberEpoch() > Current.JOINING) {
+      return current.assigned();
+    }
+    Map<U, Integer> free = new TreeMap<>(current.assigned());
+    free.keySet().removeIf(isFree.negate());
+    return free;
   }
 
   /**

@@ -80,7 +80,7 @@ public record StreamsHeartbeat(
                     new StreamsProfile(client, 0, 0, beat.memberId(), Optional.empty(), Map.of()));
     return new StreamsProfile(
         new Profile.Client(
-            known.map(StreamsProfile::client).orElse(client).instanceId(),
+            client.instanceId().or(() -> known.flatMap(was -> was.client().instanceId())),
             client.rackId().or(before.client()::rackId),
             client.clientId(),
             client.clientHost()),

@@ -5,22 +5,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.support.Seeds;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Threads come, go and stall, answers and writes get lost, and topics and settings change. */
+/**
+ * Dynamic and static threads come, go, restart and stall, answers and writes get lost, and topics
+ * and settings change.
+ */
 class RandomStreamsGroupTest extends StreamsGroupFixture {
   private static final Seeds SEEDS = Seeds.of(1, 12, 3_000);
   private static final int STEPS = 200;
 
   private final Map<String, StreamThread> running = new TreeMap<>();
+
+  /** The static threads that have stopped. */
+  private final List<StreamThread> away = new ArrayList<>();
+
   private int numTasks;
   private int numStandbys;
   private int numStarted;
@@ -32,6 +42,7 @@ class RandomStreamsGroupTest extends StreamsGroupFixture {
       Random random = new Random(seed);
       newCoordinator();
       running.clear();
+      away.clear();
       reconfigure(random);
       for (int step = 0; step < STEPS; step++) {
         act(random);
@@ -58,8 +69,7 @@ class RandomStreamsGroupTest extends StreamsGroupFixture {
   private void act(Random random) {
     int dice = random.nextInt(100);
     if (running.isEmpty() || (dice < 6 && running.size() < 7)) {
-      StreamThread started = thread("abc".charAt(random.nextInt(3)) + "-" + numStarted++);
-      running.put(started.id, started);
+      start(random);
       return;
     }
     StreamThread thread = List.copyOf(running.values()).get(random.nextInt(running.size()));
@@ -76,11 +86,37 @@ class RandomStreamsGroupTest extends StreamsGroupFixture {
       thread.sendInVain();
     } else if (dice < 25) {
       advance(random.nextInt(8_000));
+    } else if (dice < 31 && thread.instanceId.isPresent()) {
+      running.remove(thread.id);
+      survive(thread, thread::leave);
+      away.add(thread);
+      if (random.nextBoolean()) {
+        start(random);
+      }
     } else if (dice < 55) {
       thread.obey();
     } else {
       survive(thread, thread::beat);
     }
+  }
+
+  /** A static thread returns in another process if its instance has lost the state directory. */
+  private void start(Random random) {
+    String process = List.of("a", "b", "c").get(random.nextInt(3));
+    Optional<String> instanceId =
+        Optional.of("instance " + numStarted).filter(any -> random.nextBoolean());
+    if (!away.isEmpty()) {
+      StreamThread former = away.remove(random.nextInt(away.size()));
+      instanceId = former.instanceId;
+      process = random.nextBoolean() ? former.process() : process;
+    }
+    StreamThread started = thread(process + "-" + numStarted++);
+    started.instanceId = instanceId;
+    started.offsets =
+        new TaskOffsets(
+            Optional.of(Map.of(active(random.nextInt(numTasks)).id(), random.nextLong(9))),
+            Optional.empty());
+    running.put(started.id, started);
   }
 
   /** The coordinator fails when only some writes of a heartbeat are committed. */
@@ -118,7 +154,14 @@ class RandomStreamsGroupTest extends StreamsGroupFixture {
     try {
       request.run();
     } catch (ApiException refused) {
-      assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, refused.errorCode(), refused.getMessage());
+      // A static thread that stops before it has joined finds its predecessor in the group.
+      boolean meetsPredecessor =
+          thread.epoch == Current.AWAY
+              && !memberIds().contains(thread.id)
+              && refused.errorCode() == ErrorCode.FENCED_INSTANCE_ID;
+      if (!meetsPredecessor) {
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, refused.errorCode(), refused.getMessage());
+      }
       thread.reset();
     }
   }

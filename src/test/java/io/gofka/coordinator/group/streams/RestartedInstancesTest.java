@@ -39,6 +39,40 @@ class RestartedInstancesTest extends StreamsGroupFixture {
   }
 
   @Test
+  void instanceThatReturnsWithANewProcessIdHasNoTaskTwice() {
+    topics(2);
+    standbys(1);
+    StreamThread first = staticThread("old-1", "1");
+    StreamThread second = staticThread("old-2", "2");
+    settle(first, second);
+    first.leave();
+    second.leave();
+    StreamThread early = staticThread("new-1", "1");
+    StreamThread late = staticThread("new-2", "2");
+
+    early.beatAndObey();
+    assertEquals(Set.of(active(0), standby(1)), early.owned);
+    late.beatAndObey();
+    assertEquals(Set.of(), late.owned);
+
+    settle(early, late);
+    assertEquals(Set.of(active(1)), late.owned);
+  }
+
+  @Test
+  void memberThatJoinsAgainWithAnInstanceIdBecomesStatic() {
+    topics(1);
+    StreamThread member = thread("a-1");
+    settle(member);
+
+    member.reset();
+    member.instanceId = Optional.of("a");
+    settle(member);
+
+    assertRefused(ErrorCode.UNRELEASED_INSTANCE_ID, staticThread("a-2", "a")::beat);
+  }
+
+  @Test
   void shutdownEndsWhenAllStaticMembersHaveStopped() {
     topics(2);
     StreamThread failed = staticThread("a-1", "a");

@@ -183,8 +183,8 @@ class PartialAuthorizationTest extends GroupBroker {
         """;
     String offsets =
         """
-        - {name: secret, partitions: [{committedOffset: -1, errorCode: TOPIC_AUTHORIZATION_FAILED}]}
         - {name: topic, partitions: [{committedOffset: 5}]}
+        - {name: secret, partitions: [{committedOffset: -1, errorCode: TOPIC_AUTHORIZATION_FAILED}]}
         """;
     assertAnswer(
         "DESCRIBE TOPIC secret",

@@ -138,6 +138,9 @@ final class CommittedOffsetRequests implements Requests {
     if (mayNameMember && draw.oneIn(2)) {
       Sender sender = sender(groupId);
       query.setMemberId(sender.memberId()).setMemberEpoch(sender.epoch());
+      if (group.hasLaterEpoch(sender)) {
+        session.expect(GroupDeviations.OLDER_EPOCH);
+      }
     }
     for (String topic : draw.some(this::topic)) {
       query

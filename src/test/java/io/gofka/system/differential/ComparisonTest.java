@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -34,7 +35,13 @@ class ComparisonTest {
 
   private static Exchange exchange(MessageTrees trees, ApiMessage answer) {
     return new Exchange(
-        ApiKeys.forId(answer.apiKey()), 0, "admin", 1, MissingNode.getInstance(), trees.of(answer));
+        ApiKeys.forId(answer.apiKey()),
+        0,
+        "admin",
+        1,
+        MissingNode.getInstance(),
+        trees.of(answer),
+        Set.of());
   }
 
   private static MetadataResponseData metadata(MetadataResponseTopic... topics) {

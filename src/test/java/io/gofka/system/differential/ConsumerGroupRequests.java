@@ -20,6 +20,7 @@ import org.apache.kafka.common.utils.Utils;
 final class ConsumerGroupRequests implements Requests {
   private final Session session;
   private final Draw draw;
+  private final MemberEpochs memberEpochs;
   private final ObservedGroup group;
   private final Map<String, List<TopicPartitions>> assigned = new HashMap<>();
   private final Map<String, List<TopicPartitions>> assignedBefore = new HashMap<>();
@@ -28,6 +29,7 @@ final class ConsumerGroupRequests implements Requests {
   ConsumerGroupRequests(Session session, ObservedGroup group) {
     this.session = session;
     this.draw = session.draw();
+    this.memberEpochs = new MemberEpochs(session);
     this.group = group;
   }
 
@@ -160,6 +162,11 @@ final class ConsumerGroupRequests implements Requests {
   private void send(ConsumerGroupHeartbeatRequestData request, int node) {
     var answer =
         session.compare(node, request, version(request), ConsumerGroupHeartbeatResponseData.class);
+    memberEpochs.onHeartbeat(
+        request.memberId(),
+        request.memberEpoch(),
+        request.topicPartitions() != null,
+        answer.memberEpoch());
     if (answer.memberEpoch() > 0) {
       group.onEpoch(answer.memberId(), answer.memberEpoch());
       assignedBefore.put(answer.memberId(), assigned.get(answer.memberId()));

@@ -27,6 +27,10 @@ record Difference(
         && gofka.asText().equals(ofGofka.name());
   }
 
+  boolean isExpected(String quote) {
+    return exchange.expected().contains(quote);
+  }
+
   boolean isOf(ApiKeys... apis) {
     return List.of(apis).contains(exchange.api());
   }

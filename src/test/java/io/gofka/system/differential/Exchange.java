@@ -1,11 +1,22 @@
 package io.gofka.system.differential;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** A request and its answer, as {@link MessageTrees} writes them. */
+/**
+ * A request and its answer, as {@link MessageTrees} writes them.
+ *
+ * @param expected see {@link Session#expect}
+ */
 record Exchange(
-    ApiKeys api, int version, String user, int node, JsonNode request, JsonNode answer) {
+    ApiKeys api,
+    int version,
+    String user,
+    int node,
+    JsonNode request,
+    JsonNode answer,
+    Set<String> expected) {
   String apiAndVersion() {
     return api.name + " v" + version;
   }

@@ -7,6 +7,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** The deviations in the answers about classic groups, consumer groups and their offsets. */
 final class GroupDeviations {
   static final String EPOCH_FOR_EACH_CAUSE = "raises the epoch for each cause";
+  static final String OLDER_EPOCH = "to a member with an older epoch";
 
   private static final ApiKeys HEARTBEAT = ApiKeys.CONSUMER_GROUP_HEARTBEAT;
 
@@ -39,12 +40,7 @@ final class GroupDeviations {
               it ->
                   it.isError(HEARTBEAT, Errors.UNRELEASED_INSTANCE_ID, Errors.NONE)
                       && it.request().path("memberId").asText().startsWith("<member")),
-          Deviation.inState(
-              "has missed several responses",
-              it ->
-                  it.isError(HEARTBEAT, Errors.FENCED_MEMBER_EPOCH, Errors.NONE)
-                      && it.request().path("topicPartitions").isArray()
-                      && gofkaEpoch(it.parent()) > sentEpoch(it)),
+          MemberEpochs.MISSED_RESPONSES,
           Deviation.inState(
               "when one revocation follows another",
               it ->
@@ -66,15 +62,22 @@ final class GroupDeviations {
                   it.isError(ApiKeys.SYNC_GROUP, Errors.REBALANCE_IN_PROGRESS, Errors.NONE)
                       && it.request().path("assignments").isEmpty()),
           Deviation.inAnswer(
-              "to a member with an older epoch",
+              OLDER_EPOCH,
               it ->
-                  it.isError(ApiKeys.OFFSET_FETCH, Errors.STALE_MEMBER_EPOCH, Errors.NONE)
-                      || it.isError(ApiKeys.OFFSET_FETCH, Errors.ILLEGAL_GENERATION, Errors.NONE)),
+                  it.isExpected(OLDER_EPOCH)
+                      && (it.isError(ApiKeys.OFFSET_FETCH, Errors.STALE_MEMBER_EPOCH, Errors.NONE)
+                          || it.isError(
+                              ApiKeys.OFFSET_FETCH, Errors.ILLEGAL_GENERATION, Errors.NONE))),
           Deviation.inAnswer(
               "an empty member id without an epoch",
               it ->
                   it.isError(ApiKeys.OFFSET_FETCH, Errors.UNKNOWN_MEMBER_ID, Errors.NONE)
-                      && it.request().findValuesAsText("memberId").contains("")));
+                      && it.request().findParents("memberId").stream()
+                          .anyMatch(
+                              query ->
+                                  query.path("groupId").asText().equals(it.nearest("groupId"))
+                                      && query.path("memberId").asText().isEmpty()
+                                      && query.path("memberEpoch").asInt() < 0)));
 
   private GroupDeviations() {}
 

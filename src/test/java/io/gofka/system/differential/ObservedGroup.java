@@ -107,6 +107,13 @@ final class ObservedGroup {
     return new Sender(member.id(), member.instanceId(), epochs.getOrDefault(member.id(), 1));
   }
 
+  boolean hasLaterEpoch(Sender sender) {
+    return isConsumerGroup
+        && describeConsumer().members().stream()
+            .anyMatch(
+                it -> it.memberId().equals(sender.memberId()) && it.memberEpoch() > sender.epoch());
+  }
+
   /** Mostly a present member with its last epoch. */
   Sender anySender(Predicate<Member> filter) {
     List<Member> candidates =

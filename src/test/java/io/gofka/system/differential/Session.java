@@ -8,8 +8,10 @@ import java.io.UncheckedIOException;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -45,6 +47,7 @@ final class Session implements AutoCloseable {
   private final List<WireClient> opened = new ArrayList<>();
   private final List<Answered> answered = new ArrayList<>();
   private final Map<String, Uuid> lastTopicIds = new HashMap<>();
+  private final Set<String> expected = new HashSet<>();
   private MetadataResponseData metadata;
   private String user = ComparedCluster.ADMIN;
 
@@ -146,6 +149,11 @@ final class Session implements AutoCloseable {
   /** In this step, these fields hold ids or times: only whether they have a value is compared. */
   void mask(String... fields) {
     trees.mask(List.of(fields));
+  }
+
+  /** In this step, the cluster is in the state that this row of the deviations presumes. */
+  void expect(String quote) {
+    expected.add(quote);
   }
 
   void compare(int node, ApiMessage request, int version) {
@@ -270,6 +278,7 @@ final class Session implements AutoCloseable {
     draw.reseed(seed);
     user = stepUser;
     answered.clear();
+    expected.clear();
     try {
       step.run();
     } catch (Disconnected noted) {
@@ -287,7 +296,8 @@ final class Session implements AutoCloseable {
         raw.login().user(),
         raw.login().node(),
         trees.of(raw.request()),
-        trees.of(raw.answer()));
+        trees.of(raw.answer()),
+        Set.copyOf(expected));
   }
 
   @Override

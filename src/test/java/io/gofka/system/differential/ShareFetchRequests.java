@@ -34,14 +34,6 @@ final class ShareFetchRequests implements Requests {
   static final List<Deviation> DEVIATIONS =
       List.of(
           Deviation.inAnswer(
-              "check the form of acknowledgements first",
-              it ->
-                  it.request().has("shareSessionEpoch")
-                      && it.kafka().asText().equals(Errors.INVALID_REQUEST.name())
-                      && it.gofka()
-                          .asText()
-                          .matches("TOPIC_AUTHORIZATION_FAILED|UNKNOWN_TOPIC_OR_PARTITION")),
-          Deviation.inAnswer(
               "from before the last acknowledgement", ShareFetchRequests::hasOlderStartOffset),
           Deviation.inAnswer(
               "leaves the empty entry out",
@@ -127,7 +119,8 @@ final class ShareFetchRequests implements Requests {
         difference.parent().kafka().has("acquiredRecords")
             ? difference.parent()
             : difference.parent().parent();
-    return deliveryCounts(partition.kafka()).equals(deliveryCounts(partition.gofka()));
+    return partition.kafka().findValues("deliveryCount").stream().anyMatch(it -> it.asInt() > 1)
+        && deliveryCounts(partition.kafka()).equals(deliveryCounts(partition.gofka()));
   }
 
   private static List<String> deliveryCounts(JsonNode partition) {

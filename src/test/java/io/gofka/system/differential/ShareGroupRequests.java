@@ -37,12 +37,6 @@ final class ShareGroupRequests implements Requests {
                           .kafka()
                           .findValuesAsText("errorCode")
                           .contains(Errors.TOPIC_AUTHORIZATION_FAILED.name())),
-          Deviation.inState(
-              "has missed several responses",
-              it ->
-                  it.isError(HEARTBEAT, Errors.FENCED_MEMBER_EPOCH, Errors.NONE)
-                      && it.parent().gofka().path("memberEpoch").asInt()
-                          > it.request().path("memberEpoch").asInt()),
           Deviation.inAnswer(
               "also sends the assignment with a new epoch",
               it ->
@@ -57,7 +51,13 @@ final class ShareGroupRequests implements Requests {
                       && it.request().path("memberEpoch").asInt() > 0),
           Deviation.inAnswer(
               "any broker answers for named",
-              it -> it.isError(OFFSETS, Errors.NONE, Errors.NOT_COORDINATOR)),
+              it ->
+                  it.isError(OFFSETS, Errors.NONE, Errors.NOT_COORDINATOR)
+                      && it.request().findParents("groupId").stream()
+                          .anyMatch(
+                              query ->
+                                  query.path("groupId").asText().equals(it.nearest("groupId"))
+                                      && query.path("topics").isArray())),
           Deviation.inAnswer(
               "because 0 is a valid broker id",
               it ->
@@ -103,6 +103,7 @@ final class ShareGroupRequests implements Requests {
 
   private final Session session;
   private final Draw draw;
+  private final MemberEpochs memberEpochs;
   private final GroupSetup setup;
   private final Map<Member, Integer> epochs = new HashMap<>();
   private final List<String> groups = new ArrayList<>();
@@ -110,6 +111,7 @@ final class ShareGroupRequests implements Requests {
   ShareGroupRequests(Session session) {
     this.session = session;
     this.draw = session.draw();
+    this.memberEpochs = new MemberEpochs(session);
     this.setup = new GroupSetup(session);
   }
 
@@ -195,9 +197,10 @@ final class ShareGroupRequests implements Requests {
     var answer =
         session.compare(
             node, request, draw.version(HEARTBEAT), ShareGroupHeartbeatResponseData.class);
+    var member = new Member(request.groupId(), request.memberId());
+    memberEpochs.onHeartbeat(member, request.memberEpoch(), true, answer.memberEpoch());
     if (answer.errorCode() == 0) {
-      epochs.put(
-          new Member(request.groupId(), request.memberId()), Math.max(0, answer.memberEpoch()));
+      epochs.put(member, Math.max(0, answer.memberEpoch()));
     }
     return answer.errorCode() == 0;
   }

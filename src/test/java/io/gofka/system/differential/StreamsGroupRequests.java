@@ -33,6 +33,7 @@ import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
  */
 final class StreamsGroupRequests implements Requests {
   private static final ApiKeys HEARTBEAT = ApiKeys.STREAMS_GROUP_HEARTBEAT;
+  private static final String REPEATED_TASKS = "repeats the tasks with";
 
   static final List<Deviation> DEVIATIONS =
       List.of(
@@ -54,16 +55,11 @@ final class StreamsGroupRequests implements Requests {
                                           "" + Status.MISSING_SOURCE_TOPICS.code(),
                                           "" + Status.INCORRECTLY_PARTITIONED_TOPICS.code())
                                       ::contains))),
-          Deviation.inState(
-              "has missed several responses",
-              it ->
-                  it.isError(HEARTBEAT, Errors.FENCED_MEMBER_EPOCH, Errors.NONE)
-                      && it.parent().gofka().path("memberEpoch").asInt()
-                          > it.request().path("memberEpoch").asInt()),
           Deviation.inAnswer(
               "shows 0 partitions for internal topics",
               it ->
                   it.path().matches("groups.topology.subtopologies.*Topics.partitions")
+                      && it.gofka().asInt() > 0
                       && it.kafka().asInt() == 0),
           Deviation.inAnswer(
               "tells a member with a stale topology",
@@ -86,8 +82,11 @@ final class StreamsGroupRequests implements Requests {
                   it.isError(HEARTBEAT, Errors.GROUP_ID_NOT_FOUND, Errors.UNKNOWN_MEMBER_ID)
                       && it.request().path("memberEpoch").asInt() != 0),
           Deviation.inAnswer(
-              "repeats the tasks until",
-              it -> it.path().matches("(active|standby|warmup)Tasks") && it.kafka().isNull()),
+              REPEATED_TASKS,
+              it ->
+                  it.isExpected(REPEATED_TASKS)
+                      && it.path().matches("(active|standby|warmup)Tasks")
+                      && it.kafka().isNull()),
           Deviation.inAnswer(
               "uses a checksum as the epoch", it -> it.at(HEARTBEAT, "endpointInformationEpoch")),
           Deviation.inAnswer(
@@ -165,6 +164,7 @@ final class StreamsGroupRequests implements Requests {
 
   private final Session session;
   private final Draw draw;
+  private final MemberEpochs memberEpochs;
   private final GroupSetup setup;
   private final StreamsTopologies topologies;
   private final List<Member> members = new ArrayList<>();
@@ -176,6 +176,7 @@ final class StreamsGroupRequests implements Requests {
   StreamsGroupRequests(Session session) {
     this.session = session;
     this.draw = session.draw();
+    this.memberEpochs = new MemberEpochs(session);
     this.setup = new GroupSetup(session);
     this.topologies = new StreamsTopologies(session, draw);
   }
@@ -232,7 +233,7 @@ final class StreamsGroupRequests implements Requests {
     var answer =
         session.compare(
             node, request, draw.version(HEARTBEAT), StreamsGroupHeartbeatResponseData.class);
-    member.onAnswer(answer);
+    onAnswer(member, request, answer);
     if (answer.memberEpoch() > 0) {
       member.rackId = request.rackId() == null ? member.rackId : request.rackId();
       member.tags = request.clientTags() == null ? member.tags : request.clientTags();
@@ -245,9 +246,25 @@ final class StreamsGroupRequests implements Requests {
   }
 
   private void sendUncompared(Member member, int epoch) {
-    member.onAnswer(
-        setup.ask(
-            member.groupId, member.heartbeat(epoch), StreamsGroupHeartbeatResponseData.class));
+    var request = member.heartbeat(epoch);
+    onAnswer(
+        member,
+        request,
+        setup.ask(member.groupId, request, StreamsGroupHeartbeatResponseData.class));
+  }
+
+  private void onAnswer(
+      Member member,
+      StreamsGroupHeartbeatRequestData request,
+      StreamsGroupHeartbeatResponseData answer) {
+    memberEpochs.onHeartbeat(
+        member, request.memberEpoch(), request.activeTasks() != null, answer.memberEpoch());
+    if (answer.memberEpoch() != request.memberEpoch()
+        || !member.active.equals(request.activeTasks())
+        || !member.standby.equals(request.standbyTasks())) {
+      session.expect(REPEATED_TASKS);
+    }
+    member.onAnswer(answer);
   }
 
   private void heartbeat() {

@@ -129,7 +129,6 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
       return error;
     }
     return switch (error) {
-
       // Without a generation, the error says that the group is of a kind that takes no commits.
       case GROUP_ID_NOT_FOUND -> commit.generationId() < 0 ? error : ErrorCode.ILLEGAL_GENERATION;
       default -> error;

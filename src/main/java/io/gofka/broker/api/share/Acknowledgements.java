@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The acknowledgements of one request. A mistake refuses those of its partition only. Their offsets
- * are checked by the partition.
+ * The acknowledgements of one request. A mistake refuses those of its partition only. The partition
+ * checks whether the member holds the records.
  */
 final class Acknowledgements {
   /** A batch of either API, with the codes of its types. */
@@ -51,13 +51,15 @@ final class Acknowledgements {
     sent.forEach(
         (id, batches) -> {
           try {
+            // Kafka's order of errors: the topic id, the form, the rights, the partition.
+            topics.topic(id.topicId());
+            List<Batch> parsed = batches.stream().map(this::read).toList();
+            Batch.checkForm(parsed);
             TopicIdPartition partition = topics.find(id);
             if (batches.isEmpty()) {
               outcomes.put(id, Outcome.APPLIED);
             } else {
-              valid.add(
-                  new AcknowledgeRecords.Partition(
-                      partition, batches.stream().map(this::read).toList()));
+              valid.add(new AcknowledgeRecords.Partition(partition, parsed));
             }
           } catch (ApiException refused) {
             outcomes.put(id, new Outcome(refused.errorCode(), Optional.of(refused.getMessage())));

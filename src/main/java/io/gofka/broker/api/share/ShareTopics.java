@@ -33,11 +33,7 @@ final class ShareTopics {
    * @throws ApiException UNKNOWN_TOPIC_ID, TOPIC_AUTHORIZATION_FAILED, UNKNOWN_TOPIC_OR_PARTITION
    */
   TopicIdPartition find(PartitionId id) {
-    TopicImage topic =
-        image
-            .topic(id.topicId())
-            .orElseThrow(
-                () -> new ApiException(ErrorCode.UNKNOWN_TOPIC_ID, "no topic has this id"));
+    TopicImage topic = topic(id.topicId());
     if (!mayRead.computeIfAbsent(
         id.topicId(),
         first -> broker.may(client, Operation.READ, ResourceType.TOPIC, topic.name()))) {
@@ -51,6 +47,15 @@ final class ShareTopics {
                 new ApiException(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     topic.name() + " has no partition " + id.partition()));
+  }
+
+  /**
+   * @throws ApiException UNKNOWN_TOPIC_ID
+   */
+  TopicImage topic(UUID topicId) {
+    return image
+        .topic(topicId)
+        .orElseThrow(() -> new ApiException(ErrorCode.UNKNOWN_TOPIC_ID, "no topic has this id"));
   }
 
   /** Tells which partitions exist now; for any thread. */

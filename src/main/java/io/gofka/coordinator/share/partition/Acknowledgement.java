@@ -1,7 +1,6 @@
 package io.gofka.coordinator.share.partition;
 
 import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
 import io.gofka.coordinator.share.partition.message.AcknowledgeRecords.Batch;
 import java.util.ArrayList;
@@ -17,11 +16,9 @@ record Acknowledgement(long firstOffset, long endOffset, AcknowledgeRecords.Type
    * @throws ApiException INVALID_REQUEST when the batches are malformed
    */
   static List<Acknowledgement> of(List<Batch> batches) {
+    Batch.checkForm(batches);
     List<Acknowledgement> all = new ArrayList<>();
-    long leastOffset = 0;
     for (Batch batch : batches) {
-      check(batch, leastOffset);
-      leastOffset = batch.lastOffset() + 1;
       List<AcknowledgeRecords.Type> types = batch.types();
       int from = 0;
       for (int i = 1; i < types.size(); i++) {
@@ -32,26 +29,9 @@ record Acknowledgement(long firstOffset, long endOffset, AcknowledgeRecords.Type
           from = i;
         }
       }
-      all.add(new Acknowledgement(batch.firstOffset() + from, leastOffset, types.get(from)));
+      all.add(
+          new Acknowledgement(batch.firstOffset() + from, batch.lastOffset() + 1, types.get(from)));
     }
     return all;
-  }
-
-  private static void check(Batch batch, long leastOffset) {
-    long first = batch.firstOffset();
-    long last = batch.lastOffset();
-    if (first < leastOffset || last < first || last == Long.MAX_VALUE) {
-      throw new ApiException(
-          ErrorCode.INVALID_REQUEST,
-          "offsets %s to %s are acknowledged out of order: batches must ascend and not overlap"
-              .formatted(first, last));
-    }
-    int types = batch.types().size();
-    if (types != 1 && types != last - first + 1) {
-      throw new ApiException(
-          ErrorCode.INVALID_REQUEST,
-          "offsets %s to %s have %s acknowledge types; send one for all, or one for each"
-              .formatted(first, last, types));
-    }
   }
 }

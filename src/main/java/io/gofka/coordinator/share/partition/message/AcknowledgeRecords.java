@@ -1,5 +1,6 @@
 package io.gofka.coordinator.share.partition.message;
 
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import java.util.List;
@@ -40,6 +41,35 @@ public record AcknowledgeRecords(ShareMember member, List<Partition> partitions)
   public record Batch(long firstOffset, long lastOffset, List<Type> types) {
     public Batch {
       types = List.copyOf(types);
+    }
+
+    /**
+     * @throws ApiException INVALID_REQUEST when the batches of a partition are malformed
+     */
+    public static void checkForm(List<Batch> batches) {
+      long leastOffset = 0;
+      for (Batch batch : batches) {
+        check(batch, leastOffset);
+        leastOffset = batch.lastOffset() + 1;
+      }
+    }
+
+    private static void check(Batch batch, long leastOffset) {
+      long first = batch.firstOffset();
+      long last = batch.lastOffset();
+      if (first < leastOffset || last < first || last == Long.MAX_VALUE) {
+        throw new ApiException(
+            ErrorCode.INVALID_REQUEST,
+            "offsets %s to %s are acknowledged out of order: batches must ascend and not overlap"
+                .formatted(first, last));
+      }
+      int types = batch.types().size();
+      if (types != 1 && types != last - first + 1) {
+        throw new ApiException(
+            ErrorCode.INVALID_REQUEST,
+            "offsets %s to %s have %s acknowledge types; send one for all, or one for each"
+                .formatted(first, last, types));
+      }
     }
   }
 

@@ -168,7 +168,7 @@ class ClusterToolsIT {
     String id = follower.getInteger("id").toString();
     String directoryId = follower.getJsonObject("controller").getString("directoryId");
     assertMatches(
-        "Removed  KRaft controller " + id,
+        "Removed KRaft controller " + id,
         tool(
             QUORUM,
             "remove-controller",

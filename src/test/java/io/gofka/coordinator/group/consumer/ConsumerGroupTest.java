@@ -260,6 +260,20 @@ class ConsumerGroupTest {
   }
 
   @Test
+  void voteCausesARebalanceOnlyIfItChangesTheAssignor() {
+    settle(a, b);
+    int epoch = a.epoch;
+
+    a.assignor = Optional.of("range");
+    settle(a, b);
+    assertEquals(epoch + 1, a.epoch);
+
+    b.assignor = Optional.of("range");
+    settle(a, b);
+    assertEquals(epoch + 1, a.epoch);
+  }
+
+  @Test
   void fullGroupRefusesNewMembersOnly() {
     settle(a, b, new DrivenConsumer(world, "c", "t"));
     assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED, new DrivenConsumer(world, "d", "t").refusal());

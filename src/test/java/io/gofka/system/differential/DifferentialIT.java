@@ -56,10 +56,8 @@ class DifferentialIT {
 
   @Test
   void answersDifferOnlyAsTheProtocolPageSays() throws IOException {
-    try {
-      shapes.forEach(this::startAndCompare);
-    } finally {
-      Files.writeString(REPORT, survey.toString());
+    for (Shape shape : shapes) {
+      startAndCompare(shape);
     }
     assertEquals(0, survey.kindsOfDifferences().size(), "kinds of differences in " + REPORT);
     if (seeds.isFullSample() && families.equals(Family.ALL) && chosenShapes.isEmpty()) {
@@ -70,7 +68,7 @@ class DifferentialIT {
     }
   }
 
-  private void startAndCompare(Shape shape) {
+  private void startAndCompare(Shape shape) throws IOException {
     try (Cluster kafkaNodes = shape.kafka();
         Cluster gofkaNodes = shape.gofka()) {
       if (runningKafka.isEmpty()) {
@@ -87,7 +85,7 @@ class DifferentialIT {
   }
 
   /** Each shape has its own seeds. Several nodes take longer, and get fewer seeds. */
-  private void compare(Shape shape, Function<Sequence, SequenceRun.Result> run) {
+  private void compare(Shape shape, Function<Sequence, SequenceRun.Result> run) throws IOException {
     long deadlineNanos = System.nanoTime() + DURATION.toNanos() / shapes.size();
     int count =
         shape.nodes() == 1 || chosenShapes.isPresent()
@@ -124,6 +122,7 @@ class DifferentialIT {
         }
       }
       System.out.println(survey.progress(shape));
+      Files.writeString(REPORT, survey.toString());
     }
   }
 

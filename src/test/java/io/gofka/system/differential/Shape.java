@@ -33,6 +33,7 @@ record Shape(int nodes, int shards) {
                 "org.apache.kafka.server.streams.InMemoryTopologyDescriptionPlugin")
             .with("controller.quorum.fetch.timeout.ms", "" + Hang.LIMIT_MS)
             .with("controller.quorum.request.timeout.ms", "" + Hang.LIMIT_MS)
+            .with("initial.broker.registration.timeout.ms", "" + Hang.LIMIT_MS)
             .with("replica.fetch.backoff.ms", "10")
             .with("replica.fetch.wait.max.ms", "50")
             .with("log.cleaner.dedupe.buffer.size", "2000000")
@@ -47,6 +48,8 @@ record Shape(int nodes, int shards) {
             .withJvmOption("-XX:ActiveProcessorCount=" + shards)
             .allowingInLog(" WARN ") // Wrong requests are the purpose. Errors still fail the test.
             .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT")
+            .with(
+                "controller.quorum.election.timeout.ms", "10000") // Also delays the first election.
             .with("super.users", "User:admin"));
   }
 
@@ -93,6 +96,7 @@ record Shape(int nodes, int shards) {
         .with("group.consumer.assignment.interval.ms", "0")
         .with("offsets.retention.check.interval.ms", NEVER_MS)
         .with("offsets.commit.timeout.ms", "" + Hang.LIMIT_MS)
+        .with("share.coordinator.write.timeout.ms", "" + Hang.LIMIT_MS)
         .with("offsets.topic.num.partitions", "" + ComparedCluster.INTERNAL_PARTITIONS)
         .with("transaction.state.log.num.partitions", "" + ComparedCluster.INTERNAL_PARTITIONS)
         .with(

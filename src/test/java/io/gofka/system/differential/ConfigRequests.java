@@ -377,6 +377,7 @@ final class ConfigRequests implements Requests {
     }
     var request = new CreateTopicsRequestData().setTimeoutMs(Hang.LIMIT_MS).setValidateOnly(true);
     request.topics().add(topic);
+    session.mask("topicId");
     session.compare(session.anyNode(), request, draw.version(ApiKeys.CREATE_TOPICS));
   }
 

@@ -3,6 +3,7 @@ package io.gofka.system.differential;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -44,6 +45,11 @@ record Difference(
     return parent == null
         ? gofka.findValuesAsText("errorCode").contains(error.name())
         : parent.gofkaHas(error);
+  }
+
+  /** Whether Gofka refuses the request or a part of it. */
+  boolean gofkaHasError() {
+    return Stream.of(Errors.values()).anyMatch(error -> error != Errors.NONE && gofkaHas(error));
   }
 
   /** Gofka's error message next to this field. */

@@ -2,6 +2,7 @@ package io.gofka.system.differential;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -17,6 +18,13 @@ record Exchange(
     JsonNode request,
     JsonNode answer,
     Set<String> expected) {
+  private static final Pattern READING_API =
+      Pattern.compile(".*Describe.*|List.*|Metadata|Fetch|OffsetF.*|ApiVersions|FindCoordinator");
+
+  static boolean onlyReads(ApiKeys api) {
+    return READING_API.matcher(api.name).matches();
+  }
+
   String apiAndVersion() {
     return api.name + " v" + version;
   }

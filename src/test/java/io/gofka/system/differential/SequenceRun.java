@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,8 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Performs a sequence at both clusters, until it ends or their states may have diverged. */
 final class SequenceRun {
-  private static final Pattern READING_API =
-      Pattern.compile(".*Describe.*|List.*|Metadata|Fetch|OffsetF.*|ApiVersions|FindCoordinator");
+
   private static final Set<String> SUCCESS_OR_UNKNOWN =
       Set.of(Errors.NONE.name(), Session.DISCONNECTED);
 
@@ -161,7 +159,7 @@ final class SequenceRun {
 
   /** A survey goes on after other differences, and so finds more in one run. */
   private static boolean mayChangeState(Difference difference) {
-    return !READING_API.matcher(difference.exchange().api().name).matches()
+    return !Exchange.onlyReads(difference.exchange().api())
         && Stream.of(difference.kafka(), difference.gofka())
             .anyMatch(side -> SUCCESS_OR_UNKNOWN.contains(side.asText()));
   }

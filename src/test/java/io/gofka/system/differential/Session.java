@@ -268,7 +268,9 @@ final class Session implements AutoCloseable {
   }
 
   private boolean mayHaveChangedMetadata(ApiMessage request, Object answer) {
-    return ApiKeys.forId(request.apiKey()).forwardable
+    ApiKeys api = ApiKeys.forId(request.apiKey());
+    return api.forwardable
+        && !Exchange.onlyReads(api)
         && !trees.of(request).path("validateOnly").asBoolean()
         && trees.of(answer).findValuesAsText("errorCode").contains(Errors.NONE.name());
   }

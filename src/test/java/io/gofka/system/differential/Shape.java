@@ -35,7 +35,11 @@ record Shape(int nodes, int shards) {
             .with("controller.quorum.request.timeout.ms", "" + Hang.LIMIT_MS)
             .with("initial.broker.registration.timeout.ms", "" + Hang.LIMIT_MS)
             .with("replica.fetch.backoff.ms", "10")
-            .with("replica.fetch.wait.max.ms", "50")
+            // Idle nodes must leave the processors to the requests.
+            .with("replica.fetch.wait.max.ms", "250")
+            .with("metadata.max.idle.interval.ms", "0")
+            .with("num.io.threads", "3")
+            .with("num.network.threads", "1")
             .with("log.cleaner.dedupe.buffer.size", "2000000")
             .with("log.initial.task.delay.ms", NEVER_MS);
     return Cluster.combined(nodes, settings, ApacheKafkaProcess::withDynamicQuorum);

@@ -47,7 +47,9 @@ final class TopicRequests implements Requests {
               it ->
                   it.isOf(ApiKeys.METADATA, ApiKeys.DESCRIBE_TOPIC_PARTITIONS)
                       && it.kafkaHas(Errors.UNKNOWN_SERVER_ERROR)),
-          Deviation.inState(KAFKA_FAILS, it -> it.kafka().asText().equals("UNKNOWN_SERVER_ERROR")));
+          Deviation.inState(
+              KAFKA_FAILS,
+              it -> it.kafka().asText().equals("UNKNOWN_SERVER_ERROR") && it.gofkaHasError()));
 
   private static final int MAX_NAME_LENGTH = 249;
 
@@ -108,6 +110,9 @@ final class TopicRequests implements Requests {
     var request =
         new CreateTopicsRequestData().setTimeoutMs(Hang.LIMIT_MS).setValidateOnly(draw.oneIn(3));
     request.topics().addAll(draw.some(() -> newTopic(drawsAssignments(request.validateOnly()))));
+    if (request.validateOnly()) {
+      session.mask("topicId");
+    }
     session.compare(session.anyNode(), request, draw.version(ApiKeys.CREATE_TOPICS));
   }
 

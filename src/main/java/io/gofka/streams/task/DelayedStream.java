@@ -59,6 +59,7 @@ final class DelayedStream<K, V> extends DelayedLane {
         : Datum.encode(value, codec);
   }
 
+  /** {@code null} for a tombstone that only an earlier version of the application has wanted. */
   private V valueOf(StoredRecord stored) {
     return inputTopic.isPresent()
         ? inputTopic.get().decode().apply(stored)
@@ -93,7 +94,9 @@ final class DelayedStream<K, V> extends DelayedLane {
       @Override
       public void run() {
         V value = valueOf(stored);
-        stage.accept(way.port(), new Element<>(key, value, timestampMs, stored.headers()));
+        if (value != null) {
+          stage.accept(way.port(), new Element<>(key, value, timestampMs, stored.headers()));
+        }
         queue.removeFirst();
       }
 

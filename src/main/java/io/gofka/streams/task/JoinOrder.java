@@ -346,7 +346,7 @@ final class JoinOrder {
         .map(InputOffset.Waiting::name)
         .anyMatch(name -> !name.equals(PAGES) && found.waitingIn(name).isEmpty())) {
       throw new GofkaException.Refused(
-          "Records at %s wait for a join that this version of %s doesn't have, and would be lost. Run the previous version until it has caught up, or compute everything again after: gofka streams reset %2$s"
+          "Records at %s wait for a join that this version of %s has dropped or changed, and would be lost. Run the previous version until it has caught up, or compute everything again after: gofka streams reset %2$s"
               .formatted(input, task.layout().topology().name()),
           null);
     }

@@ -117,6 +117,7 @@ public final class Task {
         new WallClockTimers(
             task,
             steps,
+            joins,
             stages,
             stage -> !isBlocked(stage) && !mustDrain() && unfinished.next() == null);
     this.allInputs = List.copyOf(inputs.values());
@@ -222,7 +223,7 @@ public final class Task {
         }
       }
       Step step = due == null ? nextAnswer() : due;
-      if (step != null || drains || isAnyDue) {
+      if (step != null || drains || isAnyDue || (!calling.isEmpty() && timers.awaitsCalls())) {
         return step;
       }
       Step next = joins.isUsed() ? joins.next() : nextRecord();

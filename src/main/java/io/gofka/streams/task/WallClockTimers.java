@@ -19,6 +19,7 @@ final class WallClockTimers {
 
   private final TaskContext task;
   private final StepRunner steps;
+  private final JoinOrder joins;
   private final Predicate<Stage> mayRun;
   private final List<Owner> owners = new ArrayList<>();
   private boolean hasJustFired;
@@ -26,9 +27,15 @@ final class WallClockTimers {
   /** The timer that has been chosen, until it has fired or is given up. */
   private Timer chosen;
 
-  WallClockTimers(TaskContext task, StepRunner steps, List<Stage> stages, Predicate<Stage> mayRun) {
+  WallClockTimers(
+      TaskContext task,
+      StepRunner steps,
+      JoinOrder joins,
+      List<Stage> stages,
+      Predicate<Stage> mayRun) {
     this.task = task;
     this.steps = steps;
+    this.joins = joins;
     this.mayRun = mayRun;
     stages.forEach(
         stage -> stage.wallClockExpiry().ifPresent(expiry -> owners.add(new Owner(stage, expiry))));
@@ -41,7 +48,8 @@ final class WallClockTimers {
    */
   Step orElse(Step other) {
     if (hasJustFired && other != null) {
-      hasJustFired = false;
+      // Input may be waiting for the timer's own call, and keeps its turn.
+      hasJustFired = other instanceof CallQueue.Entry;
       return other;
     }
     Timer due = firstBefore(task.now().timestampMs() + 1);
@@ -49,9 +57,7 @@ final class WallClockTimers {
       steps.forget(chosen.identity()); // The answer of a call has moved or cancelled it.
       chosen = null;
     }
-    if (due == null
-        || !mayRun.test(due.stage())
-        || steps.hasRetry(failed -> !failed.equals(due.identity()))) {
+    if (!isReady(due) || joins.wouldOvertakeCalls(due)) {
       return other;
     }
     chosen = due;
@@ -59,6 +65,18 @@ final class WallClockTimers {
     task.chosen = due;
     task.chosenPlace = Lane.Place.of(Times.NONE, task.now());
     return due;
+  }
+
+  /** Whether a timer has its turn and waits for open calls, to which more input would add. */
+  boolean awaitsCalls() {
+    Timer due = hasJustFired ? null : firstBefore(task.now().timestampMs() + 1);
+    return isReady(due) && joins.wouldOvertakeCalls(due);
+  }
+
+  private boolean isReady(Timer due) {
+    return due != null
+        && mayRun.test(due.stage())
+        && !steps.hasRetry(failed -> !failed.equals(due.identity()));
   }
 
   /** When the next timer becomes due. A timer that is due already waits for another event. */

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -90,31 +91,31 @@ public final class JoinPlan {
   private final Set<Lane> streams = new HashSet<>();
   private final Set<Lane> tables = new HashSet<>();
   private final Set<Wait> wanted = new LinkedHashSet<>();
+  private final Map<Reason, Deque<Wait>> undecided = new EnumMap<>(Reason.class);
+
+  /** The results of {@link #allNeededBy}, kept up to date while planning. */
+  private final Map<Lane, Set<Lane>> needed = new HashMap<>();
+
+  private final Map<Delayed, String> names;
 
   JoinPlan(Topology topology) {
     this.topology = topology;
     for (Optional<Delayed> next = plan(); next.isPresent(); next = plan()) {
       delayed.add(next.get());
     }
+    this.names = QueueNames.of(delayed, topology);
   }
 
   /** Returns an input that has to be delayed, after which the planning begins again. */
   private Optional<Delayed> plan() {
-    List.of(waits, calls, bypassedCalls).forEach(Map::clear);
+    List.of(waits, calls, bypassedCalls, undecided, needed).forEach(Map::clear);
     List.of(awaited, streams, tables, wanted, withoutCodec, unordered).forEach(Set::clear);
 
     topology.nodes().forEach(this::wantJoins);
-    Set<Wait> decided = new HashSet<>();
-    while (decided.size() < wanted.size()) {
-      Wait wait =
-          wanted.stream()
-              .filter(each -> !decided.contains(each))
-              .min(Comparator.comparing(Wait::reason))
-              .orElseThrow();
-      decided.add(wait);
+    for (Optional<Wait> next = takeUndecided(); next.isPresent(); next = takeUndecided()) {
+      Wait wait = next.get();
       if (!dependsOnResults(wait.awaited(), wait.lane())) {
-        waits.computeIfAbsent(wait.lane(), any -> new LinkedHashSet<>()).add(wait.awaited());
-        await(wait.awaited());
+        grant(wait);
       } else {
         Optional<Delayed> way = bestToDelay(wait);
         if (way.isPresent()) {
@@ -127,12 +128,28 @@ public final class JoinPlan {
     return Optional.empty();
   }
 
+  private Optional<Wait> takeUndecided() {
+    return undecided.values().stream()
+        .filter(queue -> !queue.isEmpty())
+        .findFirst()
+        .map(Deque::remove);
+  }
+
+  private void grant(Wait wait) {
+    Set<Lane> added = allNeededBy(wait.awaited());
+    needed.values().stream()
+        .filter(lanes -> lanes.contains(wait.lane()) && !lanes.contains(wait.awaited()))
+        .forEach(lanes -> lanes.addAll(added));
+    waits.computeIfAbsent(wait.lane(), any -> new LinkedHashSet<>()).add(wait.awaited());
+    await(wait.awaited());
+  }
+
   private Optional<Delayed> bestToDelay(Wait wait) {
     List<Delayed> ways =
         Stream.of(
                 toDelay(wait).stream(),
                 toDelayInCycle(wait),
-                tableToDelay(wait.at().inputs().get(0).node(), wait).stream())
+                tableToDelay(wait.at().inputs().get(0).node(), wait, new HashSet<>()).stream())
             .flatMap(Function.identity())
             .toList();
     return ways.stream().filter(way -> !splitsAJoin(way)).findFirst().or(ways.stream()::findFirst);
@@ -156,7 +173,9 @@ public final class JoinPlan {
 
   private Optional<Delayed> toDelay(Wait wait) {
     Optional<Delayed> table =
-        wait.reason() == Reason.ORDER ? tableToDelay(wait.at(), wait) : Optional.empty();
+        wait.reason() == Reason.ORDER
+            ? tableToDelay(wait.at(), wait, new HashSet<>())
+            : Optional.empty();
     return table.or(() -> streamToDelay(wait, each -> each.codecs().isPresent()));
   }
 
@@ -166,7 +185,7 @@ public final class JoinPlan {
         .filter(wait -> !wait.lane().equals(wait.awaited()))
         .filter(wait -> awaitedBy(wait.lane()).contains(wait.awaited()))
         .filter(wait -> dependsOnResults(impossible.awaited(), wait.lane()))
-        .filter(wait -> reached(Stream.of(wait.awaited()), this::needs).contains(impossible.lane()))
+        .filter(wait -> allNeededBy(wait.awaited()).contains(impossible.lane()))
         .flatMap(
             wait ->
                 toDelay(new Wait(wait.lane(), impossible.awaited(), wait.at(), Reason.ORDER))
@@ -200,8 +219,9 @@ public final class JoinPlan {
   }
 
   private void want(Lane lane, Lane other, Node at, Reason reason) {
-    if (!isLookup(lane)) {
-      wanted.add(new Wait(lane, other, at, reason));
+    var wait = new Wait(lane, other, at, reason);
+    if (!isLookup(lane) && wanted.add(wait)) {
+      undecided.computeIfAbsent(reason, any -> new ArrayDeque<>()).add(wait);
     }
   }
 
@@ -262,10 +282,14 @@ public final class JoinPlan {
 
   /** Whether a lane can go on only with results of another lane, or of a lane that waits for it. */
   private boolean dependsOnResults(Lane lane, Lane other) {
-    return reached(
-            reached(Stream.of(lane), this::needs).stream().flatMap(each -> origins(each).stream()),
-            this::needs)
-        .contains(other);
+    return allNeededBy(lane).stream()
+        .flatMap(each -> origins(each).stream())
+        .anyMatch(origin -> allNeededBy(origin).contains(other));
+  }
+
+  /** A lane, and the lanes that it waits for or has results of, also by way of other lanes. */
+  private Set<Lane> allNeededBy(Lane lane) {
+    return needed.computeIfAbsent(lane, any -> reached(Stream.of(lane), this::needs));
   }
 
   private Stream<Lane> needs(Lane lane) {
@@ -284,7 +308,10 @@ public final class JoinPlan {
   }
 
   /** The last table before a node that has the waiting lane's records, and none of its results. */
-  private Optional<Delayed> tableToDelay(Node node, Wait wait) {
+  private Optional<Delayed> tableToDelay(Node node, Wait wait, Set<Node> visited) {
+    if (!visited.add(node)) {
+      return Optional.empty();
+    }
     for (int port = 0; port < node.inputs().size(); port++) {
       var way = new Delayed(node, port);
       Set<Lane> lanes = lanesInto(node, port, null);
@@ -298,7 +325,8 @@ public final class JoinPlan {
               && way.table() != null
               && keeperOf(node).isPresent()
               && lanes.stream().noneMatch(lane -> dependsOnResults(lane, wait.lane()));
-      Optional<Delayed> found = fits ? Optional.of(way) : tableToDelay(way.input().node(), wait);
+      Optional<Delayed> found =
+          fits ? Optional.of(way) : tableToDelay(way.input().node(), wait, visited);
       if (found.isPresent()) {
         return found;
       }
@@ -319,7 +347,8 @@ public final class JoinPlan {
     }
     return Stream.concat(Stream.of(wait.lane()), lanesBefore(wait.at()).stream())
         .filter(lane -> !isLookup(lane) && dependsOnResults(wait.awaited(), lane))
-        .flatMap(lane -> streamToDelay(wait.at(), lane, feeding, canBeStored).stream())
+        .flatMap(
+            lane -> streamToDelay(wait.at(), lane, new HashSet<>(feeding), canBeStored).stream())
         .findFirst()
         .or(
             () ->
@@ -327,7 +356,9 @@ public final class JoinPlan {
                     .filter(Node.Input::isLookup)
                     .flatMap(
                         table ->
-                            streamToDelay(table.node(), wait.lane(), feeding, canBeStored).stream())
+                            streamToDelay(
+                                table.node(), wait.lane(), new HashSet<>(feeding), canBeStored)
+                                .stream())
                     .findFirst());
   }
 
@@ -335,11 +366,15 @@ public final class JoinPlan {
    * The last stream before a node that can be stored, has a lane's records, and none of its
    * results.
    *
-   * @param feeding the nodes that compute what is awaited, and so must not be delayed
+   * @param excluded the nodes that compute what is awaited, and so must not be delayed. The search
+   *     adds the nodes that it visits.
    */
   private Optional<Delayed> streamToDelay(
-      Node node, Lane lane, Set<Node> feeding, Predicate<Delayed> canBeStored) {
-    for (int port = 0; port < node.inputs().size() && !feeding.contains(node); port++) {
+      Node node, Lane lane, Set<Node> excluded, Predicate<Delayed> canBeStored) {
+    if (!excluded.add(node)) {
+      return Optional.empty();
+    }
+    for (int port = 0; port < node.inputs().size(); port++) {
       var way = new Delayed(node, port);
       Set<Lane> lanes = lanesInto(node, port, null);
       if (delayed.contains(way) || way.input().isLookup() || !lanes.contains(lane)) {
@@ -350,7 +385,7 @@ public final class JoinPlan {
               && keeperOf(node).isPresent()
               && lanes.stream().noneMatch(each -> dependsOnResults(each, /* other= */ lane));
       Optional<Delayed> found =
-          fits ? Optional.of(way) : streamToDelay(way.input().node(), lane, feeding, canBeStored);
+          fits ? Optional.of(way) : streamToDelay(way.input().node(), lane, excluded, canBeStored);
       if (found.isPresent()) {
         return found;
       }
@@ -372,13 +407,24 @@ public final class JoinPlan {
    */
   private Set<Lane> lanesBefore(Node node, Node avoided) {
     Set<Lane> lanes = new LinkedHashSet<>();
+    addLanesBefore(node, avoided, new HashSet<>(), lanes);
+    return lanes;
+  }
+
+  /** Visits a node once, since each fork that is merged again doubles the ways to it. */
+  private void addLanesBefore(Node node, Node avoided, Set<Node> visited, Set<Lane> lanes) {
     node.source().ifPresent(source -> lanes.add(new Read(node)));
     for (int port = 0; port < node.inputs().size() && node != avoided; port++) {
-      if (!node.inputs().get(port).isLookup()) {
-        lanes.addAll(lanesInto(node, port, avoided));
+      var way = new Delayed(node, port);
+      if (way.input().isLookup()) {
+        continue;
+      }
+      if (delayed.contains(way)) {
+        lanes.add(way);
+      } else if (visited.add(way.input().node())) {
+        addLanesBefore(way.input().node(), avoided, visited, lanes);
       }
     }
-    return lanes;
   }
 
   private Set<Lane> lanesInto(Node node, int port, Node avoided) {
@@ -411,9 +457,12 @@ public final class JoinPlan {
 
   /** Whether all its records come from lookup tables, and so go first. */
   public boolean isLookup(Lane lane) {
-    return (lane instanceof Read read && !isInternal(lane))
-        ? read.reader().source.kind() == Source.Kind.LOOKUP_TABLE
-        : origins(lane).stream().allMatch(this::isLookup);
+    return withOrigins(lane).stream()
+        .noneMatch(
+            each ->
+                each instanceof Read read
+                    && !isInternal(read)
+                    && read.reader().source.kind() != Source.Kind.LOOKUP_TABLE);
   }
 
   /** Includes the lane itself where its senders wait for each other. */
@@ -493,40 +542,9 @@ public final class JoinPlan {
     return List.copyOf(delayed);
   }
 
-  /** Stored with the delayed changes, so it depends on no node's id. */
+  /** See {@link QueueNames}. */
   public String nameOf(Delayed way) {
-    return way.table() == null ? nameOfStream(way) : nameOfTable(way);
-  }
-
-  /** Another operator on either side gives another name, since the stored values may not fit. */
-  private String nameOfStream(Delayed stream) {
-    Function<Delayed, String> place =
-        way -> way.input().node().label() + ">" + way.node().label() + "/" + way.port();
-    long earlier =
-        delayed.stream()
-            .filter(
-                way ->
-                    place.apply(way).equals(place.apply(stream))
-                        && way.node().id() < stream.node().id())
-            .count();
-    String kind = stream.codecs().orElseThrow().input().isPresent() ? "input-" : "stream-";
-    return kind + Integer.toHexString(place.apply(stream).hashCode()) + "-" + earlier;
-  }
-
-  private String nameOfTable(Delayed table) {
-    if (table.node().state != null) {
-      return table.node().state.name() + "/" + table.port();
-    }
-    String name = table.table().name();
-    return name
-        + "#"
-        + delayed.stream()
-            .filter(
-                each ->
-                    each.table() != null
-                        && each.table().name().equals(name)
-                        && each.node().id() < table.node().id())
-            .count();
+    return names.get(way);
   }
 
   /** The reader of a repartition topic in whose state the delayed changes for a node wait. */

@@ -15,11 +15,14 @@ import java.util.function.Function;
  */
 public record StreamCodecs<K, V>(Codec<K> key, Codec<V> value, Optional<Input<V>> input) {
   /**
-   * @param decode makes the stream's value of a record as it was read from the topic
+   * @param decode makes the stream's value of a record as it was read from the topic, or {@code
+   *     null} if the stream leaves the record out
    */
   public record Input<V>(TypedTopic<?, ?> topic, Function<StoredRecord, V> decode) {
     static <V> Input<V> of(TypedTopic<?, V> topic) {
-      return new Input<>(topic, record -> Datum.decode(record.value(), codecFor(record, topic)));
+      return new Input<>(
+          topic,
+          record -> Datum.decodeOptional(record.value(), codecFor(record, topic)).orElse(null));
     }
 
     static <V> Input<Optional<V>> withTombstones(TypedTopic<?, V> topic) {

@@ -33,7 +33,7 @@ final class OwnedTask {
 
   final HeapStore store = new HeapStore();
   final Set<String> unknownTopics = new HashSet<>();
-  private final TaskSetup setup;
+  private TaskSetup setup;
   private final TaskId id;
   private final Map<TopicPartition, InputOffset> committed = new HashMap<>();
   private final Map<TopicPartition, Long> endOffsets = new HashMap<>();
@@ -49,21 +49,24 @@ final class OwnedTask {
 
   OwnedTask(Streams app, int subtopology, int partitions) {
     Topology topology = Description.of(app).finish();
-    Map<String, Integer> existing = new HashMap<>();
-    topology.userTopics().forEach(topic -> existing.put(topic, partitions));
-    setup =
-        new TaskSetup(
-            new Layout(topology, existing),
-            store,
-            topic ->
-                Optional.of(new TopicShape(partitions, MAX_RECORD_BYTES, false))
-                    .filter(shape -> !unknownTopics.contains(topic)),
-            topology.policy(),
-            true,
-            Tracer.NONE);
+    setup = setupOf(topology, partitions);
     id = new TaskId(topology.subtopologies().get(subtopology).name(), 0);
     setup.layout().inputs(id).keySet().forEach(input -> committed.put(input, InputOffset.at(0)));
     openAgain();
+  }
+
+  private TaskSetup setupOf(Topology topology, int partitions) {
+    Map<String, Integer> existing = new HashMap<>();
+    topology.userTopics().forEach(topic -> existing.put(topic, partitions));
+    return new TaskSetup(
+        new Layout(topology, existing),
+        store,
+        topic ->
+            Optional.of(new TopicShape(partitions, MAX_RECORD_BYTES, false))
+                .filter(shape -> !unknownTopics.contains(topic)),
+        topology.policy(),
+        true,
+        Tracer.NONE);
   }
 
   /** Forgets all that isn't committed. */
@@ -71,6 +74,12 @@ final class OwnedTask {
     task = new Task(id, setup, committed, now());
     effects.clear();
     committed.forEach((input, offset) -> positions.put(input.topic(), offset.offset()));
+  }
+
+  /** Opens the task of another version of the application, with what is committed. */
+  void upgradeTo(Streams app) {
+    setup = setupOf(Description.of(app).finish(), 1);
+    openAgain();
   }
 
   Now now() {

@@ -8,11 +8,13 @@ import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.Topic;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.Aggregate;
 import io.gofka.streams.KeyContext;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Processor;
 import io.gofka.streams.Streams;
 import io.gofka.streams.operator.Times;
+import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,41 @@ class WallClockTimersTest {
     task.fetch("in", records);
     assertEquals(List.of(), task.output());
     return task;
+  }
+
+  /** The results are both the stream of a join, behind a call, and its table. */
+  private OwnedTask joiningBehindACall(String... records) {
+    var counts = results.aggregate("n", Aggregate.count());
+    results
+        .mapAsync(4, value -> Uni.createFrom().item(value))
+        .join(counts, (value, count) -> value + count)
+        .to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("in", records);
+    task.run();
+    return task;
+  }
+
+  @Test
+  void timerChangesNoRowBeforeAnEarlierRecordInACallHasSeenIt() {
+    var task = joiningBehindACall("a=tick@1", "a=echo@2");
+    task.pass(5_000);
+    task.fetch("in", "b=echo@3");
+    task.runWithCalls(Task.Mode.ALL);
+
+    assertEquals(list("a=echo1@2 a=tick2@1005000 b=echo1@3"), task.output());
+  }
+
+  @Test
+  void timerThatIsDueAfterEachCallLeavesTurnsForInput() {
+    var task = joiningBehindACall("a=tick@1");
+    task.pass(100);
+    task.fetch("in", "a=cancel@2");
+    task.run();
+    task.pass(100);
+    task.runWithCalls(Task.Mode.ALL);
+
+    assertEquals(list("a=tick1@1000100"), task.output());
   }
 
   @Test

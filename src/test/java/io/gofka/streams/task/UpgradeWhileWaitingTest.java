@@ -1,0 +1,154 @@
+package io.gofka.streams.task;
+
+import static io.gofka.streams.task.OwnedTask.list;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.Codec;
+import io.gofka.client.GofkaException;
+import io.gofka.client.Topic;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** A new version of an application gets a task whose records wait in state for a join. */
+class UpgradeWhileWaitingTest {
+  private static final Topic<String, String> IN = Topic.ofStrings("in");
+  private static final Topic<String, String> OUT = Topic.ofStrings("out");
+  private static final String MOVED = "app.moved.repartition";
+
+  private static Table<String, Long> countsOf(KeyedStream<String, ?> stream) {
+    return stream
+        .map(value -> "")
+        .withCodec(Codec.string())
+        .repartition("moved")
+        .aggregate("n", Aggregate.count());
+  }
+
+  private static Streams joining(Function<Streams, KeyedStream<String, ?>> input) {
+    Streams app = Streams.named("app");
+    KeyedStream<String, ?> stream = input.apply(app);
+    stream.leftJoin(countsOf(stream), (value, count) -> value.toString()).to(OUT);
+    return app;
+  }
+
+  /** Each branch writes the records whose value is the name of its topic. */
+  private static Streams branching(String... topics) {
+    Streams app = Streams.named("app");
+    var stream = app.stream(IN);
+    var counts = countsOf(stream);
+    for (String topic : topics) {
+      stream
+          .filter(topic::equals)
+          .leftJoin(counts, (value, count) -> value)
+          .to(Topic.ofStrings(topic));
+    }
+    return app;
+  }
+
+  /** Each join reads its own view of the table, whose rows have the name of the join's topic. */
+  private static Streams viewing(String... topics) {
+    Streams app = Streams.named("app");
+    var table = app.table(IN);
+    var moved = table.changes().map(change -> "").withCodec(Codec.string()).repartition("moved");
+    for (String topic : topics) {
+      moved
+          .leftJoin(table.map(row -> topic + row, Codec.string()), (value, row) -> row)
+          .to(Topic.ofStrings(topic));
+    }
+    return app;
+  }
+
+  private static OwnedTask waiting(Streams app, String... records) {
+    var owner = new OwnedTask(app);
+    owner.fetch(MOVED);
+    owner.fetch("in", records);
+    assertEquals(List.of(), owner.output());
+    assertTrue(owner.task.hasDeferredWork());
+    return owner;
+  }
+
+  private static List<String> outputOf(Streams next, OwnedTask owner) {
+    owner.upgradeTo(next);
+    owner.fetch("in");
+    owner.fetch(MOVED);
+    owner.task.setMayDefer(false);
+    List<String> output = owner.output();
+    assertFalse(owner.task.hasDeferredWork());
+    return output;
+  }
+
+  private static void assertRefused(Streams next, OwnedTask owner) {
+    String message =
+        assertThrows(GofkaException.Refused.class, () -> owner.upgradeTo(next)).getMessage();
+    assertTrue(message.contains("Run the previous version"), message);
+  }
+
+  @Test
+  void recordsStayInTheirBranchWhenBranchesChangePlaces() {
+    var owner = waiting(branching("other", "out"), "k=other@5", "k=out@6");
+
+    assertEquals(list("k=out@6"), outputOf(branching("out", "other"), owner));
+  }
+
+  @Test
+  void rowsStayWithTheirJoinWhenJoinsChangePlaces() {
+    var owner = new OwnedTask(viewing("other", "out"));
+    owner.fetch(MOVED);
+    owner.fetch("in", "k=1@5", "k=2@6");
+    SealedBatch sent = owner.runAndCommit();
+    owner.upgradeTo(viewing("out", "other"));
+    owner.fetch("in");
+    owner.fetchFrom(sent, MOVED);
+    owner.task.setMayDefer(false);
+
+    assertEquals(list("k=out1@5 k=out2@6"), owner.output());
+  }
+
+  @Test
+  void recordsOfARemovedBranchReachNoOtherBranch() {
+    assertRefused(branching("out"), waiting(branching("other", "out"), "k=other@5"));
+  }
+
+  @Test
+  void newBranchTakesNoRecordsOfAnOldBranch() {
+    assertRefused(branching("other", "out"), waiting(branching("out"), "k=out@5"));
+  }
+
+  @Test
+  void onlyBranchMayGetAnotherOutput() {
+    assertEquals(
+        list("k=other@5"), outputOf(branching("out"), waiting(branching("other"), "k=other@5")));
+  }
+
+  @Test
+  void numbersAreNotReadAsText() {
+    var owner =
+        waiting(
+            joining(app -> app.stream(IN).map(Long::valueOf).withCodec(Codec.int64())), "k=1@5");
+
+    assertRefused(
+        joining(app -> app.stream(IN).map(String::strip).withCodec(Codec.string())), owner);
+  }
+
+  @Test
+  void streamLeavesOutTheTombstonesThatWait() {
+    var owner = waiting(joining(app -> app.streamWithTombstones(IN)), "k=null@5", "k=a@6");
+
+    assertEquals(list("k=a@6"), outputOf(joining(app -> app.stream(IN)), owner));
+  }
+
+  @Test
+  void streamWithTombstonesGetsTheRecordsThatWait() {
+    var owner = waiting(joining(app -> app.stream(IN)), "k=a@6");
+
+    assertEquals(
+        list("k=Optional[a]@6"), outputOf(joining(app -> app.streamWithTombstones(IN)), owner));
+  }
+}

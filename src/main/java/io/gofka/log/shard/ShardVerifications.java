@@ -169,7 +169,28 @@ final class ShardVerifications {
     verification.waiting.clear();
     verification.confirmed = error == ErrorCode.NONE;
     verification.cancelled |= !verification.confirmed;
-    waiting.forEach(verification.confirmed ? enqueue : queued -> refuse(queued, error));
+    waiting.forEach(
+        verification.confirmed
+            ? enqueue
+            : queued -> refuse(queued, reported(error, verification, queued)));
+  }
+
+  /** As in Kafka, an epoch below the log's is reported before a wrong transactional id. */
+  private static ErrorCode reported(
+      ErrorCode error, Verification verification, QueuedAppend queued) {
+    boolean isWrongId =
+        error == ErrorCode.INVALID_PRODUCER_ID_MAPPING || error == ErrorCode.INVALID_REQUEST;
+    if (!isWrongId) {
+      return error;
+    }
+    boolean isOutdated =
+        queued
+            .partition()
+            .openLog()
+            .flatMap(log -> log.producers().describe(verification.key.producerId))
+            .filter(known -> known.epoch() > verification.epoch)
+            .isPresent();
+    return isOutdated ? ErrorCode.PRODUCER_FENCED : error;
   }
 
   private static void refuse(QueuedAppend queued, ErrorCode error) {

@@ -163,6 +163,19 @@ class ShardVerificationsTest {
     open(0, 0);
   }
 
+  @ParameterizedTest
+  @CsvSource({"INVALID_PRODUCER_ID_MAPPING", "INVALID_REQUEST"})
+  void outdatedEpochIsReportedBeforeAWrongTransactionalId(ErrorCode answered) {
+    open(3, 0);
+    List<AppendResult> outdated = produce(2, 0, partition);
+    coordinatorAnswers(answered);
+    List<AppendResult> newer = produce(4, 0, partition);
+    coordinatorAnswers(answered);
+
+    assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, outdated.get(0).error());
+    assertEquals(answered, newer.get(0).error());
+  }
+
   @Test
   void transactionThatEndsWhileItIsVerifiedIsNotBegun() {
     List<AppendResult> answer = produce(0, 0, partition);

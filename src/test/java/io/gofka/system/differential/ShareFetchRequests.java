@@ -119,8 +119,17 @@ final class ShareFetchRequests implements Requests {
         difference.parent().kafka().has("acquiredRecords")
             ? difference.parent()
             : difference.parent().parent();
-    return partition.kafka().findValues("deliveryCount").stream().anyMatch(it -> it.asInt() > 1)
+    return hasEarlierRanges(partition.kafka())
         && deliveryCounts(partition.kafka()).equals(deliveryCounts(partition.gofka()));
+  }
+
+  /** Whether the answer has released records, or the rest of a batch that a fetch has divided. */
+  private static boolean hasEarlierRanges(JsonNode partition) {
+    return partition.findValues("deliveryCount").stream().anyMatch(it -> it.asInt() > 1)
+        || !partition
+            .findPath("offsets")
+            .asText()
+            .startsWith(partition.findPath("firstOffset") + "..");
   }
 
   private static List<String> deliveryCounts(JsonNode partition) {

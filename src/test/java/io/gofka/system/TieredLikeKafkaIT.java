@@ -240,6 +240,8 @@ class TieredLikeKafkaIT {
     TieredTopic topic = run.create("clicks", ON + " segment.bytes=1048576");
     run.look("empty", topic, firstMs);
     run.append(topic, firstMs, 0, 2);
+    // Kafka refuses a search by time until it has loaded the partition's remote metadata.
+    topic.awaitOffset(OffsetSpec.forTimestamp(firstMs), 0);
     run.look("before the first upload", topic, firstMs);
     run.append(topic, firstMs, 2, 9);
     topic.awaitOffset(OffsetSpec.latestTiered(), 7);

@@ -51,8 +51,9 @@ public final class ApacheKafkaProcess extends BrokerProcess {
 
   /** A single node that tiers into a folder, with the plug-in of Kafka's own tests. */
   public static Broker withLocalTieredStorage(BrokerSettings settings) throws IOException {
-    // Not a dependency of the tests: its log4j2.yaml would configure all of their JVMs.
-    String artifact = "org.apache.kafka:kafka-storage:" + AppInfoParser.getVersion() + ":test";
+    // Not a dependency of the tests: only the broker's class loader for plug-ins needs it.
+    String artifact =
+        "org.apache.kafka:kafka-storage:" + AppInfoParser.getVersion() + ":test-fixtures";
     String jar = MavenJars.classPath(artifact).split(File.pathSeparator)[0];
     return new ApacheKafkaProcess(
         settings

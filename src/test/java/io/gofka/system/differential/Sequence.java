@@ -30,6 +30,11 @@ record Sequence(Family family, long seed, List<Step> steps) {
             .toList());
   }
 
+  /** Many rights imply the right to describe, so some refusals need a user without any ACL. */
+  boolean grantsRights() {
+    return seed % 15 != 5;
+  }
+
   Sequence with(List<Step> otherSteps) {
     return new Sequence(family, seed, List.copyOf(otherSteps));
   }

@@ -56,12 +56,14 @@ final class SequenceRun {
       return new Side(session, family.requests().apply(session));
     }
 
-    List<Exchange> prepare(long seed) {
+    List<Exchange> prepare(Sequence sequence) {
       return session.perform(
-          seed,
+          sequence.seed(),
           ComparedCluster.ADMIN,
           () -> {
-            Rights.grantSome(session);
+            if (sequence.grantsRights()) {
+              Rights.grantSome(session);
+            }
             session.awaitMetadata();
             requests.prepare();
           });
@@ -96,7 +98,7 @@ final class SequenceRun {
     int performed = 0;
     try (Side kafka = Side.open(kafkaCluster, names, sequence.family());
         Side gofka = Side.open(gofkaCluster, names, sequence.family())) {
-      run.compare(kafka.prepare(sequence.seed()), gofka.prepare(sequence.seed()));
+      run.compare(kafka.prepare(sequence), gofka.prepare(sequence));
       while (performed < sequence.steps().size() && !run.hasDiverged) {
         Sequence.Step step = sequence.steps().get(performed++);
         run.compare(kafka.perform(step), gofka.perform(step));

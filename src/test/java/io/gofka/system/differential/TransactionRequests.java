@@ -55,6 +55,19 @@ final class TransactionRequests implements Requests {
                       && it.exchange().version() >= 5
                       && it.request().path("committed").asBoolean()),
           Deviation.inAnswer(
+              TransactionalProducer.FALSE_REPETITION,
+              it ->
+                  it.isExpected(TransactionalProducer.FALSE_REPETITION)
+                      && it.at(ApiKeys.END_TXN, "errorCode")
+                      && it.gofkaHas(Errors.PRODUCER_FENCED)),
+          Deviation.inAnswer(
+              "that begin after the returned records",
+              it ->
+                  it.at(ApiKeys.FETCH, "responses.partitions.abortedTransactions")
+                      && it.gofka().isMissingNode()
+                      && it.kafka().path("firstOffset").asLong()
+                          > Long.parseLong(it.nearest("lastStableOffset"))),
+          Deviation.inAnswer(
               "as often as the request names it",
               it ->
                   it.at(ApiKeys.DESCRIBE_TRANSACTIONS, "transactionStates")

@@ -37,6 +37,7 @@ import org.apache.kafka.common.utils.Utils;
 /** The requests of one transactional id, with the producer id and epoch that it was given last. */
 final class TransactionalProducer {
   static final long UNKNOWN_PRODUCER_ID = 777_000_000;
+  static final String FALSE_REPETITION = "the previous epoch for a repetition";
 
   /** The default of {@code transaction.max.timeout.ms}. */
   private static final int MAX_TIMEOUT_MS = 900_000;
@@ -50,6 +51,7 @@ final class TransactionalProducer {
   private final Map<TopicPartition, Integer> nextSequences = new HashMap<>();
   private long producerId = UNKNOWN_PRODUCER_ID;
   private short epoch;
+  private boolean hasEndedInThisEpoch;
 
   TransactionalProducer(Session session, String transactionalId) {
     this.session = session;
@@ -134,6 +136,7 @@ final class TransactionalProducer {
   private void become(long nextId, short nextEpoch) {
     if (nextId != producerId || nextEpoch != epoch) {
       nextSequences.clear();
+      hasEndedInThisEpoch = false;
     }
     producerId = nextId;
     epoch = nextEpoch;
@@ -261,6 +264,9 @@ final class TransactionalProducer {
             .setTransactionalId(drawTransactionalId())
             .setProducerId(drawProducerId())
             .setProducerEpoch(drawEpoch());
+    if (hasEndedInThisEpoch && version >= 5 && request.producerEpoch() == epoch - 1) {
+      session.expect(FALSE_REPETITION);
+    }
     for (boolean commits : draw.times(draw.oneOf(1, 1, 2), () -> !draw.oneIn(3))) {
       var answer =
           session.compare(
@@ -268,6 +274,7 @@ final class TransactionalProducer {
               request.duplicate().setCommitted(commits),
               version,
               EndTxnResponseData.class);
+      hasEndedInThisEpoch |= answer.errorCode() == 0 && version < 5;
       if (answer.errorCode() == 0 && version >= 5) {
         become(answer.producerId(), answer.producerEpoch());
       }

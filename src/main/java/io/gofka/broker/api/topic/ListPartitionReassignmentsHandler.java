@@ -80,8 +80,22 @@ public final class ListPartitionReassignmentsHandler
 
   @Override
   public ApiMessage errorResponse(ListPartitionReassignmentsRequest request, ApiException error) {
-    return new ListPartitionReassignmentsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
+    var response =
+        new ListPartitionReassignmentsResponse()
+            .errorCode(error.errorCode().code())
+            .errorMessage(error.getMessage());
+    if (request.topics() != null) {
+      request.topics().forEach(asked -> response.topics().add(withoutReplicas(asked)));
+    }
+    return response;
+  }
+
+  private static OngoingTopicReassignment withoutReplicas(ListPartitionReassignmentsTopics asked) {
+    return new OngoingTopicReassignment()
+        .name(asked.name())
+        .partitions(
+            asked.partitionIndexes().stream()
+                .map(index -> new OngoingPartitionReassignment().partitionIndex(index))
+                .toList());
   }
 }

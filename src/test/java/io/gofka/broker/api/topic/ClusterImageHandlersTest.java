@@ -8,6 +8,7 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.ControllerApis;
 import io.gofka.broker.api.ScriptedCluster;
 import io.gofka.broker.api.cluster.DescribeClusterHandler;
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.message.ApiVersionsRequest;
 import io.gofka.protocol.message.ApiVersionsResponse;
@@ -78,6 +79,21 @@ class ClusterImageHandlersTest {
     assertEquals(list(new ListPartitionReassignmentsRequest()), list(request));
     request.topics().get(0).partitionIndexes(List.of(0));
     assertEquals(List.of(), list(request).topics());
+  }
+
+  @Test
+  void refusalToListReassignmentsRepeatsTheRequestedPartitions() {
+    var asked = new ListPartitionReassignmentsTopics().name("orders").partitionIndexes(List.of(7));
+    var handler = new ListPartitionReassignmentsHandler(cluster.context);
+    var error = new ApiException(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "no right");
+
+    var refusal =
+        (ListPartitionReassignmentsResponse)
+            handler.errorResponse(
+                new ListPartitionReassignmentsRequest().topics(List.of(asked)), error);
+
+    assertEquals(List.of("orders"), refusal.topics().stream().map(topic -> topic.name()).toList());
+    assertEquals(7, refusal.topics().get(0).partitions().get(0).partitionIndex());
   }
 
   // DescribeCluster, Metadata, ApiVersions

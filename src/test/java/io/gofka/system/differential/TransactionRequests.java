@@ -67,6 +67,12 @@ final class TransactionRequests implements Requests {
                       && it.gofka().isMissingNode()
                       && it.kafka().path("firstOffset").asLong()
                           > Long.parseLong(it.nearest("lastStableOffset"))),
+          Deviation.inState(
+              TransactionalProducer.AFTER_REFUSAL,
+              it ->
+                  it.isExpected(TransactionalProducer.AFTER_REFUSAL)
+                      && it.isError(
+                          ApiKeys.PRODUCE, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.NONE)),
           Deviation.inAnswer(
               "as often as the request names it",
               it ->

@@ -3,6 +3,7 @@ package io.gofka.system.differential;
 import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,7 @@ import org.apache.kafka.common.utils.Utils;
 /** The requests of one transactional id, with the producer id and epoch that it was given last. */
 final class TransactionalProducer {
   static final long UNKNOWN_PRODUCER_ID = 777_000_000;
+  static final String AFTER_REFUSAL = "after any refusal of a transaction's first batch";
   static final String FALSE_REPETITION = "the previous epoch for a repetition";
 
   /** The default of {@code transaction.max.timeout.ms}. */
@@ -49,6 +51,7 @@ final class TransactionalProducer {
   private final Draw draw;
   private final String transactionalId;
   private final Map<TopicPartition, Integer> nextSequences = new HashMap<>();
+  private final Set<TopicPartition> withRefusedFirstBatch = new HashSet<>();
   private long producerId = UNKNOWN_PRODUCER_ID;
   private short epoch;
   private boolean hasEndedInThisEpoch;
@@ -208,8 +211,20 @@ final class TransactionalProducer {
             request,
             draw.version(ApiKeys.PRODUCE),
             ProduceResponseData.class);
-    if (answer.responses().iterator().next().partitionResponses().get(0).errorCode() == 0) {
+    if (sequence > 0 && withRefusedFirstBatch.contains(partition)) {
+      session.expect(AFTER_REFUSAL);
+    }
+    var result = answer.responses().iterator().next().partitionResponses().get(0);
+    if (result.errorCode() == 0) {
       nextSequences.merge(partition, sequence + 1, Math::max);
+    }
+    if (batch.firstBatch().isTransactional()) {
+      boolean isUnverified = result.logStartOffset() < 0;
+      if (result.errorCode() != 0 && (expected == 0 || isUnverified)) {
+        withRefusedFirstBatch.add(partition);
+      } else if (result.errorCode() == 0 && sequence >= expected) {
+        withRefusedFirstBatch.remove(partition);
+      }
     }
   }
 

@@ -181,6 +181,15 @@ record FaultMix(
 
   /** Nothing goes wrong by itself; small bounds, so that everything happens early. */
   static FaultMix calm(int nodes, int voters) {
+    return calm(nodes, voters, 6, 0);
+  }
+
+  /** One controller without snapshots, and three brokers. */
+  static FaultMix calmBrokers() {
+    return calm(1, 1, Integer.MAX_VALUE, 3);
+  }
+
+  private static FaultMix calm(int nodes, int voters, int snapshotEvery, int brokers) {
     return new FaultMix(
         nodes,
         voters,
@@ -196,14 +205,14 @@ record FaultMix(
         World.SECONDS,
         20,
         0,
-        6,
+        snapshotEvery,
         100,
         2,
         60,
         3,
         50,
         1000,
-        0);
+        brokers);
   }
 
   private static Network.Weather drawWeather(SplittableRandom random, long timeoutMicros) {

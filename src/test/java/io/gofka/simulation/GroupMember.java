@@ -189,6 +189,15 @@ final class GroupMember {
     List<Integer> partitions = PlainAssignment.partitions(synced.assignment());
     world.note(generationId * 31L + partitions.size());
     group.onAssigned(memberId, generationId, partitions);
+    if (generationId > 1) {
+      // A commit of the previous generation arrives late, and must be refused.
+      group.commit(
+          GroupClients.GROUP,
+          generationId - 1,
+          memberId,
+          new TopicPartition(ReplicationWorkload.TOPIC, 0),
+          0);
+    }
     partitions.forEach(this::begin);
     heartbeatSoon();
   }

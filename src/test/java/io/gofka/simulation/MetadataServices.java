@@ -132,6 +132,12 @@ final class MetadataServices {
   }
 
   private Future<CommandResult<?>> forward(CommandRequest<?, ?> request) {
+    if (workload.losesAnswer()) {
+      return send(request)
+          .transform(
+              lost ->
+                  Future.failedFuture(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "no answer")));
+    }
     return workload.holdsBack() ? sendLate(request) : send(request);
   }
 

@@ -141,6 +141,11 @@ class MetadataWorkload implements Workload {
     return false;
   }
 
+  /** Whether the answer to a command gets lost. */
+  boolean losesAnswer() {
+    return false;
+  }
+
   boolean isHealed() {
     return healed;
   }

@@ -65,6 +65,11 @@ final class ReplicaStreams {
             () -> leader.afterwards(0, lost));
   }
 
+  /** A stream breaks some time after its network is cut. */
+  boolean isAnyOpenAcrossACut() {
+    return streams.stream().anyMatch(stream -> stream.isUp && stream.isCut());
+  }
+
   void onCrash(SimulatedBroker broker) {
     for (Stream stream : streams) {
       if (stream.leader == broker) {
@@ -102,13 +107,16 @@ final class ReplicaStreams {
       return workload.sessionTimeoutMs() * World.MILLIS / 10;
     }
 
+    private boolean isCut() {
+      Network network = workload.cluster().network();
+      return network.isCut(follower.index(), leader.index())
+          || network.isCut(leader.index(), follower.index());
+    }
+
     /** From time to time: it breaks when the network is cut, and is opened when it can be. */
     void look() {
       world.after(world.about(pauseMicros()), this::look);
-      Network network = workload.cluster().network();
-      boolean cut =
-          network.isCut(follower.index(), leader.index())
-              || network.isCut(leader.index(), follower.index());
+      boolean cut = isCut();
       if (isUp && (cut || isOutdated())) {
         breakOff();
       } else if (!isUp && !cut && isReady(follower) && isReady(leader)) {

@@ -51,6 +51,12 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  void rareSequencesOfFaultsBreakNoPromise() {
+    int sequences = FaultSequence.count();
+    SeedResult.checkAll(Seeds.of(sequences, 3 * sequences, 30 * sequences), FaultSequence::run);
+  }
+
+  @Test
   @Order(2)
   @InCi
   void sameSeedIsTheSameRun() {

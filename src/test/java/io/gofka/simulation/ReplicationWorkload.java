@@ -94,7 +94,7 @@ class ReplicationWorkload extends MetadataWorkload {
   Map<String, String> topicConfigs() {
     return Map.of(
         "min.insync.replicas",
-        String.valueOf(minInsyncReplicas),
+        String.valueOf(minInsyncReplicas()),
         "internal.segment.bytes",
         String.valueOf(segmentBytes));
   }
@@ -411,7 +411,7 @@ class ReplicationWorkload extends MetadataWorkload {
     boolean others =
         unclean.stream().anyMatch(each -> each != broker)
             || brokers().stream().anyMatch(SimulatedBroker::isStopping);
-    if (!broker.isUp() || others || minInsyncReplicas < 2 || hasTheLastCopy(broker)) {
+    if (!broker.isUp() || others || minInsyncReplicas() < 2 || hasTheLastCopy(broker)) {
       return;
     }
     broker.trace("loses its power");

@@ -54,6 +54,7 @@ final class SimulatedBroker extends SimulatedProcess {
   private String toldLeader = "";
   private boolean stopping;
   private long followsFromMicros;
+  private long lastFedOffset = Long.MAX_VALUE;
   private long beats;
   private long lastBeatHeard;
 
@@ -235,6 +236,11 @@ final class SimulatedBroker extends SimulatedProcess {
     followsFromMicros = world().nowMicros() + micros;
   }
 
+  /** It gets no entry after this offset, also after a restart. */
+  void limitMetadata(long offset) {
+    lastFedOffset = offset;
+  }
+
   private void follow() {
     if (world().nowMicros() < followsFromMicros) {
       afterwards(followsFromMicros - world().nowMicros(), this::follow);
@@ -261,7 +267,7 @@ final class SimulatedBroker extends SimulatedProcess {
             });
   }
 
-  private static Fed feed(SimulatedNode node, long from, long most) {
+  private Fed feed(SimulatedNode node, long from, long most) {
     MetadataServices there = SimulatedController.of(node).services();
     List<MetadataFeed> feeds = new ArrayList<>();
     ReplicaLog log = node.disk().written().log;
@@ -274,7 +280,9 @@ final class SimulatedBroker extends SimulatedProcess {
       }
     } else {
       List<LogEntry> entries = new ArrayList<>();
-      while (log.has(next) && next <= node.applied() && entries.size() < most) {
+      while (log.has(next)
+          && next <= Math.min(node.applied(), lastFedOffset)
+          && entries.size() < most) {
         entries.add(log.get(next++));
       }
       if (!entries.isEmpty()) {

@@ -40,13 +40,15 @@ final class SimulatedReplicas {
   /** A slow disk pushes the shard's clock ahead of the broker's, by at most this time. */
   private static final long MAX_AHEAD_MS = 2_000;
 
+  private record OrderedTask(Runnable action, boolean waitsForDisk) {}
+
   private final ReplicationWorkload workload;
   private final SimulatedBroker broker;
 
   private final int brokerId;
   private final SimulatedShard shard;
   private final Optional<SimulatedTier> tier;
-  private final Deque<Runnable> orderedWork = new ArrayDeque<>();
+  private final Deque<OrderedTask> orderedWork = new ArrayDeque<>();
   private boolean dead;
   private boolean started;
 
@@ -163,19 +165,18 @@ final class SimulatedReplicas {
     }
   }
 
-  /** Only the ordered disk tasks keep their order. In a node, reads share their queue. */
+  /** As in a node, reads wait in the queue of the ordered disk tasks. */
   private Future<Object> work(String pool, Callable<Object> work) {
     Promise<Object> done = Promise.promise();
     Runnable task = () -> turn(() -> SimulatedLoop.run(work, done));
     switch (pool) {
-      case "log-shard-0" -> {
-        orderedWork.add(task);
+      case "log-shard-0", "log-shard-0-unordered" -> {
+        orderedWork.add(new OrderedTask(task, pool.equals("log-shard-0")));
         if (orderedWork.size() == 1) {
           scheduleOrderedWork();
         }
       }
-      case "log-shard-0-unordered", "log-inflating" ->
-          broker.afterwards(workload.workMicros(broker, false), task);
+      case "log-inflating" -> broker.afterwards(workload.workMicros(broker, false), task);
       case "tier-calls" -> tier.orElseThrow().call(work, done);
       case "tier-uploads" -> tier.orElseThrow().transfer(work, done);
       default -> broker.afterwards(workload.workMicros(broker, true), task);
@@ -185,9 +186,9 @@ final class SimulatedReplicas {
 
   private void scheduleOrderedWork() {
     broker.afterwards(
-        workload.workMicros(broker, true),
+        workload.workMicros(broker, orderedWork.element().waitsForDisk()),
         () -> {
-          orderedWork.element().run();
+          orderedWork.element().action().run();
           orderedWork.remove();
           if (!orderedWork.isEmpty()) {
             scheduleOrderedWork();

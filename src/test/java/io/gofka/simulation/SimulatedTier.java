@@ -14,6 +14,7 @@ import io.gofka.platform.bus.Address;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.config.RemoteRequests;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.simulation.TierWorkload.Situation;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.AsyncResult;
@@ -143,6 +144,8 @@ final class SimulatedTier {
             broker.trace("has the last meta of %s", asked);
             workload.maybeStrikeWithin(broker, Situation.FAULT_DURING_AN_ADOPTION, 0.3);
           });
+    } else if (asked instanceof TierUpdate update) {
+      workload.history(update.partition()).onProposed(update);
     } else if (address.equals(LogAddresses.LOG_READ_REMOTE)) {
       served.removeIf(bytes -> bytes.refCnt() == 0);
       ((List<?>) answer.result())

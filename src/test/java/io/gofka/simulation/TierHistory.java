@@ -11,6 +11,7 @@ import io.gofka.log.tier.format.Piece;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.simulation.TierWorkload.Situation;
@@ -70,6 +71,9 @@ final class TierHistory {
 
   /** A replica at the last look; {@code last} is null if its branch is unknown. */
   private record Seen(int life, Standing standing, Entry last) {}
+
+  /** For each manifest, the latest leader epoch in which its commit was requested. */
+  private final Map<String, Integer> proposedIn = new HashMap<>();
 
   private final TierWorkload workload;
   private final int index;
@@ -321,6 +325,10 @@ final class TierHistory {
     entries.values().retainAll(new HashSet<>(uploaded.values()));
   }
 
+  void onProposed(TierUpdate update) {
+    proposedIn.merge(update.manifest(), update.leaderEpoch(), Math::max);
+  }
+
   void onPointer(TierPointer next, int leaderEpoch) {
     if (next.equals(pointer)) {
       return;
@@ -335,6 +343,12 @@ final class TierHistory {
     boolean hasNewManifest = !next.manifest().equals(pointer.manifest());
     pointer = next;
     if (hasNewManifest) {
+      int proposerEpoch = proposedIn.getOrDefault(next.manifest(), -1); // Also -1 for a restore.
+      require(
+          proposerEpoch == leaderEpoch,
+          "only the current leader commits",
+          proposerEpoch,
+          leaderEpoch);
       checkManifest();
     }
     for (SimulatedBroker broker : workload.brokers()) {

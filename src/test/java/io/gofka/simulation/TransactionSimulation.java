@@ -114,6 +114,7 @@ final class TransactionSimulation {
     }
     if (!workload.isCalm()) {
       world.trace("=== coordinators are replaced");
+      workload.setWallClocks();
       workload.replaceEachCoordinatorUnnoticed();
       requireCommits();
     }

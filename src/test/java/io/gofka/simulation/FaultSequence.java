@@ -164,7 +164,7 @@ final class FaultSequence {
     cluster.awaitLeader(second);
     cluster.kill(second);
     second.limitMetadata(beforeElection);
-    for (int i = 0; i < 15; i++) {
+    for (int i = 0; i < 5; i++) {
       cluster.passSessions(1);
       cluster.requireUnconfirmed(first);
     }

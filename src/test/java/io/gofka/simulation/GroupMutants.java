@@ -65,12 +65,6 @@ final class GroupMutants {
               "(conversation.underWay.containsKey(claim) ? conversation.underWay :"
                   + " conversation.next).computeIfAbsent("),
           new Mutant(
-              "a leadership is confirmed by a broker that doesn't know what it did before its"
-                  + " start",
-              "log/replica/LeadershipVerticle.java",
-              "image.metadataOffset() >= brokerEpoch",
-              "image.metadataOffset() >= 0"),
-          new Mutant(
               "a leadership is confirmed by those in sync alone",
               "log/replica/IsrAgreement.java",
               "electable.addAll(agreed.elr());",

@@ -25,7 +25,7 @@ record ShareServices(ReplicationWorkload workload, LateCalls lateCalls, BrokerCo
     LogShards shards = new LogShards(1);
     lateCalls.forward(broker, ShareStateAddresses.SHARE_STATE_HERE);
     lateCalls.forward(broker, GroupAddresses.END_OFFSETS_HERE);
-    lateCalls.forward(broker, ShareAddresses.DEAD_LETTERS_APPEND, ShareServices::copy);
+    lateCalls.forward(broker, ShareAddresses.DEAD_LETTERS_APPEND, this::copyOrLose);
     loop.start(new ShareCoordinatorVerticle(new FarBus(bus, broker), id, shards, config, broker));
     loop.start(
         new ShareStateRouterVerticle(new FarBus(bus, broker), id, broker, image -> noCreation()));
@@ -41,7 +41,10 @@ record ShareServices(ReplicationWorkload workload, LateCalls lateCalls, BrokerCo
   }
 
   /** The sender releases its buffer when the call fails, which may be before it arrives. */
-  private static AppendDeadLetters copy(AppendDeadLetters asked) {
+  private AppendDeadLetters copyOrLose(AppendDeadLetters asked) {
+    if (!workload.isHealed() && workload.cluster().world().chance(0.2)) {
+      throw new ApiException(ErrorCode.NETWORK_EXCEPTION, "the request is lost");
+    }
     return new AppendDeadLetters(
         asked.brokerId(), asked.partition(), Unpooled.copiedBuffer(asked.batch()));
   }

@@ -34,7 +34,6 @@ import java.util.Set;
  */
 final class CompactionWorkload extends ReplicationWorkload {
   private static final String TABLE = "table";
-  private static final int KEYS = 25;
   private static final int PRODUCERS = 2;
 
   /**
@@ -51,6 +50,7 @@ final class CompactionWorkload extends ReplicationWorkload {
   private final World world;
   private final boolean uncleanElections;
   private final long deleteRetentionMs;
+  private final int keys;
   private final double tombstoneShare;
   private final double transactionShare;
   private final Map<Place, Seen> tables = new HashMap<>();
@@ -64,10 +64,13 @@ final class CompactionWorkload extends ReplicationWorkload {
     this.world = cluster.world();
     this.uncleanElections = world.chance(0.4);
     this.deleteRetentionMs = world.between(0, sessionTimeoutMs());
-    // Some seeds have only one kind, since each expiry also protects what is before it.
+    // Some seeds have only one kind or none, since each expiry also protects what is before it.
     long kinds = world.between(0, 2);
-    this.tombstoneShare = kinds == 0 ? 0 : 0.35;
-    this.transactionShare = kinds == 1 ? 0 : 0.3;
+    boolean onlyValues = uncleanElections && world.chance(0.5);
+    this.tombstoneShare = onlyValues || kinds == 0 ? 0 : 0.35;
+    this.transactionShare = onlyValues || kinds == 1 ? 0 : 0.3;
+    // With few keys, new values soon hide a difference between replicas.
+    this.keys = !onlyValues && world.chance(0.5) ? 25 : 120;
     watchOnly(Map.of(TABLE, List.of()));
   }
 
@@ -138,12 +141,19 @@ final class CompactionWorkload extends ReplicationWorkload {
     for (long left = world.between(1, 2); left > 0; left--) {
       builder.add(
           broker.timestampMs(),
-          Optional.of(Batches.utf8("k" + world.between(1, KEYS))),
+          Optional.of(Batches.utf8("k" + world.between(1, keys))),
           world.chance(tombstoneShare)
               ? Optional.empty()
               : Optional.of(Batches.utf8("v" + nextValue++)));
     }
     if (world.chance(transactionShare)) {
+      if (world.chance(0.5)) {
+        // No later value replaces this key, so a missed abort stays visible.
+        builder.add(
+            broker.timestampMs(),
+            Optional.of(Batches.utf8("unique" + nextValue++)),
+            Optional.of(Batches.utf8("v")));
+      }
       builder.producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
     }
     ByteBuf built = builder.build();

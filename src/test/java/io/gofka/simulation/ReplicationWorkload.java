@@ -99,6 +99,11 @@ class ReplicationWorkload extends MetadataWorkload {
         String.valueOf(segmentBytes));
   }
 
+  /** Lets so many session timeouts of brokers pass. */
+  final void passSessions(double sessions) {
+    world.runUntil(world.nowMicros() + (long) (sessions * (sessionTimeoutMs() * World.MILLIS)));
+  }
+
   int minInsyncReplicas() {
     return minInsyncReplicas;
   }

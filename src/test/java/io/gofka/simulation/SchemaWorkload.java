@@ -61,6 +61,7 @@ final class SchemaWorkload extends ReplicationWorkload {
    */
   private final boolean deletesTopic;
 
+  private List<SimulatedBroker> askedBrokers;
   private int nextName;
   private int numChecks;
   private boolean registeredAfterHealing;
@@ -70,6 +71,7 @@ final class SchemaWorkload extends ReplicationWorkload {
     this.world = cluster.world();
     this.lateCalls = new LateCalls(this, world.chance(0.3) ? 0 : 0.05);
     this.deletesTopic = world.chance(0.3);
+    this.askedBrokers = brokers();
     watchOnly(Map.of(TopicImage.SCHEMAS, List.of()));
   }
 
@@ -149,7 +151,7 @@ final class SchemaWorkload extends ReplicationWorkload {
     }
     switch ((int) world.between(0, 9)) {
       case 0, 1, 2 -> register();
-      case 3 -> importWithALowId();
+      case 3 -> importWithId((int) world.between(1, meanings.size() + 3L));
       case 4, 5 -> delete();
       case 6, 7 -> anyOf(deleted).ifPresent(this::expectDeleted);
       case 8 -> anyOf(kept).ifPresent(this::expectKept);
@@ -206,9 +208,9 @@ final class SchemaWorkload extends ReplicationWorkload {
                 this::unexpected));
   }
 
-  private void importWithALowId() {
+  private void importWithId(int wanted) {
     String subject = "s" + nextName++;
-    OptionalInt id = OptionalInt.of((int) world.between(1, meanings.size() + 3L));
+    OptionalInt id = OptionalInt.of(wanted);
     call(
         registry ->
             registry
@@ -301,7 +303,7 @@ final class SchemaWorkload extends ReplicationWorkload {
       Function<Registry, Future<T>> call,
       Consumer<T> answered,
       Consumer<RegistryException> refused) {
-    anyOf(brokers())
+    anyOf(askedBrokers)
         .filter(broker -> replicas(broker).isPresent())
         .ifPresent(
             broker -> {
@@ -343,6 +345,34 @@ final class SchemaWorkload extends ReplicationWorkload {
   void requireEqualLogs() {
     kept.forEach(this::expectKept);
     deleted.forEach(this::expectDeleted);
-    world.runUntil(world.nowMicros() + sessionTimeoutMs() * World.MILLIS);
+    passSessions(1);
+    if (!deletesTopic) {
+      compactBehindIdleRegistries();
+      importDeletedIdsAfterARestart();
+    }
+  }
+
+  /** Only one broker is called, so the other registries miss tombstones that expire. */
+  private void compactBehindIdleRegistries() {
+    askedBrokers = brokers().subList(0, 1);
+    for (int round = 0; round < 10; round++) {
+      delete();
+      register();
+      passSessions(0.2);
+      compact(topic(TopicImage.SCHEMAS).orElseThrow().partition(0));
+      passSessions(0.2);
+    }
+    askedBrokers = brokers();
+    deleted.forEach(this::expectDeleted);
+    passSessions(1);
+  }
+
+  /** After the restart, only the compacted topic knows these ids. */
+  private void importDeletedIdsAfterARestart() {
+    brokers().forEach(this::kill);
+    brokers().forEach(SimulatedBroker::start);
+    passSessions(4);
+    deleted.stream().limit(5).forEach(version -> importWithId(version.id()));
+    passSessions(1);
   }
 }

@@ -239,10 +239,6 @@ final class SequenceWorkload extends ReplicationWorkload {
     await("an ISR of " + size, () -> state().isr().size() == size);
   }
 
-  void passSessions(double sessions) {
-    world.runUntil(world.nowMicros() + (long) (sessions * sessionMicros()));
-  }
-
   void await(String what, BooleanSupplier condition) {
     long deadlineMicros = world.nowMicros() + MAX_SESSIONS_PER_STEP * sessionMicros();
     while (!condition.getAsBoolean()) {

@@ -116,6 +116,7 @@ final class TransactionSimulation {
       world.trace("=== coordinators are replaced");
       workload.setWallClocks();
       workload.replaceEachCoordinatorUnnoticed();
+      workload.replaceEachOutputLeader();
       requireCommits();
     }
     requireTransactionsEnd(workload.transactions()::anyOpen);

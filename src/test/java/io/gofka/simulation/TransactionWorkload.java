@@ -249,6 +249,15 @@ final class TransactionWorkload extends ReplicationWorkload {
     }
   }
 
+  /** Brokers learn of a new leader at different times, so some markers are refused. */
+  void replaceEachOutputLeader() {
+    for (int index = 0; index < OUTPUT_PARTITIONS; index++) {
+      PartitionImage state = topic(OUTPUT).orElseThrow().partitions().get(index);
+      admin.moveAway(new TopicPartition(OUTPUT, index), state.replicas(), state.leader());
+      passSessions(0.5);
+    }
+  }
+
   /**
    * Another broker becomes a transaction coordinator, and the healthy former coordinator hears it
    * late.

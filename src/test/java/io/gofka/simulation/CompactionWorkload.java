@@ -132,9 +132,7 @@ final class CompactionWorkload extends ReplicationWorkload {
     if (world.chance(transactionShare)) {
       EndTxnMarker.Type type =
           world.chance(0.5) ? EndTxnMarker.Type.COMMIT : EndTxnMarker.Type.ABORT;
-      PartitionMarker marker =
-          new PartitionMarker(partition, producerId, (short) 0, MarkerEpoch.SAME, 0, type);
-      shard.writeMarkers(new WriteTransactionMarkers(List.of(marker)), written -> {});
+      mark(shard, partition, producerId, type);
       return;
     }
     RecordBatchBuilder builder = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
@@ -147,15 +145,19 @@ final class CompactionWorkload extends ReplicationWorkload {
               : Optional.of(Batches.utf8("v" + nextValue++)));
     }
     if (world.chance(transactionShare)) {
-      if (world.chance(0.5)) {
-        // No later value replaces this key, so a missed abort stays visible.
-        builder.add(
-            broker.timestampMs(),
-            Optional.of(Batches.utf8("unique" + nextValue++)),
-            Optional.of(Batches.utf8("v")));
-      }
       builder.producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
     }
+    append(shard, partition, builder);
+  }
+
+  private static void mark(
+      SimulatedShard shard, TopicIdPartition partition, long producerId, EndTxnMarker.Type type) {
+    var marker = new PartitionMarker(partition, producerId, (short) 0, MarkerEpoch.SAME, 0, type);
+    shard.writeMarkers(new WriteTransactionMarkers(List.of(marker)), written -> {});
+  }
+
+  private static void append(
+      SimulatedShard shard, TopicIdPartition partition, RecordBatchBuilder builder) {
     ByteBuf built = builder.build();
     PartitionAppend append = new PartitionAppend(partition, Unpooled.copiedBuffer(built));
     built.release();
@@ -189,6 +191,39 @@ final class CompactionWorkload extends ReplicationWorkload {
                   .filter(other -> other != away && !isHealed())
                   .forEach(other -> cutOff(other, 3 * session, false)));
     }
+  }
+
+  /** A follower is away while a producer's last marker is written and expires. */
+  private void missAnAbort() {
+    TopicImage topic = topic(TABLE).orElseThrow();
+    TopicIdPartition partition = topic.partition(0);
+    PartitionImage state = topic.partitions().get(0);
+    SimulatedBroker leader = broker(state.leader()).orElseThrow();
+    SimulatedShard shard = replicas(leader).orElseThrow().shard();
+    long producerId = PRODUCERS + 1;
+    RecordBatchBuilder batch = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
+    batch.add(
+        leader.timestampMs(),
+        Optional.of(Batches.utf8("k1")),
+        Optional.of(Batches.utf8("aborted")));
+    append(
+        shard,
+        partition,
+        batch.producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE).transactional());
+    passSessions(0.2);
+    int followerId =
+        state.replicas().stream().filter(id -> id != state.leader()).findFirst().orElseThrow();
+    long awayMicros = (lagTimeMaxMs() + 5 * sessionTimeoutMs()) * World.MILLIS;
+    long backAtMicros = world.nowMicros() + awayMicros;
+    cut(leader, broker(followerId).orElseThrow(), awayMicros, true);
+    passSessions(0.5);
+    mark(shard, partition, producerId, EndTxnMarker.Type.ABORT);
+    while (world.nowMicros() < backAtMicros) {
+      write(leader, shard, partition);
+      shard.clean(partition);
+      passSessions(0.1);
+    }
+    new Liveness(cluster()).requireConvergence("after a missed abort");
   }
 
   // ---- what must hold
@@ -241,6 +276,14 @@ final class CompactionWorkload extends ReplicationWorkload {
   /** When nothing is missing: all replicas are compared once more. */
   @Override
   void requireEqualLogs() {
+    compareAll();
+    if (tombstoneShare == 0) {
+      missAnAbort();
+      compareAll();
+    }
+  }
+
+  private void compareAll() {
     compared.clear();
     brokers().forEach(this::onTouched);
   }

@@ -68,9 +68,9 @@ final class TransactionRequests implements Requests {
                       && it.kafka().path("firstOffset").asLong()
                           > Long.parseLong(it.nearest("lastStableOffset"))),
           Deviation.inState(
-              TransactionalProducer.AFTER_REFUSAL,
+              TransactionalProducer.AFTER_UNWRITTEN_BATCH,
               it ->
-                  it.isExpected(TransactionalProducer.AFTER_REFUSAL)
+                  it.isExpected(TransactionalProducer.AFTER_UNWRITTEN_BATCH)
                       && it.isError(
                           ApiKeys.PRODUCE, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.NONE)),
           Deviation.inAnswer(

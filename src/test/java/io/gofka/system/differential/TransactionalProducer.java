@@ -38,7 +38,8 @@ import org.apache.kafka.common.utils.Utils;
 /** The requests of one transactional id, with the producer id and epoch that it was given last. */
 final class TransactionalProducer {
   static final long UNKNOWN_PRODUCER_ID = 777_000_000;
-  static final String AFTER_REFUSAL = "after any refusal of a transaction's first batch";
+  static final String AFTER_UNWRITTEN_BATCH =
+      "if a transaction's first batch was refused or was a duplicate";
   static final String FALSE_REPETITION = "the previous epoch for a repetition";
 
   /** The default of {@code transaction.max.timeout.ms}. */
@@ -51,7 +52,7 @@ final class TransactionalProducer {
   private final Draw draw;
   private final String transactionalId;
   private final Map<TopicPartition, Integer> nextSequences = new HashMap<>();
-  private final Set<TopicPartition> withRefusedFirstBatch = new HashSet<>();
+  private final Set<TopicPartition> withUnwrittenFirstBatch = new HashSet<>();
   private long producerId = UNKNOWN_PRODUCER_ID;
   private short epoch;
   private boolean hasEndedInThisEpoch;
@@ -211,8 +212,8 @@ final class TransactionalProducer {
             request,
             draw.version(ApiKeys.PRODUCE),
             ProduceResponseData.class);
-    if (sequence > 0 && withRefusedFirstBatch.contains(partition)) {
-      session.expect(AFTER_REFUSAL);
+    if (sequence > 0 && withUnwrittenFirstBatch.contains(partition)) {
+      session.expect(AFTER_UNWRITTEN_BATCH);
     }
     var result = answer.responses().iterator().next().partitionResponses().get(0);
     if (result.errorCode() == 0) {
@@ -220,10 +221,10 @@ final class TransactionalProducer {
     }
     if (batch.firstBatch().isTransactional()) {
       boolean isUnverified = result.logStartOffset() < 0;
-      if (result.errorCode() != 0 && (expected == 0 || isUnverified)) {
-        withRefusedFirstBatch.add(partition);
-      } else if (result.errorCode() == 0 && sequence >= expected) {
-        withRefusedFirstBatch.remove(partition);
+      if (result.errorCode() == 0 && sequence >= expected) {
+        withUnwrittenFirstBatch.remove(partition);
+      } else if (expected == 0 || sequence < expected || isUnverified) {
+        withUnwrittenFirstBatch.add(partition);
       }
     }
   }

@@ -144,7 +144,13 @@ class TransactionFailoverIT {
   private void useTransactionVersion(short version) throws Exception {
     if (version < 2) {
       var update = new FeatureUpdate(version, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
-      get(admin.updateFeatures(Map.of(FEATURE, update), new UpdateFeaturesOptions()).all());
+      // An election on a busy machine leaves the outcome unknown, and Kafka's client doesn't retry.
+      Await.until(
+          FEATURE + " is lowered",
+          () -> {
+            get(admin.updateFeatures(Map.of(FEATURE, update), new UpdateFeaturesOptions()).all());
+            return true;
+          });
     }
     for (int id = 1; id <= NODES; id++) {
       var ofNode = new DescribeFeaturesOptions().nodeId(id);

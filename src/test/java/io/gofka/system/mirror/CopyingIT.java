@@ -16,6 +16,7 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.OlderKafka;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -134,9 +135,8 @@ class CopyingIT {
     var offsets = Map.of(new TopicPartition("orders", 1), new OffsetAndMetadata(5));
     get(source.admin().alterConsumerGroupOffsets("shop", offsets).all());
 
-    String created = both.create("old", login);
+    assertSummary(both.create("old", login));
 
-    assertTrue(created.contains("4 topics (8 partitions) and the offsets of 1 group"), created);
     List<Seen> orders = both.awaitSame("orders");
     assertEquals(13, orders.get(0).offset());
     assertEquals(3 * (50 + 3) - 13, orders.size());
@@ -145,6 +145,24 @@ class CopyingIT {
     both.awaitSame("times");
     awaitRetentionHere();
     assertEquals(3, both.awaitSame("times").size());
+  }
+
+  /** The command waits 10 s for its summary. On a slow machine, the status has the same counts. */
+  private void assertSummary(String created) {
+    if (!created.contains("have not read the source within")) {
+      assertTrue(created.contains("4 topics (8 partitions) and the offsets of 1 group"), created);
+      return;
+    }
+    both.awaitStatus("old", "group offsets copied");
+    JsonObject status =
+        new JsonObject(both.mirror("old", "--json")).getJsonArray("mirrors").getJsonObject(0);
+    List<JsonObject> topics =
+        status.getJsonArray("topics").stream().map(JsonObject.class::cast).toList();
+    int partitions = topics.stream().mapToInt(topic -> topic.getInteger("partitions")).sum();
+    assertEquals(
+        List.of(4, 8, 1),
+        List.of(topics.size(), partitions, status.getInteger("groups")),
+        status::encode);
   }
 
   /** For each partition, 4 records that are aborted and 3 that are committed. */

@@ -66,7 +66,7 @@ class KafkaToolsIT {
   }
 
   private static String configs(String... args) {
-    return tool("kafka.admin.ConfigCommand", args);
+    return tool("org.apache.kafka.tools.ConfigCommand", args);
   }
 
   private static TopicPartition topicWith(int records) throws Exception {
@@ -397,7 +397,7 @@ class KafkaToolsIT {
 
   @Test
   void configToolSetsShowsAndRemovesAQuota() {
-    String main = "kafka.admin.ConfigCommand";
+    String main = "org.apache.kafka.tools.ConfigCommand";
     tool(main, "--alter", "--client", "limited", "--add-config", "producer_byte_rate=1024");
     assertMatches("producer_byte_rate=1024", tool(main, "--describe", "--client", "limited"));
     tool(main, "--alter", "--client", "limited", "--delete-config", "producer_byte_rate");

@@ -202,7 +202,7 @@ class SaslIT {
   void userOfKafkaConfigsLogsInAtBrokerAndController() throws IOException {
     String user = " --entity-type users --entity-name alice";
     succeeds(
-        "kafka.admin.ConfigCommand",
+        "org.apache.kafka.tools.ConfigCommand",
         password("PLAIN", "admin", "admin-secret", ""),
         "--alter --add-config SCRAM-SHA-512=[iterations=8192,password=alice-secret]"
             + user

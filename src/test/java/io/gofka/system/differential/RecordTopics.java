@@ -66,6 +66,11 @@ final class RecordTopics {
     Map<String, String> drawn = draw.from(settings);
     hasLogAppendTime = drawn.containsValue("LogAppendTime");
     session.createTopic(session.name("b"), PARTITIONS, drawn);
+    Deviation.requireRow("before the follower has compared its log");
+    for (int partition = 0; partition < PARTITIONS; partition++) {
+      awaitReplicas(session.name("a"), partition);
+      awaitReplicas(session.name("b"), partition);
+    }
   }
 
   /** Not with append times, because two batches may or may not arrive in the same millisecond. */

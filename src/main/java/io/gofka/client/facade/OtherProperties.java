@@ -71,7 +71,13 @@ final class OtherProperties {
         "security.providers");
     put("can't be used: the client needs a broker", "bootstrap.controllers");
     put(
+        "can't be used: the client doesn't compare a broker's cluster id and node id",
+        "metadata.cluster.check.enable");
+    put("can't be used: the client chooses partitions without racks", "partitioner.rack.aware");
+    put(
         LEAVE_OUT,
+        "bootstrap.resolve.timeout.ms",
+        "buffer.memory.allocation.strategy",
         "client.dns.lookup",
         "enable.metrics.push",
         "metadata.max.idle.ms",

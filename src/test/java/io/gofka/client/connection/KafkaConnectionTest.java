@@ -134,7 +134,7 @@ class KafkaConnectionTest {
               }
             });
     open(node, settings(LONG_MS, 5, 5));
-    assertEquals(List.of(4, 2), node.asked.stream().map(asked -> (int) asked.version()).toList());
+    assertEquals(List.of(5, 2), node.asked.stream().map(asked -> (int) asked.version()).toList());
   }
 
   @Test

@@ -1,9 +1,8 @@
 package io.gofka.system.differential;
 
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The names of one run of a sequence. Each run has a new prefix, so that it can share the clusters
@@ -19,12 +18,18 @@ record Names(String prefix) {
   private static final int LENGTH = 16;
   private static final Pattern ANY_PREFIX = Pattern.compile("s-?\\d+-(an|bO|c0){" + LENGTH + "}-");
 
+  /** Each process begins with another number, since a {@link RunningKafka} outlives the test. */
+  private static final AtomicLong NEXT_RUN = new AtomicLong(ProcessHandle.current().pid() * 10_000);
+
+  /** The prefix has the seed, and the number of the run with syllables as its digits. */
   static Names fresh(long seed) {
-    return new Names(
-        new SplittableRandom()
-            .ints(LENGTH, 0, SYLLABLES.size())
-            .mapToObj(SYLLABLES::get)
-            .collect(Collectors.joining("", "s" + seed + "-", "-")));
+    var prefix = new StringBuilder("s" + seed + "-");
+    long run = NEXT_RUN.getAndIncrement();
+    for (int i = 0; i < LENGTH; i++) {
+      prefix.append(SYLLABLES.get((int) (run % SYLLABLES.size())));
+      run /= SYLLABLES.size();
+    }
+    return new Names(prefix + "-");
   }
 
   boolean isOfOtherRun(String name) {

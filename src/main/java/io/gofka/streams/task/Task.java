@@ -20,6 +20,7 @@ import io.gofka.streams.topology.TaskId;
 import io.gofka.streams.topology.Topology;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,6 +59,9 @@ public final class Task {
 
   /** Those of {@code mapAsync}. */
   private final List<Stage> calling;
+
+  /** In {@link #nextStep}: the ids of the nodes whose due entry waits for open calls. */
+  private final BitSet awaitingCalls = new BitSet();
 
   private final Map<TopicPartition, Input<?, ?>> inputs = new LinkedHashMap<>();
   private final List<Input<?, ?>> allInputs;
@@ -214,12 +218,14 @@ public final class Task {
       boolean drains = mode == Mode.DRAIN || rest != null || mustDrain();
       Step due = null;
       boolean isAnyDue = false;
+      awaitingCalls.clear();
       for (int i = 0; i < timed.size(); i++) {
         Stage stage = timed.get(i);
         Step own = drains && !isBehindCalls(stage) ? null : stage.advance();
         isAnyDue |= own != null;
         if (own != null && (due == null || due.stage().reaches.get(stage.node.id()))) {
-          due = isBlocked(stage) || joins.wouldOvertakeCalls(own) ? null : own;
+          awaitingCalls.set(stage.node.id(), joins.wouldOvertakeCalls(own));
+          due = isBlocked(stage) || awaitingCalls.get(stage.node.id()) ? null : own;
         }
       }
       Step step = due == null ? nextAnswer() : due;
@@ -261,8 +267,12 @@ public final class Task {
 
   private Step nextAnswer() {
     for (int i = calling.size() - 1; i >= 0; i--) {
-      Step answer = calling.get(i).calls.firstIfEnded();
-      if (answer != null && !isBlocked(calling.get(i)) && !joins.wouldOvertakeCalls(answer)) {
+      Stage caller = calling.get(i);
+      Step answer = caller.calls.firstIfEnded();
+      if (answer != null
+          && !isBlocked(caller)
+          && !caller.reaches.intersects(awaitingCalls)
+          && !joins.wouldOvertakeCalls(answer)) {
         return answer;
       }
     }

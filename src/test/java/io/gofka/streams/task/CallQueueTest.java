@@ -102,6 +102,36 @@ class CallQueueTest {
         joinedWithOwnCount(app.stream(IN).grace(Duration.ofSeconds(1)).sorted("sorted")));
   }
 
+  @Test
+  void resultOfACallStaysBehindATimerThatWaitsForAnotherCall() {
+    var silence =
+        new Processor<String, String, Long, String>() {
+          @Override
+          public void onRecord(String value, KeyContext<String, Long, String> key) {
+            key.setTimer("silent", key.timestamp().plusMillis(10));
+          }
+
+          @Override
+          public void onTimer(String name, KeyContext<String, Long, String> key) {
+            key.emit(name);
+          }
+        };
+    var silent = app.stream(IN).mapAsync(4, this::call).process("p", Codec.int64(), silence);
+    silent
+        .mapAsync(4, this::call)
+        .join(silent.aggregate("n", Aggregate.count()), (value, count) -> value)
+        .to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("in", "a=1@1", "b=2@2", "b=3@20");
+    task.run();
+    for (List<Call> open = calls(task); !open.isEmpty(); open = calls(task)) {
+      open.forEach(task::answer);
+    }
+    task.runWithCalls(Task.Mode.ALL);
+
+    assertEquals(list("a=silent@11 b=silent@12"), task.output());
+  }
+
   /** Answers all open calls before each turn, so that results are ready at the same time. */
   private List<String> joinedWithOwnCount(KeyedStream<String, String> stream) {
     var counts = stream.mapAsync(4, this::call).aggregate("n", Aggregate.count());

@@ -12,19 +12,25 @@ import java.util.Map;
  * waits for the deletions.
  *
  * <p>Windows and timers between a {@link DelayedStream} and a join wait in the same way, because
- * that stream's time runs ahead of the rows that their results have to see.
+ * that stream's time runs ahead of the rows that their results have to see. A later record must not
+ * overtake them, so they stop waiting when that record is chosen.
  */
 final class ExpiryLane extends Lane {
   private final TaskContext task;
+  private final boolean expiresRows;
   private final List<Lane> inputs;
   private final List<CallQueue> callsBefore;
 
   /** The table's time, and since when it has been reached. */
   private Place reached = new Place(Times.NONE, 0);
 
-  ExpiryLane(TaskContext task, List<Lane> inputs, Map<Node, Stage> stages) {
+  ExpiryLane(TaskContext task, Stage stage, List<Lane> inputs, Map<Node, Stage> stages) {
     this.task = task;
+    this.expiresRows = stage.node.expiresRows();
     this.inputs = inputs;
+    if (!expiresRows) {
+      inputs.forEach(input -> input.timed.add(stage));
+    }
     inputs.forEach(input -> awaited.addAll(input.awaited));
     this.callsBefore =
         inputs.stream()
@@ -34,12 +40,26 @@ final class ExpiryLane extends Lane {
   }
 
   /**
-   * Whether a record may still come that has to see a row.
+   * Whether an entry that is due has to wait.
    *
-   * @param lastMs the row's last millisecond
-   * @param timeMs the time of the table's inputs
+   * @param lastMs the entry's last millisecond
+   * @param timeMs the time of the stage's inputs
    */
   boolean mustKeep(long lastMs, long timeMs) {
+    if (expiresRows) {
+      return mayGetEarlierRecord(lastMs, timeMs);
+    }
+    if (task.mayDefer
+        && inputs.stream().noneMatch(input -> input.releasedMs > lastMs)
+        && mayGetEarlierRecord(lastMs, timeMs)) {
+      return true;
+    }
+    // The entry's results must not overtake the earlier entries of the stages behind it.
+    inputs.forEach(input -> input.releasedMs = Math.max(input.releasedMs, lastMs));
+    return false;
+  }
+
+  private boolean mayGetEarlierRecord(long lastMs, long timeMs) {
     if (callsBefore.stream().anyMatch(queue -> !queue.isEmpty())) {
       return true;
     }

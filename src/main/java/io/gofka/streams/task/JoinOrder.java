@@ -44,6 +44,8 @@ final class JoinOrder {
   /** Since the last reports; may be {@code null}. */
   private TaskEffect.BacklogNeeded asked;
 
+  private boolean hasReleasedEntries;
+
   /** In the test driver nothing waits, since each record is done before the next is sent. */
   JoinOrder(
       TaskContext task,
@@ -159,7 +161,7 @@ final class JoinOrder {
 
   private void addExpiryLane(Stage stage) {
     if (stage.node.expiresRows() || plan.isBetweenDelayedStreamAndJoin(stage.node)) {
-      stage.expiryLane = new ExpiryLane(task, inTask(plan.lanesBefore(stage.node)), stages);
+      stage.expiryLane = new ExpiryLane(task, stage, inTask(plan.lanesBefore(stage.node)), stages);
     }
   }
 
@@ -183,6 +185,7 @@ final class JoinOrder {
 
   /** {@code null} when all records have to wait. */
   Step next() {
+    hasReleasedEntries = false;
     for (InputLane lane : inputs.values()) {
       if (lane.input.isAwaited()) {
         return null;
@@ -218,6 +221,11 @@ final class JoinOrder {
     return overtake();
   }
 
+  /** Whether windows or timers have to go before the step that {@link #next} has returned. */
+  boolean hasReleasedEntries() {
+    return hasReleasedEntries;
+  }
+
   /** In a steady flow of older timestamps, some earlier record waits at all times. */
   private Step overtake() {
     for (Lane lane : candidates) {
@@ -248,11 +256,14 @@ final class JoinOrder {
 
   private Step choose(Lane lane) {
     Step step = lane.choose();
+    boolean isBehindEntries = lane.isBehindEntries(); // The entries may have any key.
     if (step == null
         || (!lane.calls.isEmpty()
-            && hasOpenCalls(lane.calls, calls -> calls.mayHave(lane.key())))) {
+            && hasOpenCalls(lane.calls, calls -> isBehindEntries || calls.mayHave(lane.key())))) {
       return null;
     }
+    hasReleasedEntries = isBehindEntries;
+    lane.releasedMs = Math.max(lane.releasedMs, lane.next.orderMs());
     if (lane.next.orderMs() != Times.NONE) {
       lane.reachedMs = lane.next.orderMs();
     }

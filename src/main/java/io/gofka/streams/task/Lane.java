@@ -32,6 +32,10 @@ abstract class Lane {
 
   final List<Lane> awaited = new ArrayList<>();
   final List<JoinPlan.Calls> calls = new ArrayList<>();
+
+  /** The stages whose windows and timers wait for the same lanes as this lane's records. */
+  final List<Stage> timed = new ArrayList<>();
+
   JoinPlan.Rank rank = JoinPlan.Rank.TABLE;
 
   /** Of the next record, after {@link #look}; {@code null} when no record is at hand. */
@@ -39,6 +43,9 @@ abstract class Lane {
 
   /** The timestamp of the record that was chosen last. */
   long reachedMs = Times.NONE;
+
+  /** The entries of {@link #timed} that are due before this timestamp wait for no lane any more. */
+  long releasedMs = Times.NONE;
 
   /** Sets {@link #next}. Returns a step that needs no waiting, or {@code null}. */
   abstract Step look();
@@ -83,6 +90,16 @@ abstract class Lane {
   /** Counts only the records from input that existed at a monotonic time. */
   boolean holdsBack(Lane waiting, long writtenByMs) {
     return holdsBack(waiting) && doneAtMs() < writtenByMs;
+  }
+
+  /** Whether a window or a timer that may be waiting has to go before the next record. */
+  final boolean isBehindEntries() {
+    for (int i = 0; i < timed.size() && next.orderMs() > releasedMs; i++) {
+      if (timed.get(i).isDueAt(next.orderMs())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   final boolean holdsBack(Lane waiting) {

@@ -255,6 +255,10 @@ final class Stage implements OperatorContext {
     return waits ? null : due;
   }
 
+  boolean isDueAt(long atMs) {
+    return firstDue(atMs) != null;
+  }
+
   /** By the last millisecond, then by the key, then by the order of the expiries. */
   private Due firstDue(long atMs) {
     Due first = null;

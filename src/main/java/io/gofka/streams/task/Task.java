@@ -236,7 +236,8 @@ public final class Task {
       if (next == null || isBlocked(next.stage()) || awaitsFetch(next)) {
         return null;
       }
-      if (!(next instanceof Input<?, ?>.Head head && head.raisesTime())) {
+      boolean raisesTime = next instanceof Input<?, ?>.Head head && head.raisesTime();
+      if (!raisesTime && !joins.hasReleasedEntries()) {
         return next;
       }
     }

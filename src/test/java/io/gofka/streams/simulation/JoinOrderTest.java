@@ -18,7 +18,9 @@ import io.gofka.common.TopicPartition;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyContext;
 import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Processor;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.Windows;
@@ -310,6 +312,38 @@ class JoinOrderTest {
               .mapWithOrigin((origin, value) -> both(value, origin.topic()));
         },
         (order, last) -> both("" + order.earlierOrdersThatNameItsKey(), ORDERS.name()));
+  }
+
+  /** Changes an order that comes before the timer of the previous order of its key. */
+  private static final class AfterItsTimer implements Processor<String, String, Long, String> {
+    @Override
+    public void onRecord(String order, KeyContext<String, Long, String> key) {
+      key.emit(key.state() == null ? order : order + " before the timer");
+      key.setState(1L);
+      key.setTimer("next", key.timestamp().plusMillis(1));
+    }
+
+    @Override
+    public void onTimer(String name, KeyContext<String, Long, String> key) {
+      key.setState(null);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "before the timers", "before the aggregate"})
+  void timersFireBeforeLaterRecordsOfAStreamThatJoinsItsOwnAggregate(String calls) {
+    Function<String, Uni<String>> call = order -> Uni.createFrom().item(order);
+    history(
+        app -> {
+          var orders = app.stream(ORDERS);
+          var moved = moved(orders, "by");
+          return join(
+              (calls.equals("before the timers") ? orders.mapAsync(2, call) : orders)
+                  .process("timers", Codec.int64(), new AfterItsTimer()),
+              (calls.equals("before the aggregate") ? moved.mapAsync(2, call) : moved)
+                  .aggregate("n", Aggregate.count()));
+        },
+        (order, last) -> order.earlierOrdersThatNameItsKey());
   }
 
   @Test

@@ -15,7 +15,9 @@ import io.gofka.client.value.Codecs;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyContext;
 import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Processor;
 import io.gofka.streams.Streams;
 import java.util.List;
 import java.util.Locale;
@@ -147,6 +149,28 @@ class DelayedStreamTest {
 
     assertEquals(list("k=a@5"), OwnedTask.output(batch));
     batch.offsets().values().forEach(offset -> assertEquals(List.of(), offset.waiting()));
+  }
+
+  @Test
+  void timerFiresBeforeALaterRecordBesideAnInstanceThatCannotReadTheQueue() {
+    var silence =
+        new Processor<String, String, Long, String>() {
+          @Override
+          public void onRecord(String value, KeyContext<String, Long, String> key) {
+            key.setTimer("silent", key.timestamp().plusMillis(10));
+          }
+
+          @Override
+          public void onTimer(String name, KeyContext<String, Long, String> key) {
+            key.emit(name);
+          }
+        };
+    var input = app.stream(Topic.ofStrings("in"));
+    OwnedTask owner = join(input.process("p", Codec.int64(), silence), input);
+    owner.task.setMayDefer(false);
+    owner.fetch("in", "k=a@1", "k=b@20");
+
+    assertEquals(list("k=silent@11"), owner.output());
   }
 
   @Test

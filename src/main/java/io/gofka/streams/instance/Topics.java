@@ -111,12 +111,6 @@ final class Topics {
         ofAllVersions,
         () -> {
           var upgrade = new Upgrades(versions, shapes::containsKey, topology);
-          for (String name : upgrade.withUncheckedKeys()) {
-            LOG.warn(
-                "{}: the keys of {} had a custom codec, and are strings now. Their state is found only if both codecs write the same bytes. Otherwise give it another name",
-                topology.name(),
-                name);
-          }
           unused = new UnusedTopics(topology, upgrade, this, status, scope, access);
           unused.check(
               application,

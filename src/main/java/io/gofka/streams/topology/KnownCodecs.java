@@ -25,8 +25,11 @@ final class KnownCodecs {
 
   /** Whether {@code string} has replaced a key codec that may have written other bytes. */
   static boolean keysBecameStrings(Graph.Name before, Graph.Name after) {
-    return before.codecs().indexOf("") == 0
-        && after.codecs().indexOf(NAMES.get(Codec.string())) == 0;
+    return before.codecs().indexOf("") == 0 && hasStringKeys(after);
+  }
+
+  static boolean hasStringKeys(Graph.Name name) {
+    return name.codecs().indexOf(NAMES.get(Codec.string())) == 0;
   }
 
   /** Says which known codec has been replaced by another. */

@@ -87,6 +87,19 @@ public final class Upgrades {
     if (codec.isPresent()) {
       throw refused(codec.get() + ". " + remedy);
     }
+    // Codec.string() reads any bytes, so the stored keys don't show whether they are still found.
+    if (KnownCodecs.keysBecameStrings(before, name) && !hadStringKeys(name.name())) {
+      throw refused(
+          "the keys of %s had another codec, which may write other bytes than Codec.string(). Keep that codec%s"
+              .formatted(name.name(), isOfTopic ? "" : ", give the state another name"));
+    }
+  }
+
+  /** A later codec has had to reproduce these keys, so the version with strings may come back. */
+  private boolean hadStringKeys(String name) {
+    return versions.stream()
+        .flatMap(version -> version.names().stream())
+        .anyMatch(each -> each.name().equals(name) && KnownCodecs.hasStringKeys(each));
   }
 
   /**
@@ -159,18 +172,6 @@ public final class Upgrades {
             .filter(version -> !has(version, fill.name()))
             .anyMatch(version -> reads(version, fill.name()) || version.vertices().isEmpty())
         : fill.feeds().stream().anyMatch(feed -> !isNew(feed.table().name()));
-  }
-
-  /**
-   * The names whose keys had a custom codec, and are strings now. That codec reads any bytes, so
-   * the stored keys don't show whether they are still found.
-   */
-  public List<String> withUncheckedKeys() {
-    return next.names().stream()
-        .filter(name -> !isNew(name.name()))
-        .filter(name -> KnownCodecs.keysBecameStrings(old.get(name.name()), name))
-        .map(Graph.Name::name)
-        .toList();
   }
 
   /** The names that have topics, and that the new version lacks. */

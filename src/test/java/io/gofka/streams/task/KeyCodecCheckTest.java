@@ -1,20 +1,19 @@
 package io.gofka.streams.task;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
+import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.Streams;
 import io.gofka.streams.TestDriver;
 import io.gofka.streams.Windows;
 import io.gofka.streams.state.StoreException;
-import io.gofka.streams.topology.Description;
-import io.gofka.streams.topology.Topology;
-import io.gofka.streams.topology.Upgrades;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -138,16 +137,22 @@ class KeyCodecCheckTest {
   }
 
   @Test
-  void changeFromACustomCodecToStringIsNamed() {
-    Topology json = Description.of(counting(Id::new, Codec.json(Id.class))).finish();
-    Topology text = Description.of(counting(id -> id, Codec.string())).finish();
-    assertEquals(List.of("by", "n"), withUncheckedKeys(json, text));
-    assertEquals(List.of(), withUncheckedKeys(json, json));
-    assertEquals(List.of(), withUncheckedKeys(text, text));
+  void changeFromACustomCodecToStringIsRefused() {
+    Streams json = counting(Id::new, Codec.json(Id.class));
+    Streams text = counting(id -> id, Codec.string());
+
+    String message =
+        assertThrows(GofkaException.Refused.class, () -> upgraded(json, text)).getMessage();
+    assertTrue(message.contains("the keys of by had another codec"), message);
+    assertTrue(message.contains("Keep that codec"), message);
   }
 
-  private static List<String> withUncheckedKeys(Topology before, Topology after) {
-    return new Upgrades(List.of(before.graph()), topic -> true, after).withUncheckedKeys();
+  @Test
+  void versionWithStringKeysComesBackAfterATrialOfACustomCodec() {
+    Streams text = counting(id -> id, Codec.string());
+    TestDriver driver = upgraded(text, counting(Id::new, Codec.string().map(Id::new, Id::id)));
+
+    assertDoesNotThrow(() -> driver.restart(text));
   }
 
   private static <K> Streams joining(Function<String, K> key, Codec<K> codec) {

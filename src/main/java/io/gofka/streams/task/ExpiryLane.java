@@ -28,9 +28,7 @@ final class ExpiryLane extends Lane {
     this.task = task;
     this.expiresRows = stage.node.expiresRows();
     this.inputs = inputs;
-    if (!expiresRows) {
-      inputs.forEach(input -> input.timed.add(stage));
-    }
+    inputs.forEach(input -> input.timed.add(stage));
     inputs.forEach(input -> awaited.addAll(input.awaited));
     this.callsBefore =
         inputs.stream()

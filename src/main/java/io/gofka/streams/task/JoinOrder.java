@@ -221,7 +221,7 @@ final class JoinOrder {
     return overtake();
   }
 
-  /** Whether windows or timers have to go before the step that {@link #next} has returned. */
+  /** Whether due entries have to go before the step that {@link #next} has returned. */
   boolean hasReleasedEntries() {
     return hasReleasedEntries;
   }

@@ -33,7 +33,7 @@ abstract class Lane {
   final List<Lane> awaited = new ArrayList<>();
   final List<JoinPlan.Calls> calls = new ArrayList<>();
 
-  /** The stages whose windows and timers wait for the same lanes as this lane's records. */
+  /** The stages whose due entries wait for the same lanes as this lane's records. */
   final List<Stage> timed = new ArrayList<>();
 
   JoinPlan.Rank rank = JoinPlan.Rank.TABLE;
@@ -92,7 +92,9 @@ abstract class Lane {
     return holdsBack(waiting) && doneAtMs() < writtenByMs;
   }
 
-  /** Whether a window or a timer that may be waiting has to go before the next record. */
+  /**
+   * Whether a window, a timer or a deletion that may be waiting has to go before the next record.
+   */
   final boolean isBehindEntries() {
     for (int i = 0; i < timed.size() && next.orderMs() > releasedMs; i++) {
       if (timed.get(i).isDueAt(next.orderMs())) {

@@ -132,6 +132,19 @@ class CallQueueTest {
     assertEquals(list("a=silent@11 b=silent@12"), task.output());
   }
 
+  @Test
+  void changeOfARowStaysBehindADeletionThatWaitsForACall() {
+    var rows = app.table(Topic.ofStrings("rows"), ofMillis(10));
+    app.stream(IN).mapAsync(4, this::call).join(rows, (value, row) -> row);
+    rows.changes().map(change -> String.valueOf(change.after())).to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("rows", "a=1@1", "b=2@20");
+    task.fetch("in", "a=x@5");
+    task.runWithCalls(Task.Mode.ALL);
+
+    assertEquals(list("a=1@1 a=null@11 b=2@20"), task.output());
+  }
+
   /** Answers all open calls before each turn, so that results are ready at the same time. */
   private List<String> joinedWithOwnCount(KeyedStream<String, String> stream) {
     var counts = stream.mapAsync(4, this::call).aggregate("n", Aggregate.count());

@@ -7,6 +7,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.decision.InternalTopics;
+import io.gofka.metadata.image.BrokerDirectories;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
@@ -17,6 +18,7 @@ import io.gofka.metadata.node.InternalTopicGrowth.Move;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.CordonedDirs;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -92,6 +94,34 @@ class InternalTopicGrowthTest {
             adding,
             List.of(),
             LeaderRecoveryState.RECOVERED));
+  }
+
+  private void cordon(int id, CordonedDirs cordoned) {
+    BrokerImage before = brokers.get(id);
+    brokers.put(
+        id,
+        new BrokerImage(
+            id,
+            before.nodeId(),
+            before.epoch(),
+            before.incarnationId(),
+            before.endpoints(),
+            before.address(),
+            before.rack(),
+            before.fenced(),
+            before.inControlledShutdown(),
+            before.logDirs(),
+            new TreeMap<>(BrokerDirectories.addedTo(Map.of(), List.of("/data"), cordoned))));
+  }
+
+  @Test
+  void cordonedBrokerGetsItsReplicaWhenTheCordonIsLifted() {
+    brokers(1, 2, 3);
+    cordon(3, new CordonedDirs(List.of(CordonedDirs.ALL)));
+    partition(1, 2);
+    assertEquals(List.of(), growth.onImage(image()));
+    cordon(3, CordonedDirs.NONE);
+    assertEquals(List.of(move(0, 1, 2, 3)), growth.onImage(image()));
   }
 
   @Test

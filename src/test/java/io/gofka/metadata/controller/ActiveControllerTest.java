@@ -624,6 +624,8 @@ class ActiveControllerTest {
     heartbeat(two, false);
     DescribeQuorumResponse described = quorum();
     quorum = described.topics().get(0).partitions().get(0);
+    assertEquals("", described.errorMessage());
+    assertEquals("", quorum.errorMessage());
     assertEquals(1, quorum.observers().size());
     DescribeQuorumResponse.ReplicaState broker = quorum.observers().get(0);
     assertEquals(2, broker.replicaId());

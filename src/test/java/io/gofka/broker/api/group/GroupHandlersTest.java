@@ -211,6 +211,6 @@ class GroupHandlersTest extends GroupBroker {
         new DeleteGroupsHandler(context),
         new DeleteGroupsRequest().groupsNames(List.of("g")),
         0,
-        2);
+        3);
   }
 }

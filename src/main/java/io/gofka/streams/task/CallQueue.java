@@ -38,6 +38,8 @@ final class CallQueue {
 
   private final List<Entry> pausing = new ArrayList<>();
 
+  private long finishedCount;
+
   CallQueue(Stage stage, TaskContext task) {
     this.stage = stage;
     this.task = task;
@@ -82,6 +84,16 @@ final class CallQueue {
 
   boolean isEmpty() {
     return queue.isEmpty();
+  }
+
+  /** The number of records that have left the queue. */
+  long finishedCount() {
+    return finishedCount;
+  }
+
+  /** The number of records that have entered the queue. */
+  long addedCount() {
+    return finishedCount + queue.size();
   }
 
   /** Whether a record with this key may be in the queue. */
@@ -221,6 +233,7 @@ final class CallQueue {
     @Override
     public void finish() {
       queue.removeFirst();
+      finishedCount++;
       if (givenUp.isPresent()) { // Not earlier: after stop(), no later call of the key is made.
         releaseKey();
       }

@@ -21,6 +21,15 @@ import java.util.Objects;
 abstract class DelayedLane extends Lane {
   private record Item(long number, Place place, long timeMs, ByteBuffer content) {}
 
+  /** A {@code mapAsync} between the origins and this lane. */
+  private record CallsBefore(CallQueue queue, Backlog.Progress progress) {
+    /** See {@link Lane#doneAtMs}. */
+    long doneAtMs(long addedAtMs) {
+      return progress.onCheck(
+          queue.finishedCount(), new Backlog.Report(addedAtMs, queue.addedCount()));
+    }
+  }
+
   final String name;
   final JoinPlan.Delayed way;
   final List<Lane> origins = new ArrayList<>();
@@ -31,6 +40,7 @@ abstract class DelayedLane extends Lane {
   private final long openedAtNumber;
   private final long openedAtMs;
   private final Backlog.Progress progress = new Backlog.Progress();
+  private final List<CallsBefore> callsBefore = new ArrayList<>();
   private Item first;
 
   DelayedLane(JoinPlan.Delayed way, Stage stage, Stage keeper, TaskContext task) {
@@ -42,6 +52,11 @@ abstract class DelayedLane extends Lane {
     this.queue = new StoredQueue(keeper.state(changelog), task.journal, name);
     this.openedAtNumber = queue.nextNumber();
     this.openedAtMs = task.now().nowMs();
+  }
+
+  /** Upstream first. */
+  final void addCallsBefore(CallQueue openCalls) {
+    callsBefore.add(new CallsBefore(openCalls, new Backlog.Progress()));
   }
 
   /**
@@ -118,9 +133,12 @@ abstract class DelayedLane extends Lane {
     return !queue.isEmpty();
   }
 
+  /** A record in an open call has left its origin, and has not reached this lane yet. */
   @Override
   boolean mayGetEarlier(Lane waiting) {
-    return next == null && origins.stream().anyMatch(origin -> origin.holdsBack(waiting));
+    return next == null
+        && (callsBefore.stream().anyMatch(before -> !before.queue().isEmpty())
+            || origins.stream().anyMatch(origin -> origin.holdsBack(waiting)));
   }
 
   InputOffset.Waiting waiting() {
@@ -130,6 +148,9 @@ abstract class DelayedLane extends Lane {
   @Override
   long doneAtMs() {
     long addedAtMs = origins.stream().mapToLong(Lane::doneAtMs).min().orElse(Long.MIN_VALUE);
+    for (CallsBefore before : callsBefore) {
+      addedAtMs = before.doneAtMs(addedAtMs);
+    }
     return progress.onCheck(queue.firstNumber(), new Backlog.Report(addedAtMs, queue.nextNumber()));
   }
 

@@ -141,6 +141,9 @@ final class JoinOrder {
         .forEach(lane.calls::add);
     if (lane instanceof DelayedLane queued) {
       queued.origins.addAll(inTask(plan.origins(planned)));
+      plan.callersBefore(queued.way).stream()
+          .filter(stages::containsKey)
+          .forEach(caller -> queued.addCallsBefore(stages.get(caller).calls));
     }
   }
 

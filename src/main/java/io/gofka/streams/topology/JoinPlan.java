@@ -479,6 +479,16 @@ public final class JoinPlan {
     return calls.getOrDefault(lane, Set.of());
   }
 
+  /** The {@code mapAsync} nodes whose results reach a delayed lane; upstream first. */
+  public List<Node> callersBefore(Delayed way) {
+    Set<Node> before = new HashSet<>();
+    addWithAncestors(way.input().node(), before);
+    return before.stream()
+        .filter(node -> node.concurrency() > 0)
+        .sorted(Comparator.comparingInt(Node::id))
+        .toList();
+  }
+
   /** The calls further down that the results of a node's calls, windows and timers wait for. */
   public Set<Calls> callsBypassedBy(Node node) {
     return bypassedCalls.getOrDefault(node, Set.of());

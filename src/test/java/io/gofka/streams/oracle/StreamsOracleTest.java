@@ -62,6 +62,11 @@ class StreamsOracleTest {
     check(Scenarios.ofJoins(401_512));
   }
 
+  @Test
+  void recordWaitsForARowThatIsInACallBeforeADelayedTable() {
+    check(Scenarios.ofSharedInputs(801_275, Step.Kind.LOOKUP_TABLE));
+  }
+
   /** Planning is much cheaper than running, and so reaches far more programs. */
   @Test
   void everyJoinGetsItsInputsInOrder() {

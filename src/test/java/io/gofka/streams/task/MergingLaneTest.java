@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import static io.gofka.streams.Aggregate.last;
 import static io.gofka.streams.task.OwnedTask.bytes;
 import static io.gofka.streams.task.OwnedTask.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,32 +13,42 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
 import io.gofka.streams.operator.Envelope;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
+import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stream from two senders, and a row that changes at the time 50. */
 class MergingLaneTest {
   private static final TopicPartition MOVED = new TopicPartition("app.moved.repartition", 0);
 
-  private final Streams app = Streams.named("app");
-  private final OwnedTask owner;
-  private final Layout layout;
-  private final Backlog backlog;
+  private OwnedTask owner;
+  private Layout layout;
+  private Backlog backlog;
 
   MergingLaneTest() {
-    app.stream(Topic.ofStrings("in"))
+    Streams app = Streams.named("app");
+    open(app, 1, app.stream(Topic.ofStrings("in")), app.table(Topic.ofStrings("rows")));
+    owner.fetch("rows", "k=new@50");
+  }
+
+  private void open(
+      Streams app, int subtopology, KeyedStream<String, String> input, Table<String, String> rows) {
+    input
         .repartition("moved")
-        .leftJoin(app.table(Topic.ofStrings("rows")), (value, row) -> value.length() + ":" + row)
+        .leftJoin(rows, (value, row) -> value.length() + ":" + row)
         .to(Topic.ofStrings("out"));
-    owner = new OwnedTask(app, 1, 2);
+    owner = new OwnedTask(app, subtopology, 2);
     layout = new Layout(Description.of(app).finish(), Map.of("in", 2, "rows", 2));
     backlog = new Backlog(layout.topology());
-    owner.fetch("rows", "k=new@50");
   }
 
   private void send(int sender, String value, long timestampMs) {
@@ -118,6 +129,29 @@ class MergingLaneTest {
     check(1);
 
     assertEquals(List.of(), owner.runAndCommit().records());
+  }
+
+  /** After the longer call, the record would be old enough to overtake newer input. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 60_000})
+  void recordWaitsForARowThatIsInACallBeforeADelayedTable(long callMs) {
+    Streams app = Streams.named("app");
+    var input = app.stream(Topic.ofStrings("in"));
+    var results = input.mapAsync(4, Uni.createFrom()::item).withCodec(Codec.string());
+    open(app, 0, input, results.aggregate("rows", last()));
+    owner.fetch("in", "k=new@50");
+    send(1, "x", 60);
+    check(10);
+    owner.run();
+
+    owner.pass(callMs);
+    owner.fetch("in");
+    owner.run();
+    owner.take(TaskEffect.Call.class).forEach(owner::answer);
+    owner.run();
+    check(10);
+
+    assertEquals(list("k=1:new@60"), owner.output());
   }
 
   @Test

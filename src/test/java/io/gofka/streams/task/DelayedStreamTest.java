@@ -19,8 +19,13 @@ import io.gofka.streams.KeyContext;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Processor;
 import io.gofka.streams.Streams;
+import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Layout;
+import io.smallrye.mutiny.Uni;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A stream that joins its own aggregate. */
@@ -51,6 +56,19 @@ class DelayedStreamTest {
       assertEquals(1, context.headers().size());
       assertTrue(text(bytes).startsWith(context.topic()));
       return text(bytes).substring(context.topic().length());
+    }
+  }
+
+  /** Reports a key that has had no record for 10 ms. */
+  private static final class SilentKeys implements Processor<String, String, Long, String> {
+    @Override
+    public void onRecord(String value, KeyContext<String, Long, String> key) {
+      key.setTimer("silent", key.timestamp().plusMillis(10));
+    }
+
+    @Override
+    public void onTimer(String name, KeyContext<String, Long, String> key) {
+      key.emit(name);
     }
   }
 
@@ -153,24 +171,61 @@ class DelayedStreamTest {
 
   @Test
   void timerFiresBeforeALaterRecordBesideAnInstanceThatCannotReadTheQueue() {
-    var silence =
-        new Processor<String, String, Long, String>() {
-          @Override
-          public void onRecord(String value, KeyContext<String, Long, String> key) {
-            key.setTimer("silent", key.timestamp().plusMillis(10));
-          }
-
-          @Override
-          public void onTimer(String name, KeyContext<String, Long, String> key) {
-            key.emit(name);
-          }
-        };
     var input = app.stream(Topic.ofStrings("in"));
-    OwnedTask owner = join(input.process("p", Codec.int64(), silence), input);
+    OwnedTask owner = join(input.process("p", Codec.int64(), new SilentKeys()), input);
     owner.task.setMayDefer(false);
     owner.fetch("in", "k=a@1", "k=b@20");
 
     assertEquals(list("k=silent@11"), owner.output());
+  }
+
+  @Test
+  void timerThatTheResultOfACallSetsWaitsForARowInAnotherCall() {
+    var input = app.stream(Topic.ofStrings("in"));
+    var rows =
+        input
+            .filter("row"::equals)
+            .repartition("moved")
+            .mapAsync(4, Uni.createFrom()::item)
+            .withCodec(TEXT)
+            .aggregate("rows", Aggregate.last());
+    input
+        .filter("event"::equals)
+        .withCodec(TEXT)
+        .mapAsync(4, Uni.createFrom()::item)
+        .process("p", Codec.int64(), new SilentKeys())
+        .leftJoin(rows, (value, row) -> value + ":" + row)
+        .to(Topic.ofStrings("out"));
+    var owner = new OwnedTask(app);
+    var moved = new TopicPartition("app.moved.repartition", 0);
+    owner.fetch(moved.topic());
+    owner.fetch("in", "k=event@1", "k=row@5", "j=event@20");
+    SealedBatch sent = owner.runAndCommit();
+    owner.fetchFrom(sent, moved.topic());
+    owner.run();
+    var layout = new Layout(Description.of(app).finish(), Map.of("in", 1));
+    Map<TopicPartition, Long> ends =
+        Map.of(new TopicPartition("in", 0), 3L, moved, owner.position(moved.topic()));
+    owner.task.onBacklog(new Backlog(layout.topology()).onCheck(layout, sent.offsets(), ends, 0));
+    owner.run();
+    List<TaskEffect.Call> ofRows = new ArrayList<>();
+    for (var calls = owner.take(TaskEffect.Call.class);
+        !calls.isEmpty();
+        calls = owner.take(TaskEffect.Call.class)) {
+      for (TaskEffect.Call call : calls) {
+        if (call.uni().await().indefinitely().equals("row")) {
+          ofRows.add(call);
+        } else {
+          owner.answer(call);
+        }
+      }
+      owner.run();
+    }
+    assertEquals(1, ofRows.size());
+    owner.answer(ofRows.get(0));
+    owner.runWithCalls(Task.Mode.ALL);
+
+    assertEquals(list("k=silent:row@11"), owner.output());
   }
 
   @Test

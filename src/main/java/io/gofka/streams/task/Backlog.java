@@ -9,6 +9,7 @@ import io.gofka.streams.topology.Topology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,13 +81,21 @@ public final class Backlog {
   /**
    * A lane of a sender: the input whose offset tells of it, its name there, and each sender's
    * progress in its queue.
+   *
+   * @param renamed each sender's progress in the queues of another version, by name; {@code null}
+   *     where such queues don't count
    */
   private record Watched(
-      String topic, String name, boolean isRead, Map<Integer, Progress> queues) {}
+      String topic,
+      String name,
+      boolean isRead,
+      Map<Integer, Progress> queues,
+      Map<Integer, Map<String, Progress>> renamed) {}
 
   private final Map<Source<?, ?>, List<Watched>> lanesBefore = new LinkedHashMap<>();
   private final Set<String> topics = new TreeSet<>();
   private final Set<String> internal;
+  private final Set<String> queueNames = new HashSet<>(Set.of(MergingLane.WAITING));
   private final Map<TopicPartition, Progress> progress = new HashMap<>();
   private final Map<String, List<Sender>> senders = new HashMap<>();
 
@@ -97,27 +106,34 @@ public final class Backlog {
             .filter(Source::isInternal)
             .map(Source::topicName)
             .collect(Collectors.toSet());
+    plan.delayed().forEach(way -> queueNames.add(plan.nameOf(way)));
     for (Node reader : plan.watchedReaders()) {
+      Set<JoinPlan.Lane> passed = plan.lanesOfSender(reader);
       List<Watched> lanes =
-          plan.lanesOfSender(reader).stream()
-              .sorted(UPSTREAM_FIRST)
-              .map(lane -> watch(plan, lane))
-              .toList();
+          passed.stream().sorted(UPSTREAM_FIRST).map(lane -> watch(plan, lane, passed)).toList();
       lanesBefore.put(reader.source().orElseThrow(), lanes);
       topics.add(topicOf(reader));
       lanes.forEach(lane -> topics.add(lane.topic()));
     }
   }
 
-  private static Watched watch(JoinPlan plan, JoinPlan.Lane lane) {
-    return lane instanceof JoinPlan.Delayed table
-        ? new Watched(
-            topicOf(plan.keeperOf(table.node()).orElseThrow()),
-            plan.nameOf(table),
-            false,
-            new HashMap<>())
-        : new Watched(
-            topicOf(((JoinPlan.Read) lane).reader()), MergingLane.WAITING, true, new HashMap<>());
+  private static Watched watch(JoinPlan plan, JoinPlan.Lane lane, Set<JoinPlan.Lane> passed) {
+    if (!(lane instanceof JoinPlan.Delayed way)) {
+      String topic = topicOf(((JoinPlan.Read) lane).reader());
+      return new Watched(topic, MergingLane.WAITING, true, new HashMap<>(), null);
+    }
+    Node keeper = plan.keeperOf(way.node()).orElseThrow();
+    // A queue that isn't before the sender may wait for the sender, so to count it could deadlock.
+    boolean passesAllQueues =
+        plan.delayed().stream()
+            .filter(each -> plan.keeperOf(each.node()).orElseThrow() == keeper)
+            .allMatch(passed::contains);
+    return new Watched(
+        topicOf(keeper),
+        plan.nameOf(way),
+        false,
+        new HashMap<>(),
+        passesAllQueues ? new HashMap<>() : null);
   }
 
   private static String topicOf(Node reader) {
@@ -202,11 +218,31 @@ public final class Backlog {
               .onCheck(
                   queue.map(InputOffset.Waiting::first).orElse(Long.MAX_VALUE),
                   new Report(caughtUpAtMs, queue.map(InputOffset.Waiting::next).orElse(0L)));
+      if (lane.renamed() != null) {
+        var renamed = lane.renamed().computeIfAbsent(number, any -> new HashMap<>());
+        caughtUpAtMs = checkRenamed(renamed, at, caughtUpAtMs);
+        isHolding |= !renamed.isEmpty();
+      }
     }
     if (isHolding) {
       return new Sender(caughtUpAtMs, List.of(), ends);
     }
     boolean hasRested = !reached.isEmpty() && reached.equals(before.offsets());
     return new Sender(caughtUpAtMs, reached, hasRested ? before.ends() : ends);
+  }
+
+  /** In a rolling upgrade, the sender may run a version that has other names for its queues. */
+  private long checkRenamed(Map<String, Progress> renamed, InputOffset at, long addedAtMs) {
+    renamed.keySet().removeIf(name -> at.waitingIn(name).isEmpty());
+    long caughtUpAtMs = addedAtMs;
+    for (InputOffset.Waiting queue : at.waiting()) {
+      if (!queueNames.contains(queue.name())) {
+        caughtUpAtMs =
+            renamed
+                .computeIfAbsent(queue.name(), any -> new Progress())
+                .onCheck(queue.first(), new Report(caughtUpAtMs, queue.next()));
+      }
+    }
+    return caughtUpAtMs;
   }
 }

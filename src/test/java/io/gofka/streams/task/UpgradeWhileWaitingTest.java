@@ -9,11 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.Codec;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
+import io.gofka.common.TopicPartition;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
+import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Layout;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +93,45 @@ class UpgradeWhileWaitingTest {
     String message =
         assertThrows(GofkaException.Refused.class, () -> owner.upgradeTo(next)).getMessage();
     assertTrue(message.contains("Run the previous version"), message);
+  }
+
+  /** The results of the first join go through a repartition topic to a second join. */
+  private static Streams joiningTwice(Codec<String> codec) {
+    Streams app = Streams.named("app");
+    var stream = app.stream(IN).map(String::strip).withCodec(codec);
+    stream
+        .leftJoin(countsOf(stream), (value, count) -> value)
+        .withCodec(Codec.string())
+        .repartition("joined")
+        .leftJoin(app.table(Topic.ofStrings("rows")), (value, row) -> value)
+        .to(OUT);
+    return app;
+  }
+
+  /** When the sender has caught up, by a check at the time 7 that finds all input read. */
+  private static long caughtUpAtMs(Streams app, String topic, SealedBatch committed) {
+    var layout = new Layout(Description.of(app).finish(), Map.of("in", 1, "rows", 1));
+    var backlog = new Backlog(layout.topology());
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    backlog.topics().forEach(each -> ends.put(new TopicPartition(each, 0), 0L));
+    return backlog
+        .onCheck(layout, committed.offsets(), ends, 7)
+        .reportsFor(new TopicPartition(topic, 0))
+        .get(0)
+        .caughtUpAtMs();
+  }
+
+  @Test
+  void senderHasNotCaughtUpWhileRecordsWaitInTheQueueOfAnotherVersion() {
+    var owner = waiting(joiningTwice(Codec.string()), "k=a@5");
+    Streams next = joiningTwice(Codec.json(String.class));
+    String joined = "app.joined.repartition";
+
+    assertEquals(Long.MIN_VALUE, caughtUpAtMs(next, joined, owner.runAndCommit()));
+    assertEquals(7, caughtUpAtMs(next, MOVED, owner.runAndCommit()));
+
+    owner.task.setMayDefer(false);
+    assertEquals(7, caughtUpAtMs(next, joined, owner.runAndCommit()));
   }
 
   @Test

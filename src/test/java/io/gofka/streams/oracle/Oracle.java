@@ -102,6 +102,7 @@ final class Oracle {
       case FAILING_KEY_BY -> requireInAnyOrder(step, good(input).map(Oracle::rekeyed));
       case SORTED -> timed.checkSorted();
       case TIMERS -> timed.checkTimers();
+      case SILENCE -> timed.checkSilence(timeLagMs(scenario.input(step, 0)));
       case TUMBLING, HOPPING, DAILY, SLIDING, SESSION ->
           timed.checkWindows(
               topic(step.topic(Output.LATE)),
@@ -113,6 +114,16 @@ final class Oracle {
           checkLookups(step, record -> table(step, 1).atEnd(Values.key(record.value())));
       default -> throw new IllegalArgumentException(step + " makes no stream");
     }
+  }
+
+  /** How far time may be behind the timestamp of a record that this step emits. */
+  private long timeLagMs(Step step) {
+    return switch (step.kind()) {
+      case STREAM -> scenario.graceMs(step);
+      case SORTED -> 0;
+      case FILTER, MAP_ASYNC, JOIN_TABLE -> timeLagMs(scenario.input(step, 0));
+      default -> Limits.UNBOUNDED_MS; // Behind keyBy, for instance, the slowest input counts.
+    };
   }
 
   private List<Event> withOrigins(Step source) {

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.streams.oracle.Scenario.Write;
 import io.gofka.streams.oracle.Step.Kind;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -49,6 +49,30 @@ class OracleTest {
     return Oracle.firstMismatch(Examples.scenario(JOIN, input), committed).isEmpty();
   }
 
+  /** The timers are due after 20 seconds, and the grace is five seconds. */
+  @Test
+  void timerMustFireWhenTimeReachesItBeforeTheNextRecord() {
+    assertTrue(acceptsSilence(19_999, false));
+    assertFalse(acceptsSilence(19_999, true));
+    assertTrue(acceptsSilence(24_999, false));
+    assertTrue(acceptsSilence(24_999, true));
+    assertFalse(acceptsSilence(25_000, false));
+    assertTrue(acceptsSilence(25_000, true));
+  }
+
+  private static boolean acceptsSilence(long nextMs, boolean hasFirstTimerFired) {
+    List<Write> input = List.of(history("s0", "v", 0), history("s0", "w", nextMs));
+    List<Write> committed = new ArrayList<>(input);
+    committed.add(history("s0-RECORDS", "v", 0));
+    committed.add(history("s0-RECORDS", "w", nextMs));
+    if (hasFirstTimerFired) {
+      committed.add(history("s1-RECORDS", "v", 20_000));
+    }
+    committed.add(history("s1-RECORDS", "w", nextMs + 20_000));
+    List<Step> steps = List.of(step(0, Kind.STREAM), step(1, Kind.SILENCE, 0));
+    return Oracle.firstMismatch(Examples.scenario(steps, input), committed).isEmpty();
+  }
+
   @Test
   void recordsMayBeLateOnlyWhenTheirDelayGrowsByTwoMinutesAndTheGrace() {
     assertTrue(isPunctual(155_000, 279_000));
@@ -65,12 +89,14 @@ class OracleTest {
   @Test
   void seedsReachEachOperator() {
     assertEquals(
-        Set.of(Kind.values()),
+        EnumSet.complementOf(EnumSet.of(Kind.SILENCE)),
         LongStream.range(0, 100)
             .mapToObj(Scenarios::of)
             .flatMap(scenario -> scenario.steps().stream())
             .map(Step::kind)
             .collect(Collectors.toSet()));
+    assertTrue(
+        Scenarios.ofMovedTimers(0).steps().stream().anyMatch(step -> step.kind() == Kind.SILENCE));
   }
 
   @Test

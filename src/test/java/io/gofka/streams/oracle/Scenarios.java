@@ -30,8 +30,11 @@ final class Scenarios {
     INTERRUPTED
   }
 
+  /** A change of this list changes the scenarios of the seeds that tests name. */
   private static final List<Kind> OPERATORS =
-      Stream.of(Kind.values()).filter(kind -> !kind.inputs.isEmpty() && kind != Kind.LINK).toList();
+      Stream.of(Kind.values())
+          .filter(kind -> !kind.inputs.isEmpty() && kind != Kind.LINK && kind != Kind.SILENCE)
+          .toList();
 
   private static final List<Kind> BEFORE_JOINS =
       Stream.concat(
@@ -106,6 +109,41 @@ final class Scenarios {
     }
     drawn.addOnEarlierSteps(Kind.JOIN_TABLE);
     return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
+  }
+
+  /** Records move timers, whose output joins a table that is computed from the same stream. */
+  static Scenario ofMovedTimers(long seed) {
+    Scenarios drawn = new Scenarios(Long.rotateLeft(~seed, 16));
+    drawn.addJoinBehindMovedTimers();
+    return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
+  }
+
+  private void addJoinBehindMovedTimers() {
+    int source = add(Kind.STREAM, List.of());
+    int fork = oneIn(4) ? add(Kind.SORTED, List.of(addSometimes(Kind.KEY_BY, source))) : source;
+    int alarms;
+    int table;
+    if (oneIn(3)) {
+      alarms = add(Kind.SILENCE, List.of(addChain(fork, Kind.FILTER)));
+      table = addAggregate(oneIn(4) ? add(Kind.KEY_BY, List.of(alarms)) : alarms);
+    } else {
+      table = addAggregate(add(Kind.KEY_BY, List.of(fork)));
+      // With this join, the records wait in state before the timers, and not only behind them.
+      int stream = oneIn(4) ? fork : add(Kind.JOIN_TABLE, List.of(fork, table));
+      alarms = add(Kind.SILENCE, List.of(addSometimes(Kind.MAP_ASYNC, stream)));
+    }
+    add(
+        oneIn(5) ? Kind.JOIN_IN_PROCESS : Kind.JOIN_TABLE,
+        List.of(addChain(alarms, Kind.FILTER), table));
+  }
+
+  private int addAggregate(int rows) {
+    return add(pick(List.of(Kind.LAST, Kind.SUM)), List.of(addSometimes(Kind.MAP_ASYNC, rows)));
+  }
+
+  /** Adds the operator in half of the cases. Returns the new step, or else the input. */
+  private int addSometimes(Kind kind, int input) {
+    return oneIn(2) ? add(kind, List.of(input)) : input;
   }
 
   private void addOnEarlierSteps(Kind kind) {
@@ -277,9 +315,12 @@ final class Scenarios {
                 : List.of(JoinType.INNER, JoinType.LEFT));
     long sizeMs =
         pick(
-            kind == Kind.LINK
-                ? List.of(5_000L, 5_000L, 300_000L)
-                : List.of(2_500L, 10_000L, 20_000L));
+            switch (kind) {
+              case LINK -> List.of(5_000L, 5_000L, 300_000L);
+              // Short timers are often due right before the next record of their key.
+              case SILENCE -> List.of(1L, 500L, 2_500L);
+              default -> List.of(2_500L, 10_000L, 20_000L);
+            });
     steps.add(new Step(steps.size(), application, kind, inputs, type, sizeMs));
     return steps.size() - 1;
   }

@@ -58,6 +58,8 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
     REPARTITION(Shape.STREAM, Shape.STREAM),
     SORTED(Shape.STREAM, Shape.STREAM),
     TIMERS(Shape.STREAM, Shape.STREAM),
+    /** Each record moves the only timer of its key. The timer emits the key's last value. */
+    SILENCE(Shape.STREAM, Shape.STREAM),
     /** Passes its records on. The timers' results go to {@link Output#UPDATES}. */
     WALL_CLOCK_TIMERS(Shape.STREAM, Shape.STREAM),
     TUMBLING(Shape.STREAM, Shape.STREAM),
@@ -119,7 +121,7 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
 
   boolean waitsForTime() {
     return switch (kind) {
-      case SORTED, TIMERS, TUMBLING, HOPPING, DAILY, SLIDING, SESSION -> true;
+      case SORTED, TIMERS, SILENCE, TUMBLING, HOPPING, DAILY, SLIDING, SESSION -> true;
       case JOIN_STREAMS -> type != JoinType.INNER;
       default -> expires();
     };

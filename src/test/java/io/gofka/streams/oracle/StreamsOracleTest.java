@@ -43,6 +43,16 @@ class StreamsOracleTest {
   }
 
   @Test
+  void randomJoinsBehindMovedTimersAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.ofMovedTimers(seed)));
+  }
+
+  @Test
+  void recordDoesNotMoveADueTimerThatWaitsForRowsOrCalls() {
+    LongStream.of(5, 11).forEach(seed -> check(Scenarios.ofMovedTimers(seed)));
+  }
+
+  @Test
   void tableOfAStreamAndItsMovedCopyDoesNotRunAheadOfAJoin() {
     check(Scenarios.ofForks(46));
   }

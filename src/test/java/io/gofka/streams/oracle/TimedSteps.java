@@ -6,6 +6,7 @@ import io.gofka.streams.differential.Values;
 import io.gofka.streams.oracle.Step.JoinType;
 import io.gofka.streams.oracle.Step.Kind;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -64,6 +65,47 @@ record TimedSteps(Step step, boolean isPunctual, List<Event> input, List<Event> 
           Comparison.SEQUENCE_WITHOUT_TIMESTAMPS.of(expected),
           Comparison.SEQUENCE_WITHOUT_TIMESTAMPS.of(output));
     }
+  }
+
+  /**
+   * A timer must fire if time reaches the timer before the key's next record. A timer must not fire
+   * if that record is punctual and earlier than the timer.
+   *
+   * @param lagMs how far time may be behind the timestamp of an input record
+   */
+  void checkSilence(long lagMs) {
+    List<Event> missing = new ArrayList<>();
+    for (String key : Event.KEYS) {
+      List<Event> records = input.stream().filter(record -> record.key().equals(key)).toList();
+      var alarms =
+          new ArrayDeque<>(output.stream().filter(alarm -> alarm.key().equals(key)).toList());
+      long highestMs = Long.MIN_VALUE;
+      for (int i = 0; i < records.size(); i++) {
+        Event record = records.get(i);
+        long dueMs = record.timestampMs() + step.sizeMs();
+        long nextMs = i + 1 < records.size() ? records.get(i + 1).timestampMs() : Rows.END_MS;
+        highestMs = Math.max(highestMs, Math.max(record.timestampMs(), nextMs));
+        var alarm = new Event(Event.OUT, key, Functions.id(record.value()), dueMs);
+        if (!alarms.isEmpty() && mayFire(alarm, nextMs, alarms.getFirst())) {
+          alarms.removeFirst();
+        } else if (dueMs <= highestMs - lagMs) {
+          if (!alarms.isEmpty()) {
+            throw Mismatch.wrong(step, "has " + alarms.getFirst() + " in place of " + alarm);
+          }
+          missing.add(alarm);
+        }
+      }
+      Mismatch.requireAmong(step, List.of(), List.copyOf(alarms));
+    }
+    if (!missing.isEmpty()) {
+      throw Mismatch.incomplete(step, "lacks " + missing);
+    }
+  }
+
+  private boolean mayFire(Event alarm, long nextRecordMs, Event actual) {
+    return isPunctual
+        ? actual.equals(alarm) && alarm.timestampMs() <= nextRecordMs
+        : actual.value().equals(alarm.value());
   }
 
   void checkWallClockTimers(List<Event> reminders) {

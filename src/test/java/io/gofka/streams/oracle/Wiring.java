@@ -131,6 +131,7 @@ final class Wiring {
                   name,
                   Codec.int64(),
                   new Reminders((key, timer) -> key.setTimer(timer, key.timestamp().plus(size))));
+      case SILENCE -> stream(step, 0).process(name, TEXT, new Silence(size));
       case TUMBLING -> windows(step, Windows.tumbling(size));
       case HOPPING -> windows(step, Windows.hopping(size, ofMillis(step.shortSizeMs())));
       case DAILY -> windows(step, Windows.daily(zone()));
@@ -276,6 +277,21 @@ final class Wiring {
 
   private static Topic<String, String> topic(Step step, Output output) {
     return Topic.ofStrings(step.topic(output));
+  }
+
+  /** Emits the last value of a key that has had no record for this long. */
+  private record Silence(Duration length) implements Processor<String, String, String, String> {
+    @Override
+    public void onRecord(String value, KeyContext<String, String, String> key) {
+      key.setState(Functions.id(value));
+      key.setTimer("silent", key.timestamp().plus(length));
+    }
+
+    @Override
+    public void onTimer(String name, KeyContext<String, String, String> key) {
+      key.emit(key.state());
+      key.setState(null);
+    }
   }
 
   /** Passes each record on, and emits it again after a delay. */

@@ -17,7 +17,7 @@ import java.util.Map;
  */
 final class ExpiryLane extends Lane {
   private final TaskContext task;
-  private final boolean expiresRows;
+  private final Stage stage;
   private final List<Lane> inputs;
   private final List<CallQueue> callsBefore;
 
@@ -26,7 +26,7 @@ final class ExpiryLane extends Lane {
 
   ExpiryLane(TaskContext task, Stage stage, List<Lane> inputs, Map<Node, Stage> stages) {
     this.task = task;
-    this.expiresRows = stage.node.expiresRows();
+    this.stage = stage;
     this.inputs = inputs;
     inputs.forEach(input -> input.timed.add(stage));
     inputs.forEach(input -> awaited.addAll(input.awaited));
@@ -44,10 +44,13 @@ final class ExpiryLane extends Lane {
    * @param timeMs the time of the stage's inputs
    */
   boolean mustKeep(long lastMs, long timeMs) {
-    if (expiresRows) {
+    if (stage.node.expiresRows()) {
       return mayGetEarlierRecord(lastMs, timeMs);
     }
+    // A late record can set a timer that time has passed already. The next record could move it.
+    boolean isOverdue = lastMs < stage.timeMs();
     if (task.mayDefer
+        && !isOverdue
         && inputs.stream().noneMatch(input -> input.releasedMs > lastMs)
         && mayGetEarlierRecord(lastMs, timeMs)) {
       return true;

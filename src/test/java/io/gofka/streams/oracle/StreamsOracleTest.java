@@ -77,6 +77,11 @@ class StreamsOracleTest {
     check(Scenarios.ofSharedInputs(801_275, Step.Kind.LOOKUP_TABLE));
   }
 
+  @Test
+  void timerOfALateRecordFiresBeforeTheNextRecordAlsoAfterARestart() {
+    check(Scenarios.ofMovedTimers(910_181));
+  }
+
   /** Planning is much cheaper than running, and so reaches far more programs. */
   @Test
   void everyJoinGetsItsInputsInOrder() {

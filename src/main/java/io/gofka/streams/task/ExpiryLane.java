@@ -11,9 +11,9 @@ import java.util.Map;
  * records, because a quiet table's time runs on while a stream has older records to join. No lane
  * waits for the deletions.
  *
- * <p>Windows and timers between a {@link DelayedStream} and a join wait in the same way, because
- * that stream's time runs ahead of the rows that their results have to see. A later record must not
- * overtake them, so they stop waiting when that record is chosen.
+ * <p>Windows and timers before a join wait in the same way. Their time can run ahead of the rows
+ * that their results have to see: by marks, by the wall clock, or behind a {@link DelayedStream}. A
+ * later record must not overtake them, so they stop waiting when that record is chosen.
  */
 final class ExpiryLane extends Lane {
   private final TaskContext task;

@@ -163,7 +163,7 @@ final class JoinOrder {
   }
 
   private void addExpiryLane(Stage stage) {
-    if (stage.node.expiresRows() || plan.isBetweenDelayedStreamAndJoin(stage.node)) {
+    if (stage.node.expiresRows() || (stage.hasExpiries() && plan.leadsToJoin(stage.node))) {
       stage.expiryLane = new ExpiryLane(task, stage, inTask(plan.lanesBefore(stage.node)), stages);
     }
   }

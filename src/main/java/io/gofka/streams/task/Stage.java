@@ -58,7 +58,7 @@ final class Stage implements OperatorContext {
   /** Only where a repartition topic is written whose reader merges the senders. */
   Stamper stamper;
 
-  /** Only for a table with a time to live. */
+  /** Only for a table with a time to live, and for windows and timers before a join. */
   ExpiryLane expiryLane;
 
   /** The inputs whose records reach it later. */
@@ -253,6 +253,10 @@ final class Stage implements OperatorContext {
     passedOnMs = calls == null ? operator.timePassedOn(timeMs) : calls.timePassedOn(timeMs);
     boolean waits = due != null && expiryLane != null && expiryLane.mustKeep(due.lastMs, targetMs);
     return waits ? null : due;
+  }
+
+  boolean hasExpiries() {
+    return !expiries.isEmpty();
   }
 
   boolean isDueAt(long atMs) {

@@ -524,13 +524,8 @@ public final class JoinPlan {
         .anyMatch(way -> !Collections.disjoint(senders, origins(way)));
   }
 
-  /** Whether a node has the records of a delayed stream, and is or leads to a join with a table. */
-  public boolean isBetweenDelayedStreamAndJoin(Node node) {
-    if (delayed.isEmpty()
-        || lanesBefore(node).stream()
-            .noneMatch(lane -> lane instanceof Delayed way && way.table() == null)) {
-      return false;
-    }
+  /** Whether a node is a join with a table, or leads to the stream side of such a join. */
+  public boolean leadsToJoin(Node node) {
     Set<Node> beforeJoins = new HashSet<>();
     topology.nodes().stream()
         .filter(each -> each.inputs().stream().anyMatch(Node.Input::isLookup))

@@ -118,6 +118,26 @@ final class Scenarios {
     return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
   }
 
+  /** Results that time causes join a table of another topic. */
+  static Scenario ofTimedResults(long seed) {
+    Scenarios drawn = new Scenarios(Long.rotateLeft(~seed, 48));
+    drawn.addJoinOfTimedResults();
+    return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
+  }
+
+  private void addJoinOfTimedResults() {
+    int stream = addSometimes(Kind.KEY_BY, add(Kind.STREAM, List.of()));
+    Kind timed = pick(List.of(Kind.TUMBLING, Kind.HOPPING, Kind.SESSION, Kind.SORTED, Kind.TIMERS));
+    int results = add(timed, List.of(stream));
+    int table =
+        oneIn(3)
+            ? addAggregate(addSometimes(Kind.KEY_BY, add(Kind.STREAM, List.of())))
+            : addSometimes(Kind.REPARTITION_TABLE, add(Kind.TABLE, List.of()));
+    add(
+        oneIn(5) ? Kind.JOIN_IN_PROCESS : Kind.JOIN_TABLE,
+        List.of(addChain(results, Kind.FILTER), table));
+  }
+
   private void addJoinBehindMovedTimers() {
     int source = add(Kind.STREAM, List.of());
     int fork = oneIn(4) ? add(Kind.SORTED, List.of(addSometimes(Kind.KEY_BY, source))) : source;

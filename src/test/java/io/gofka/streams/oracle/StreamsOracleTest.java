@@ -82,6 +82,16 @@ class StreamsOracleTest {
     check(Scenarios.ofMovedTimers(910_181));
   }
 
+  @Test
+  void randomJoinsOfWindowsAndTimersAgreeWithTheOracle() {
+    SEEDS.forEach(seed -> check(Scenarios.ofTimedResults(seed)));
+  }
+
+  @Test
+  void windowThatAMarkClosesWaitsForTheRowsOfItsJoin() {
+    check(Scenarios.of(920_081));
+  }
+
   /** Planning is much cheaper than running, and so reaches far more programs. */
   @Test
   void everyJoinGetsItsInputsInOrder() {

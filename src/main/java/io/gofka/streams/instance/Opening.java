@@ -177,10 +177,11 @@ final class Opening {
 
   /**
    * An instance that was paused may have lost the task without knowing. It then restores state that
-   * is newer than its offsets, which is no reason to stop.
+   * is newer than its offsets, and may have only part of a later transaction. That is no reason to
+   * stop.
    */
   private void onFailure(Throwable cause) {
-    if (!(cause instanceof GofkaException.Refused)) {
+    if (cause instanceof Error) {
       scope.stopInstance(cause);
       return;
     }

@@ -137,6 +137,11 @@ class StreamsOracleTest {
   }
 
   @Test
+  void formerOwnerThatRestoresPartOfANewerQueueDoesNotStop() {
+    check(Scenarios.ofMovedTimers(1_000_036));
+  }
+
+  @Test
   void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() {
     for (long seed : Seeds.of(4, 4, 100)) {
       check(Examples.historyBehindKeyBy().on(new Scenario.Cluster(seed, 3, Set.of(), 1, false)));

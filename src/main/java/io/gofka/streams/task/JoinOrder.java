@@ -88,7 +88,12 @@ final class JoinOrder {
         !delayed.isEmpty()
             || inputs.values().stream()
                 .anyMatch(lane -> lane.senders != null || !lane.calls.isEmpty())
-            || stages.values().stream().anyMatch(stage -> stage.stamper != null);
+            || stages.values().stream().anyMatch(JoinOrder::needsChosenRecords);
+  }
+
+  /** Stamps follow from the records that {@link #choose} lets through, and so do timers' waits. */
+  private static boolean needsChosenRecords(Stage stage) {
+    return stage.stamper != null || (stage.expiryLane != null && !stage.node.expiresRows());
   }
 
   private void maybeWarnOfMissingCodecs() {

@@ -92,6 +92,11 @@ class StreamsOracleTest {
     check(Scenarios.of(920_081));
   }
 
+  @Test
+  void resultOfACallDoesNotMoveATimerThatWaitsForAFetch() {
+    check(Scenarios.ofMovedTimers(1_150_535));
+  }
+
   /** Planning is much cheaper than running, and so reaches far more programs. */
   @Test
   void everyJoinGetsItsInputsInOrder() {

@@ -60,9 +60,11 @@ abstract class DelayedLane extends Lane {
   }
 
   /**
+   * Returns false if the record can't wait, and has to reach the operator at once.
+   *
    * @param timeMs the time of the source before the record
    */
-  abstract void add(Element<?, ?> record, long timeMs);
+  abstract boolean add(Element<?, ?> record, long timeMs);
 
   /** Called before the operator gets a record on another input. */
   void catchUpWith(Element<?, ?> record, boolean isGivenUp) {}

@@ -100,7 +100,7 @@ final class DelayedTable<K, V> extends DelayedLane {
   }
 
   @Override
-  void add(Element<?, ?> record, long timeMs) {
+  boolean add(Element<?, ?> record, long timeMs) {
     Update<?> update = (Update<?>) record.value();
     byte[] key = bytesOf(record.key());
     var change =
@@ -119,6 +119,7 @@ final class DelayedTable<K, V> extends DelayedLane {
     if (!way.input().isLookup()) {
       state.put(byTime(change, number), new byte[0], true);
     }
+    return true;
   }
 
   @Override

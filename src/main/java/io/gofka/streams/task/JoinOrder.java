@@ -35,6 +35,10 @@ final class JoinOrder {
   private final Map<JoinPlan.Lane, Lane> lanes = new LinkedHashMap<>();
   private final Map<TopicPartition, InputLane> inputs = new LinkedHashMap<>();
   private final Map<TopicPartition, List<DelayedLane>> delayed = new HashMap<>();
+
+  /** Downstream first, since an overdue record can't pass a lane that is overdue itself. */
+  private final List<DelayedStream<?, ?>> delayedStreams = new ArrayList<>();
+
   private final List<Lane> candidates = new ArrayList<>();
   private final boolean isUsed;
 
@@ -76,11 +80,10 @@ final class JoinOrder {
       stages.values().stream().filter(stage -> stage.paged().isPresent()).forEach(this::watchPages);
       stages.values().forEach(this::addExpiryLane);
     }
-    maybeWarnOfMissingCodecs();
     plan.unordered()
         .forEach(
             node ->
-                warnOfDisorder(
+                task.warnOfDisorder(
                     "The inputs of "
                         + node
                         + " depend on each other: compute one of them in another application"));
@@ -96,31 +99,10 @@ final class JoinOrder {
     return stage.stamper != null || (stage.expiryLane != null && !stage.node.expiresRows());
   }
 
-  private void maybeWarnOfMissingCodecs() {
-    List<String> places =
-        plan.withoutCodec().stream()
-            .map(way -> "between %s and %s".formatted(way.input().node(), way.node()))
-            .toList();
-    if (!places.isEmpty()) {
-      warnOfDisorder(
-          "Its records have to wait in state, and have no codec: add .withCodec(…) "
-              + String.join(", and ", places));
-    }
-  }
-
-  private void warnOfDisorder(String causeAndRemedy) {
-    task.warn(
-        TaskEffect.Subject.CANNOT_WAIT,
-        null,
-        () ->
-            "A join can miss rows or see rows of another time, above all while the application catches up. "
-                + causeAndRemedy);
-  }
-
   private void delay(JoinPlan.Delayed way) {
     Node keeper = plan.keeperOf(way.node()).orElseThrow();
     if (!stages.containsKey(keeper)) {
-      warnOfDisorder(
+      task.warnOfDisorder(
           "Records before %s have to wait in the state of %s, which has too few partitions: give it a new name and as many partitions as its input"
               .formatted(way.node(), keeper));
       return;
@@ -128,11 +110,15 @@ final class JoinOrder {
     DelayedLane lane =
         way.table() == null
             ? new DelayedStream<>(
-                way, way.codecs().orElseThrow(), stages.get(way.node()), stages.get(keeper), task)
+                way, way.codecs(), stages.get(way.node()), stages.get(keeper), task)
             : new DelayedTable<>(
                 way, way.table(), stages.get(way.node()), stages.get(keeper), task);
     stages.get(way.input().node()).connectDelayed(stages.get(way.node()), lane);
     lanes.put(way, lane);
+    if (lane instanceof DelayedStream<?, ?> stream) {
+      delayedStreams.add(stream);
+      delayedStreams.sort(Comparator.comparingInt(each -> -each.stage.node.id()));
+    }
     var partition =
         new TopicPartition(keeper.source().orElseThrow().topicName(), task.id.partition());
     delayed.computeIfAbsent(partition, any -> new ArrayList<>()).add(lane);
@@ -227,6 +213,26 @@ final class JoinOrder {
       }
     }
     return overtake();
+  }
+
+  /** See {@link DelayedStream#isOverdue}. */
+  boolean hasOverdueRecords() {
+    return firstOverdue() != null;
+  }
+
+  /** {@code null} without an overdue record, and while its operator is full. */
+  Step nextOverdue() {
+    Lane overdue = firstOverdue();
+    return overdue == null ? null : overdue.choose();
+  }
+
+  private Lane firstOverdue() {
+    for (int i = 0; i < delayedStreams.size(); i++) {
+      if (delayedStreams.get(i).isOverdue()) {
+        return delayedStreams.get(i);
+      }
+    }
+    return null;
   }
 
   /** Whether due entries have to go before the step that {@link #next} has returned. */

@@ -152,8 +152,7 @@ final class Stage implements OperatorContext {
   private void receive(int port, Element<?, ?> record, long atTimeMs) {
     checkPlacement(port, record);
     DelayedLane lane = delayedAt(port);
-    if (lane != null && (task.mayDefer || lane.hasBacklog())) {
-      lane.add(record, atTimeMs);
+    if (lane != null && (task.mayDefer || lane.hasBacklog()) && lane.add(record, atTimeMs)) {
       return;
     }
     if (lane != null && lane.way.input().isLookup()) {

@@ -46,7 +46,7 @@ final class StepRunner {
     this.task = task;
   }
 
-  /** Whether the step is done or given up. If not, the task has to wait. */
+  /** Whether the task can go on with a step. If not, the task has to wait. */
   boolean attempt(Step step) {
     Retry retry = retries.get(step.stage());
     boolean isRetry = retry != null && retry.identity().equals(step.identity());
@@ -102,6 +102,10 @@ final class StepRunner {
   }
 
   private boolean onFailure(Step step, Throwable cause, Tries tries) {
+    if (CodecFailures.causes(cause)
+        .anyMatch(DelayedStream.OverdueRecordsException.class::isInstance)) {
+      return true;
+    }
     if (cause instanceof Output.UnknownTopicException unknown) {
       String topic = unknown.getMessage();
       String problem = "send waits for the topic " + topic + ", which doesn't exist";
@@ -225,7 +229,9 @@ final class StepRunner {
   }
 
   private static boolean isTemporary(Throwable failure) {
-    return failure instanceof Output.UnknownTopicException || CodecFailures.isOutage(failure);
+    return failure instanceof Output.UnknownTopicException
+        || failure instanceof DelayedStream.OverdueRecordsException
+        || CodecFailures.isOutage(failure);
   }
 
   private boolean stop(String problem, Throwable cause) {

@@ -193,7 +193,10 @@ public final class Task {
     task.setNow(now);
     for (int done = 0; done < maxSteps; done++) {
       startCalls();
-      Step step = mode == Mode.ALL ? timers.orElse(nextStep(mode)) : nextStep(mode);
+      Step step =
+          mode == Mode.ALL && !joins.hasOverdueRecords()
+              ? timers.orElse(nextStep(mode))
+              : nextStep(mode);
       if (step == null || !steps.attempt(step)) {
         return false;
       }
@@ -228,6 +231,10 @@ public final class Task {
           due = isBlocked(stage) || awaitingCalls.get(stage.node.id()) ? null : own;
         }
       }
+      Step overdue = joins.nextOverdue();
+      if (overdue != null && !isBlocked(overdue.stage()) && !isAtOrBehind(due, overdue.stage())) {
+        return overdue;
+      }
       Step step = due == null ? nextAnswer() : due;
       if (step != null || drains || isAnyDue || (!calling.isEmpty() && timers.awaitsCalls())) {
         return step;
@@ -241,6 +248,10 @@ public final class Task {
         return next;
       }
     }
+  }
+
+  private static boolean isAtOrBehind(Step step, Stage stage) {
+    return step != null && (step.stage() == stage || stage.reaches.get(step.stage().node.id()));
   }
 
   /**

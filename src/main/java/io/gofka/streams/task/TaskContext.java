@@ -110,11 +110,9 @@ final class TaskContext {
 
   Origin originToStore(String topic, IntSupplier recordBytes) {
     Origin origin = storesOrigins ? step.input() : null;
-    boolean fits =
-        origin != null
-            && recordBytes.getAsInt() + origin.topic().length() + FIXED_FIELDS_BYTES
-                <= output.shapeOf(topic).maxRecordBytes();
-    return fits ? origin : null;
+    return origin != null && fits(topic, recordBytes.getAsInt() + origin.topic().length())
+        ? origin
+        : null;
   }
 
   Now now() {
@@ -123,6 +121,20 @@ final class TaskContext {
 
   void setNow(Now moment) {
     now = moment;
+  }
+
+  void warnOfDisorder(String causeAndRemedy) {
+    warn(
+        TaskEffect.Subject.CANNOT_WAIT,
+        null,
+        () ->
+            "A join can miss rows or see rows of another time, above all while the application catches up. "
+                + causeAndRemedy);
+  }
+
+  /** Whether a topic takes a record of that size, with the fields that Streams adds. */
+  boolean fits(String topic, int recordBytes) {
+    return recordBytes + FIXED_FIELDS_BYTES <= output.shapeOf(topic).maxRecordBytes();
   }
 
   /**

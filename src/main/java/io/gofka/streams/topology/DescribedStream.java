@@ -24,6 +24,7 @@ import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
 import io.gofka.streams.operator.OwnCodecs;
 import io.gofka.streams.operator.PlacedCodec;
+import io.gofka.streams.operator.PlainValues;
 import io.gofka.streams.operator.Repartitioning;
 import io.gofka.streams.operator.Times;
 import io.smallrye.mutiny.Uni;
@@ -103,11 +104,14 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     return node;
   }
 
-  Optional<StreamCodecs<?, ?>> storingCodecs() {
+  StreamCodecs<K, V> storingCodecs() {
     return codec
         .filter(
             value -> input.isPresent() || (!hasForeignValues && app.storingCodecs.contains(value)))
-        .map(value -> new StreamCodecs<>(keyCodec, value, input));
+        .map(value -> new StreamCodecs<>(keyCodec, value, input))
+        .orElseGet(
+            () ->
+                new StreamCodecs<>(keyCodec, new PlainValues<>(app.classLoader), Optional.empty()));
   }
 
   /** The stream behind a node that passes these values on. */

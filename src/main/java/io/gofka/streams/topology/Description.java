@@ -43,6 +43,11 @@ public final class Description implements Streams {
   /** The codecs that the program has chosen for stored values. An input's codec may only read. */
   final Set<Codec<?>> storingCodecs = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** Finds the program's classes. The threads of tasks may have another class loader. */
+  final ClassLoader classLoader =
+      Objects.requireNonNullElse(
+          Thread.currentThread().getContextClassLoader(), Description.class.getClassLoader());
+
   private final String name;
   private final BiFunction<Description, Gofka, InstanceBuilder> instances;
   private final List<Node> nodes = new ArrayList<>();

@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  *
  * <p>No input waits for its own results, which would cost a commit for each record, or deadlock. A
  * table that would have to wait for them runs ahead, and its reader gets the changes {@link
- * Delayed}. A stream runs ahead in the same way, and only its branch to the join is delayed. A
- * branch without a codec goes on without the results: see {@link #withoutCodec}.
+ * Delayed}. A stream runs ahead in the same way, and only its branch to the join is delayed.
  */
 public final class JoinPlan {
   /** A sequence of records in a task that can wait while other sequences go on. */
@@ -43,9 +42,17 @@ public final class JoinPlan {
       return node.inputs().get(port);
     }
 
-    /** Empty for a table, and for a stream whose records can't be stored. */
-    public Optional<StreamCodecs<?, ?>> codecs() {
-      return Optional.ofNullable(node.streams.get(port)).flatMap(DescribedStream::storingCodecs);
+    /** Only for a stream. */
+    public StreamCodecs<?, ?> codecs() {
+      return node.streams.get(port).storingCodecs();
+    }
+
+    private boolean isStream() {
+      return node.streams.containsKey(port);
+    }
+
+    private boolean isStreamWithCodec() {
+      return isStream() && !codecs().isPlain();
     }
 
     /** {@code null} for a stream. */
@@ -82,7 +89,6 @@ public final class JoinPlan {
 
   private final Topology topology;
   private final Set<Delayed> delayed = new LinkedHashSet<>();
-  private final Set<Delayed> withoutCodec = new LinkedHashSet<>();
   private final Set<Node> unordered = new LinkedHashSet<>();
   private final Map<Lane, Set<Lane>> waits = new LinkedHashMap<>();
   private final Map<Lane, Set<Calls>> calls = new HashMap<>();
@@ -109,7 +115,7 @@ public final class JoinPlan {
   /** Returns an input that has to be delayed, after which the planning begins again. */
   private Optional<Delayed> plan() {
     List.of(waits, calls, bypassedCalls, undecided, needed).forEach(Map::clear);
-    List.of(awaited, streams, tables, wanted, withoutCodec, unordered).forEach(Set::clear);
+    List.of(awaited, streams, tables, wanted, unordered).forEach(Set::clear);
 
     topology.nodes().forEach(this::wantJoins);
     for (Optional<Wait> next = takeUndecided(); next.isPresent(); next = takeUndecided()) {
@@ -117,12 +123,13 @@ public final class JoinPlan {
       if (!dependsOnResults(wait.awaited(), wait.lane())) {
         grant(wait);
       } else {
-        Optional<Delayed> way = bestToDelay(wait);
+        Optional<Delayed> way =
+            bestToDelay(wait, Delayed::isStreamWithCodec)
+                .or(() -> bestToDelay(wait, Delayed::isStream));
         if (way.isPresent()) {
           return way;
         }
-        streamToDelay(wait, each -> each.node().streams.containsKey(each.port()))
-            .ifPresentOrElse(withoutCodec::add, () -> unordered.add(wait.at()));
+        unordered.add(wait.at());
       }
     }
     return Optional.empty();
@@ -144,11 +151,11 @@ public final class JoinPlan {
     await(wait.awaited());
   }
 
-  private Optional<Delayed> bestToDelay(Wait wait) {
+  private Optional<Delayed> bestToDelay(Wait wait, Predicate<Delayed> canBeStored) {
     List<Delayed> ways =
         Stream.of(
-                toDelay(wait).stream(),
-                toDelayInCycle(wait),
+                toDelay(wait, canBeStored).stream(),
+                toDelayInCycle(wait, canBeStored),
                 tableToDelay(wait.at().inputs().get(0).node(), wait, new HashSet<>()).stream())
             .flatMap(Function.identity())
             .toList();
@@ -171,16 +178,16 @@ public final class JoinPlan {
         .anyMatch(rows -> rows.size() == 1 && rows.equals(lanesBefore(node)));
   }
 
-  private Optional<Delayed> toDelay(Wait wait) {
+  private Optional<Delayed> toDelay(Wait wait, Predicate<Delayed> canBeStored) {
     Optional<Delayed> table =
         wait.reason() == Reason.ORDER
             ? tableToDelay(wait.at(), wait, new HashSet<>())
             : Optional.empty();
-    return table.or(() -> streamToDelay(wait, each -> each.codecs().isPresent()));
+    return table.or(() -> streamToDelay(wait, canBeStored));
   }
 
   /** The awaited results may come from another lane, which waits for the waiting lane. */
-  private Stream<Delayed> toDelayInCycle(Wait impossible) {
+  private Stream<Delayed> toDelayInCycle(Wait impossible, Predicate<Delayed> canBeStored) {
     return wanted.stream()
         .filter(wait -> !wait.lane().equals(wait.awaited()))
         .filter(wait -> awaitedBy(wait.lane()).contains(wait.awaited()))
@@ -188,7 +195,9 @@ public final class JoinPlan {
         .filter(wait -> allNeededBy(wait.awaited()).contains(impossible.lane()))
         .flatMap(
             wait ->
-                toDelay(new Wait(wait.lane(), impossible.awaited(), wait.at(), Reason.ORDER))
+                toDelay(
+                    new Wait(wait.lane(), impossible.awaited(), wait.at(), Reason.ORDER),
+                    canBeStored)
                     .stream());
   }
 
@@ -531,11 +540,6 @@ public final class JoinPlan {
         .filter(each -> each.inputs().stream().anyMatch(Node.Input::isLookup))
         .forEach(join -> addWithAncestors(join, beforeJoins));
     return beforeJoins.contains(node);
-  }
-
-  /** The streams that would be delayed if they had a codec. */
-  public List<Delayed> withoutCodec() {
-    return List.copyOf(withoutCodec);
   }
 
   /** The nodes whose inputs can't wait for each other, whatever is delayed. */

@@ -48,9 +48,9 @@ final class QueueNames {
 
   private static String byPlace(Delayed way, Topology topology) {
     if (way.table() == null) {
-      StreamCodecs<?, ?> codecs = way.codecs().orElseThrow();
+      StreamCodecs<?, ?> codecs = way.codecs();
       Node from = way.input().node();
-      return (codecs.input().isPresent() ? "input" : "stream")
+      return kindOf(codecs)
           + hash(
               List.of(
                   firstInput(from, topology),
@@ -62,6 +62,13 @@ final class QueueNames {
     return way.node().state == null
         ? way.table().name() + hash(List.of(firstInput(way.node(), topology), codec))
         : way.node().state.name() + "/" + way.port() + hash(List.of(way.table().name(), codec));
+  }
+
+  private static String kindOf(StreamCodecs<?, ?> codecs) {
+    if (codecs.isPlain()) {
+      return "plain";
+    }
+    return codecs.input().isPresent() ? "input" : "stream";
   }
 
   private static String firstInput(Node node, Topology topology) {

@@ -5,6 +5,7 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.PlacedCodec;
+import io.gofka.streams.operator.PlainValues;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -14,6 +15,11 @@ import java.util.function.Function;
  * @param input the topic whose unchanged values the stream has. They are stored as they were read.
  */
 public record StreamCodecs<K, V>(Codec<K> key, Codec<V> value, Optional<Input<V>> input) {
+  /** Whether the program has given no codec for the values. */
+  public boolean isPlain() {
+    return value instanceof PlainValues;
+  }
+
   /**
    * @param decode makes the stream's value of a record as it was read from the topic, or {@code
    *     null} if the stream leaves the record out

@@ -12,8 +12,14 @@ import java.util.stream.Collectors;
  * A program with its input and its cluster.
  *
  * @param writes in the order in which they happen
+ * @param omitsCodecs the program calls {@code withCodec} only where an operator demands it
  */
-record Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster cluster) {
+record Scenario(
+    List<Step> steps, List<Write> writes, Timing timing, Cluster cluster, boolean omitsCodecs) {
+  Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster cluster) {
+    this(steps, writes, timing, cluster, false);
+  }
+
   /**
    * @param atMs by the wall clock
    */
@@ -73,20 +79,26 @@ record Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster clu
         changed,
         writes.stream().filter(write -> topics.contains(write.event().topic())).toList(),
         timing,
-        cluster);
+        cluster,
+        omitsCodecs);
   }
 
   Scenario withWrites(List<Write> changed) {
-    return new Scenario(steps, changed, timing, cluster);
+    return new Scenario(steps, changed, timing, cluster, omitsCodecs);
   }
 
   Scenario on(Cluster changed) {
-    return new Scenario(steps, writes, timing, changed);
+    return new Scenario(steps, writes, timing, changed, omitsCodecs);
+  }
+
+  Scenario withoutCodecs() {
+    return new Scenario(steps, writes, timing, cluster, true);
   }
 
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder(cluster + "\n" + timing + "\n");
+    StringBuilder text =
+        new StringBuilder(cluster + "\n" + timing + (omitsCodecs ? ", without codecs\n" : "\n"));
     steps.forEach(step -> text.append("  ").append(step).append('\n'));
     for (Write write : writes) {
       text.append(

@@ -38,6 +38,14 @@ class StreamsOracleTest {
   }
 
   @Test
+  void randomJoinsOfComputedValuesWithoutCodecsAgreeWithTheOracle() {
+    for (long seed : SEEDS) {
+      check(Scenarios.ofOwnResults(seed).withoutCodecs());
+      check(Scenarios.ofForks(seed).withoutCodecs());
+    }
+  }
+
+  @Test
   void randomForksWithCallsAgreeWithTheOracle() {
     SEEDS.forEach(seed -> check(Scenarios.ofForks(seed)));
   }
@@ -102,6 +110,7 @@ class StreamsOracleTest {
   void everyJoinGetsItsInputsInOrder() {
     for (long seed : Seeds.of(100, 2_000, 100_000)) {
       assertPlanIsComplete(Scenarios.ofSharedInputs(seed));
+      assertPlanIsComplete(Scenarios.ofSharedInputs(seed).withoutCodecs());
       assertPlanIsComplete(Scenarios.ofSharedInputs(seed, Step.Kind.STREAM_AND_TABLE));
     }
   }
@@ -111,7 +120,6 @@ class StreamsOracleTest {
     new Wiring(scenario, app, Uni.createFrom()::item).describe(0);
     JoinPlan plan = Description.of(app).finish().joins();
     assertEquals(List.of(), plan.unordered(), scenario::toString);
-    assertEquals(List.of(), plan.withoutCodec(), scenario::toString);
   }
 
   @Test

@@ -63,7 +63,8 @@ final class Wiring {
       case STREAM -> {
         // Without withCodec, input records wait for a join as they were read.
         boolean hasCodec = step.kind() == Step.Kind.STREAM || step.kind() == Step.Kind.FILTER;
-        var stream = hasCodec ? newStream(step) : newStream(step).withCodec(TEXT);
+        var stream =
+            hasCodec || scenario.omitsCodecs() ? newStream(step) : newStream(step).withCodec(TEXT);
         stream.to(topic(step, Output.RECORDS));
         streams.put(step.id(), stream);
       }
@@ -118,13 +119,13 @@ final class Wiring {
       case FLAT_MAP -> stream(step, 0).flatMap(Functions::copies);
       case MAP_ASYNC -> stream(step, 0).mapAsync(3, service);
       case MERGE -> stream(step, 0).merge(stream(step, 1));
-      case KEY_BY -> stream(step, 0).keyBy(name, Values::key, TEXT);
+      case KEY_BY -> storable(step, 0).keyBy(name, Values::key, TEXT);
       case FAILING_KEY_BY -> {
         skipFailures();
-        yield stream(step, 0).keyBy(name, Values::key, TEXT).map(Functions::requireGood);
+        yield storable(step, 0).keyBy(name, Values::key, TEXT).map(Functions::requireGood);
       }
-      case REPARTITION -> stream(step, 0).repartition(name);
-      case SORTED -> stream(step, 0).sorted(name);
+      case REPARTITION -> storable(step, 0).repartition(name);
+      case SORTED -> storable(step, 0).sorted(name);
       case TIMERS ->
           stream(step, 0)
               .process(
@@ -137,7 +138,7 @@ final class Wiring {
       case DAILY -> windows(step, Windows.daily(zone()));
       case SLIDING -> windows(step, Windows.sliding(size));
       case SESSION -> windows(step, Windows.session(size));
-      case JOIN_STREAMS -> joinStreams(step, stream(step, 0), stream(step, 1));
+      case JOIN_STREAMS -> joinStreams(step, storable(step, 0), storable(step, 1));
       case JOIN_TABLE ->
           isInner
               ? stream(step, 0).join(table(step, 1), Functions::pair)
@@ -166,7 +167,7 @@ final class Wiring {
       case EXPIRING_TABLE -> app.table(Topic.ofStrings(name), ofMillis(step.sizeMs()));
       case EXPIRING_SUM ->
           stream(step, 0).aggregate(name, sum(value -> value), ofMillis(step.sizeMs()));
-      case LAST -> stream(step, 0).aggregate(name, Aggregate.last());
+      case LAST -> storable(step, 0).aggregate(name, Aggregate.last());
       case PROCESS_STATE ->
           stream(step, 0)
               .<String, String>process(
@@ -269,6 +270,10 @@ final class Wiring {
 
   private KeyedStream<String, String> stream(Step step, int input) {
     return streams.get(step.inputs().get(input));
+  }
+
+  private KeyedStream<String, String> storable(Step step, int input) {
+    return scenario.omitsCodecs() ? stream(step, input).withCodec(TEXT) : stream(step, input);
   }
 
   private Table<String, String> table(Step step, int input) {

@@ -22,10 +22,12 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
 import io.smallrye.mutiny.Uni;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** A stream that joins its own aggregate. */
@@ -33,6 +35,13 @@ class DelayedStreamTest {
   private static final Codec<String> TEXT = Codec.string();
 
   private final Streams app = Streams.named("app");
+
+  private record Order(int id, String item) {
+    @Override
+    public String toString() {
+      return id + item;
+    }
+  }
 
   /** Writes the topic before the text, as a registry's codec writes an id, and needs a header. */
   private static final class ContextCodec implements Codec<String> {
@@ -229,12 +238,102 @@ class DelayedStreamTest {
   }
 
   @Test
-  void branchThatCannotWaitIsLoggedWithARemedy() {
-    KeyedStream<String, String> mapped = app.stream(Topic.ofStrings("in")).map(String::strip);
-    OwnedTask owner = join(mapped, mapped.withCodec(TEXT));
+  void javaRecordWaitsWithoutACodecAndIsComputedOnce() {
+    var ids = new AtomicInteger();
+    var orders =
+        app.stream(Topic.ofStrings("in")).map(item -> new Order(ids.incrementAndGet(), item));
+    OwnedTask owner = joinOwnCount(orders);
+    owner.fetch("in", "k=a@5", "k=b@6");
+
+    assertEquals(list("k=1a@5 k=2b@6"), outputAfterWaiting(owner));
+    assertEquals(List.of(), owner.take(TaskEffect.Warning.class));
+  }
+
+  @Test
+  void valueThatIsNotPlainDoesNotWaitAndIsLoggedWithARemedy() {
+    OwnedTask owner = joinOwnCount(app.stream(Topic.ofStrings("in")).map(StringBuilder::new));
+    owner.fetch("in", "k=a@5");
     owner.run();
 
     String warnings = owner.take(TaskEffect.Warning.class).toString();
+    assertTrue(warnings.contains("java.lang.StringBuilder is not a plain value"), warnings);
     assertTrue(warnings.contains("add .withCodec(…) between map and leftJoin n"), warnings);
+    assertEquals(list("k=a@5"), owner.output());
+  }
+
+  @Test
+  void valueThatIsTooLargeForTheChangelogDoesNotWait() {
+    var large = app.stream(Topic.ofStrings("in")).map(item -> new byte[OwnedTask.MAX_RECORD_BYTES]);
+    var counts = large.map(bytes -> "").withCodec(TEXT).repartition("moved");
+    large
+        .leftJoin(counts.aggregate("n", Aggregate.count()), (bytes, count) -> "seen")
+        .to(Topic.ofStrings("out"));
+    var owner = new OwnedTask(app);
+    owner.fetch("app.moved.repartition");
+    owner.fetch("in", "k=a@5");
+
+    assertEquals(list("k=seen@5"), owner.output());
+  }
+
+  @Test
+  void valueThatIsNotPlainFollowsTheRecordsThatWaitedBeforeARestart() {
+    OwnedTask owner = joinOwnCount(app.stream(Topic.ofStrings("in")).map(DelayedStreamTest::mixed));
+    owner.fetch("in", "k=a@7", "k=b@8");
+    assertEquals(List.of(), OwnedTask.output(owner.runAndCommit()));
+    owner.openAgain();
+    owner.fetch("app.moved.repartition");
+    owner.fetch("in", "k=c@9", "k=X@5", "k=d@10");
+
+    assertEquals(list("k=a@7 k=b@8 k=c@9 k=X@5 k=d@10"), owner.output());
+  }
+
+  @Test
+  void resultOfACallThatIsNotPlainFollowsTheRecordsThatWait() {
+    var results =
+        app.stream(Topic.ofStrings("in")).mapAsync(1, item -> Uni.createFrom().item(mixed(item)));
+    OwnedTask owner = joinOwnCount(results);
+    owner.fetch("in", "k=a@5", "k=b@6", "k=X@7", "k=c@8");
+    owner.runWithCalls(Task.Mode.ALL);
+
+    assertEquals(list("k=a@5 k=b@6 k=X@7 k=c@8"), owner.output());
+  }
+
+  @Test
+  void resultOfAWallClockTimerThatIsNotPlainFollowsTheRecordsThatWait() {
+    var reminding =
+        new Processor<String, String, Long, Object>() {
+          @Override
+          public void onRecord(String value, KeyContext<String, Long, Object> key) {
+            key.emit(value);
+            key.setWallClockTimer("X", Duration.ofMillis(10));
+          }
+
+          @Override
+          public void onTimer(String name, KeyContext<String, Long, Object> key) {
+            key.emit(mixed(name));
+          }
+        };
+    OwnedTask owner =
+        joinOwnCount(app.stream(Topic.ofStrings("in")).process("p", Codec.int64(), reminding));
+    owner.fetch("in", "k=a@5");
+    assertEquals(List.of(), OwnedTask.output(owner.runAndCommit()));
+    owner.pass(20);
+
+    assertFalse(owner.run(100, Task.Mode.ALL));
+    assertEquals(list("k=a k=X"), owner.output().stream().map(each -> each.split("@")[0]).toList());
+  }
+
+  private static Object mixed(String item) {
+    return item.equals("X") ? new StringBuilder(item) : item;
+  }
+
+  private OwnedTask joinOwnCount(KeyedStream<String, ?> computed) {
+    var moved = computed.map(value -> "").withCodec(TEXT).repartition("moved");
+    computed
+        .leftJoin(moved.aggregate("n", Aggregate.count()), (value, count) -> value.toString())
+        .to(Topic.ofStrings("out"));
+    var owner = new OwnedTask(app);
+    owner.fetch("app.moved.repartition");
+    return owner;
   }
 }

@@ -85,11 +85,13 @@ public final class QuotaDecisions {
                 + ", not for "
                 + ClientName.shown(type));
       }
-      if ("".equals(part.entityName())) {
-        throw invalid("the name of the " + type + " is empty");
-      }
       if (names.put(type, Optional.ofNullable(part.entityName())) != null) {
         throw invalid("the entity has more than one " + type);
+      }
+    }
+    for (EntityData part : parts) {
+      if ("".equals(part.entityName())) {
+        throw invalid("the name of the " + part.entityType() + " is empty");
       }
     }
     if (names.isEmpty()) {

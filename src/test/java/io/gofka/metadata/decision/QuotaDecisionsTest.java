@@ -2,6 +2,8 @@ package io.gofka.metadata.decision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterClientQuotasRequest.EntityData;
 import io.gofka.protocol.message.AlterClientQuotasRequest.EntryData;
 import java.util.List;
@@ -16,5 +18,20 @@ class QuotaDecisionsTest {
     assertEquals(
         List.of("client-id=billing", "user=alice"),
         result.entity().stream().map(part -> part.entityType() + "=" + part.entityName()).toList());
+  }
+
+  @Test
+  void entityWithTwoUsersIsRefusedForThatAlsoIfANameIsEmpty() {
+    var entry =
+        new EntryData()
+            .entity(
+                List.of(
+                    new EntityData().entityType("user").entityName(""),
+                    new EntityData().entityType("user").entityName("alice")));
+    var request = new AlterClientQuotasRequest().entries(List.of(entry));
+
+    assertEquals(
+        "the entity has more than one user",
+        QuotaDecisions.alter(ClusterImage.EMPTY, request).reply().entries().get(0).errorMessage());
   }
 }

@@ -24,6 +24,7 @@ import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.gofka.common.Clock;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.ApiKey;
@@ -245,6 +246,34 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching("io\\.gofka\\.metadata\\.image\\.Mirror.*");
+
+  /** A mirror may also ask for offsets, as any client does. */
+  @ArchTest
+  static final ArchRule MIRRORS_USE_ONLY_THEIR_OWN_ADDRESSES_OF_A_SHARD =
+      noClasses()
+          .that()
+          .resideInAPackage("io.gofka.mirror..")
+          .should()
+          .accessFieldWhere(
+              DescribedPredicate.describe(
+                  "the field is a shard's address for other senders",
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(LogAddresses.class)
+                          && !access.getName().matches("LOG_.*MIRROR.*|LOG_FIND_OFFSETS")));
+
+  /** The verticle only connects the addresses. */
+  @ArchTest
+  static final ArchRule SHARDS_SERVE_MIRRORS_ONLY_IN_SHARD_MIRRORS =
+      noClasses()
+          .that()
+          .resideInAPackage("io.gofka.log..")
+          .and()
+          .resideOutsideOfPackage("io.gofka.log.message")
+          .and()
+          .haveNameNotMatching(".*\\.(ShardMirrors|LogShardVerticle)(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching("io\\.gofka\\.log\\.message\\.\\w*Mirror.*");
 
   private static final String BEHIND_SHARD_TIER =
       "(No)?BucketTier|Shard(Uploads|Confirmations|RemoteReads)|PartitionUploads";

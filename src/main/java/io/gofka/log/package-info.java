@@ -13,7 +13,7 @@
  * <p>{@code ShardReplication} takes from the image which partitions this broker leads and which it
  * follows. The rules of replication are in {@code io.gofka.log.replica}; {@code ShardLeading} and
  * {@code ShardFollowing} carry them out, {@code ShardPush} sends the leader's records to the
- * followers, {@code CopyAppends} appends them to a follower's log, and {@code LogTruncations}
+ * followers, {@code FollowerAppends} appends them to a follower's log, and {@code LogTruncations}
  * removes records that the leader doesn't have. Records of a partition with a single replica are
  * committed when they are written, without any of this.
  *

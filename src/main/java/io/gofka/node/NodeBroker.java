@@ -29,7 +29,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.replica.FailedReplicasVerticle;
 import io.gofka.log.replica.IsrVerticle;
 import io.gofka.log.replica.LeadershipVerticle;
-import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.replication.TransferThrottles;
 import io.gofka.log.shard.LogCleanerVerticle;
 import io.gofka.log.shard.LogShardVerticle;
 import io.gofka.log.tier.LazyBucket;
@@ -317,7 +317,7 @@ final class NodeBroker {
 
   private Future<Void> startShards(
       int brokerId, long brokerEpoch, LogDirs dirs, Optional<LazyBucket> bucket) {
-    CopyThrottles throttles = new CopyThrottles(config.kafka(), node.clock().nowMs());
+    TransferThrottles throttles = new TransferThrottles(config.kafka(), node.clock().nowMs());
     return node.stages()
         .data(
             node.shards().count(),

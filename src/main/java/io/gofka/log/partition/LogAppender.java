@@ -14,7 +14,7 @@ import java.util.List;
  *
  * <p>On a leader, batches get their offsets and the current leader epoch. On a follower, they keep
  * those of the leader, so that the records are identical byte for byte; the boundaries of segments
- * may differ.
+ * may differ. Mirrored batches keep the offsets of their source.
  */
 final class LogAppender {
   private final PartitionLog log;
@@ -164,10 +164,10 @@ final class LogAppender {
     return true;
   }
 
-  // ---- on a follower
+  // ---- on a follower, and for a mirror
 
-  /** See {@link PartitionLog#beginCopied}. */
-  LogAppend beginCopied(List<RecordBatch> batches, long timestampMs) throws IOException {
+  /** See {@link PartitionLog#beginWithOffsets}. */
+  LogAppend beginWithOffsets(List<RecordBatch> batches, long timestampMs) throws IOException {
     RecordBatch first = batches.get(0);
     if (first.baseOffset() < log.logEndOffset()
         || first.partitionLeaderEpoch() < log.latestEpoch()) {

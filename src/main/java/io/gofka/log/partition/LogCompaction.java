@@ -83,11 +83,11 @@ public final class LogCompaction {
    *
    * @param beforeStoring called when the checkpoint is about to be stored
    */
-  boolean announceCopied(
-      List<RecordBatch> copied, long leaderHighWatermark, Runnable beforeStoring) {
+  boolean announceGaps(
+      List<RecordBatch> batches, long leaderHighWatermark, Runnable beforeStoring) {
     long offset = log.logEndOffset();
     long missingEnd = 0;
-    for (RecordBatch batch : copied) {
+    for (RecordBatch batch : batches) {
       if (batch.recordsCount() < batch.nextOffset() - batch.baseOffset()) {
         missingEnd = batch.nextOffset();
       } else if (batch.baseOffset() != offset) {

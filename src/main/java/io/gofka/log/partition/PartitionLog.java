@@ -9,7 +9,7 @@ import io.gofka.log.disk.LogFiles;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.producer.ProducerState.Duplicate;
-import io.gofka.log.replication.CopiedBatches;
+import io.gofka.log.replication.BatchesWithOffsets;
 import io.gofka.log.segment.OpenFiles;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
@@ -326,26 +326,27 @@ public final class PartitionLog {
   }
 
   /**
-   * Assigns positions to batches copied from a leader or a mirror's source; they keep their offsets
-   * and epochs. Takes as many as fit into one write. {@link #mustAnnounceGaps} has to be called
-   * before. The batches are part of the log only after {@link #commit}.
+   * Assigns positions to batches from a leader or a mirror's source; they keep their offsets and
+   * epochs. Takes as many as fit into one write. {@link #mustAnnounceGaps} has to be called before.
+   * The batches are part of the log only after {@link #commit}.
    *
-   * @param batches checked, see {@link CopiedBatches}; contiguous in one buffer
+   * @param batches checked, see {@link BatchesWithOffsets}; contiguous in one buffer
    * @param timestampMs wall clock
    */
-  public LogAppend beginCopied(List<RecordBatch> batches, long timestampMs) throws IOException {
-    return appender.beginCopied(batches, timestampMs);
+  public LogAppend beginWithOffsets(List<RecordBatch> batches, long timestampMs)
+      throws IOException {
+    return appender.beginWithOffsets(batches, timestampMs);
   }
 
   /**
-   * Whether copied batches lack records that the stored state of compaction doesn't account for. If
-   * so, this issues the disk tasks that record the gaps; they have to be done before the batches
-   * are written.
+   * Whether batches with offsets lack records that the stored state of compaction doesn't account
+   * for. If so, this issues the disk tasks that record the gaps; they have to be done before the
+   * batches are written.
    *
    * @param leaderHighWatermark when the leader read the batches
    */
-  public boolean mustAnnounceGaps(List<RecordBatch> copied, long leaderHighWatermark) {
-    return compaction.announceCopied(copied, leaderHighWatermark, appender::makeOnDisk);
+  public boolean mustAnnounceGaps(List<RecordBatch> batches, long leaderHighWatermark) {
+    return compaction.announceGaps(batches, leaderHighWatermark, appender::makeOnDisk);
   }
 
   /**

@@ -89,7 +89,7 @@ final class FollowCheck {
   }
 
   /** The follower has to delete its log. */
-  LeaderMessage copyAgain(Follow follow) {
+  LeaderMessage replicateAgain(Follow follow) {
     return new LeaderMessage.Diverged(
         topicId,
         partition,

@@ -95,7 +95,7 @@ public final class FollowerReplica {
    * Delete the whole log, because with the leader's further records it might not give the same
    * value for each key as the leader's log; then call {@link #onTruncated}.
    */
-  public record CopyAgain() implements Effect {}
+  public record ReplicateAgain() implements Effect {}
 
   /** Records below are committed. */
   public record HighWatermarkAdvanced(long highWatermark) implements Effect {}
@@ -389,7 +389,7 @@ public final class FollowerReplica {
     }
     becomeTruncating();
     if (diverged.end().equals(Diverged.NOTHING_IN_COMMON)) {
-      effects.add(new CopyAgain());
+      effects.add(new ReplicateAgain());
       return;
     }
     long offset = cutAt(diverged.end());

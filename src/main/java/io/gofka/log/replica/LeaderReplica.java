@@ -356,9 +356,10 @@ public final class LeaderReplica {
   }
 
   /**
-   * Whether a follower on a broker that is not fenced is still copying records below the offset.
+   * Whether a follower on a broker that is not fenced is still replicating records below the
+   * offset.
    */
-  public boolean isCopiedBelow(long offset) {
+  public boolean isReplicatingBelow(long offset) {
     return followers.values().stream()
         .anyMatch(each -> each.isLive() && isEligible(each) && each.endOffset() < offset);
   }
@@ -517,7 +518,7 @@ public final class LeaderReplica {
     }
     int id = follower.brokerId();
     if (!agreement.electable().contains(id)) {
-      return Optional.of(followCheck.copyAgain(follow));
+      return Optional.of(followCheck.replicateAgain(follow));
     }
     // It must not be elected with an empty log. Either the offsets of compaction are too cautious,
     // or it has lost records in a crash, and this broker's image doesn't show that yet.

@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 
 /**
  * The follower side of a {@link LogShard}: carries out the decisions of {@link FollowerReplica} for
- * the partitions that this broker copies from their leaders. Steps that change a log are done one
- * at a time; messages to a leader are sent together at the end of each event.
+ * the partitions that this broker replicates from their leaders. Steps that change a log are done
+ * one at a time; messages to a leader are sent together at the end of each event.
  */
 final class ShardFollowing {
   private static final Logger LOG = Loggers.of(ShardFollowing.class);
@@ -50,7 +50,7 @@ final class ShardFollowing {
   private final LogShard shard;
   private final Loop loop;
   private final int brokerId;
-  private final CopyAppends copies;
+  private final FollowerAppends appends;
   private final LogTruncations truncations;
   private final ShardAdoptions adoptions;
   private final Set<Integer> streams = new HashSet<>();
@@ -64,7 +64,7 @@ final class ShardFollowing {
     this.shard = shard;
     this.loop = loop;
     this.brokerId = brokerId;
-    this.copies = new CopyAppends(shard, loop);
+    this.appends = new FollowerAppends(shard, loop);
     this.truncations = new LogTruncations(shard, loop);
     this.adoptions = adoptions;
   }
@@ -224,7 +224,7 @@ final class ShardFollowing {
         followed.steps().add(new TruncateFullyAndStartAt(start.offset()));
       } else if (effect instanceof FollowerReplica.Adopt adopt) {
         followed.steps().add(new Adopt(adopt.pointer()));
-      } else if (effect instanceof FollowerReplica.CopyAgain) {
+      } else if (effect instanceof FollowerReplica.ReplicateAgain) {
         LOG.warn(
             "{}: the log is deleted and copied again from leader {}: it ends at {}, and compaction"
                 + " has removed records without which the two would differ in some keys",
@@ -425,7 +425,7 @@ final class ShardFollowing {
       long fromOffset,
       Runnable then) {
     try {
-      copies.append(
+      appends.append(
           partition,
           followed,
           pushed,
@@ -461,10 +461,10 @@ final class ShardFollowing {
     Runnable ended = () -> ended(partition, followed, Ended.APPENDED);
     boolean waits =
         isThrottled(partition)
-            && ThrottledCopy.hold(
+            && ThrottledTransfer.hold(
                 loop,
                 shard.throttles(),
-                CopyThrottles.Side.FOLLOWING,
+                TransferThrottles.Side.FOLLOWING,
                 bytes,
                 () -> isThrottled(partition),
                 ended);

@@ -233,10 +233,10 @@ public final class ShardPush {
    */
   private void maybeHold(PushChannel channel, PushFeed feed, int bytes) {
     if (isThrottled(feed)
-        && ThrottledCopy.hold(
+        && ThrottledTransfer.hold(
             loop,
             shard.throttles(),
-            CopyThrottles.Side.LEADING,
+            TransferThrottles.Side.LEADING,
             bytes,
             () -> isThrottled(feed),
             () -> {

@@ -42,7 +42,7 @@ final class ActiveRead {
     reply.accept(results);
   }
 
-  /** Records are held until this read is answered or parked, a failure until it is answered. */
+  /** Keeps the records until this read is answered or parked. Keeps a failure until the answer. */
   void onRemote(Part part, ReadRemote.Result result) {
     if (remote.isEmpty()) {
       remote = new HashMap<>();
@@ -58,7 +58,9 @@ final class ActiveRead {
     return hasAskedRemote;
   }
 
-  /** Nothing if the pointer has changed since this read asked. */
+  /**
+   * {@code NOT_YET} if the part wasn't cached, or its pointer has changed since this read asked.
+   */
   ReadRemote.Result remote(Part part) {
     return remote.getOrDefault(part, ReadRemote.Result.NOT_YET);
   }

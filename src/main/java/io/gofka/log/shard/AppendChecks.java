@@ -7,7 +7,7 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.ContentCheck;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.replication.CopiedBatches;
+import io.gofka.log.replication.BatchesWithOffsets;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.bus.Loop;
@@ -179,7 +179,7 @@ public final class AppendChecks {
       }
       batch.assign(batch.baseOffset(), epoch);
     }
-    return CopiedBatches.check(
+    return BatchesWithOffsets.check(
         queued.records(), queued.expectedOffset().orElseThrow(), epoch, epoch);
   }
 

@@ -13,8 +13,8 @@ import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.MoveCount;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.PartitionMetadata;
-import io.gofka.log.replication.CopyThrottles;
-import io.gofka.log.replication.ThrottledCopy;
+import io.gofka.log.replication.ThrottledTransfer;
+import io.gofka.log.replication.TransferThrottles;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.LogCopy.Last;
 import io.gofka.log.shard.LogCopy.Part;
@@ -287,7 +287,7 @@ final class LogMove {
   private void copy(Segment segment) throws IOException {
     removeCopiesOfRemoved();
     int from = copiedOf(segment);
-    int chunkBytes = shard.throttles().piece(CopyThrottles.Side.MOVING, CHUNK_BYTES);
+    int chunkBytes = shard.throttles().piece(TransferThrottles.Side.MOVING, CHUNK_BYTES);
     int to = Math.min(segment.sizeBytes(), from + chunkBytes);
     Part part = new Part(segment, segment.file().retain(), from, to);
     shard
@@ -306,10 +306,10 @@ final class LogMove {
               synced.remove(segment);
               turn.onCopied(to - from);
               boolean waits =
-                  ThrottledCopy.hold(
+                  ThrottledTransfer.hold(
                       loop,
                       shard.throttles(),
-                      CopyThrottles.Side.MOVING,
+                      TransferThrottles.Side.MOVING,
                       to - from,
                       () -> !isOver(),
                       this::step);

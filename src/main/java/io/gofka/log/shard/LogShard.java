@@ -13,10 +13,10 @@ import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ReplicasUnusable;
-import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.replication.ShardReplication;
 import io.gofka.log.replication.ShardWatermarks;
+import io.gofka.log.replication.TransferThrottles;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
@@ -139,7 +139,7 @@ public final class LogShard {
     return pools;
   }
 
-  public CopyThrottles throttles() {
+  public TransferThrottles throttles() {
     return resources.throttles();
   }
 

@@ -22,8 +22,8 @@ import io.gofka.log.partition.TopicLogConfigs;
 import io.gofka.log.replica.FromFollower;
 import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.ReplicaAddresses;
-import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.ReplicaSettings;
+import io.gofka.log.replication.TransferThrottles;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TieredPartition;
 import io.gofka.log.tier.Uploader;
@@ -69,7 +69,7 @@ public final class LogShardVerticle extends ImageVerticle {
   private final long brokerEpoch;
   private final LogDirs directories;
   private final BrokerConfig config;
-  private final CopyThrottles throttles;
+  private final TransferThrottles throttles;
   private final Optional<LazyBucket> bucket;
   private final Clock clock;
   private final Supplier<UUID> uniqueIds;
@@ -95,7 +95,7 @@ public final class LogShardVerticle extends ImageVerticle {
         0,
         directories,
         config,
-        new CopyThrottles(config, 0),
+        new TransferThrottles(config, 0),
         Optional.empty(),
         Clock.SYSTEM);
   }
@@ -115,7 +115,7 @@ public final class LogShardVerticle extends ImageVerticle {
       long brokerEpoch,
       LogDirs directories,
       BrokerConfig config,
-      CopyThrottles throttles,
+      TransferThrottles throttles,
       Optional<LazyBucket> bucket,
       Clock clock) {
     this(
@@ -142,7 +142,7 @@ public final class LogShardVerticle extends ImageVerticle {
       long brokerEpoch,
       LogDirs directories,
       BrokerConfig config,
-      CopyThrottles throttles,
+      TransferThrottles throttles,
       Optional<LazyBucket> bucket,
       Clock clock,
       Supplier<UUID> uniqueIds,

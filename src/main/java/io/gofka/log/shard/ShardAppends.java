@@ -256,8 +256,8 @@ public final class ShardAppends {
   }
 
   /**
-   * The group is empty, and stays without others: they would expect the same log end. Gaps are
-   * stored first, or recovery would take them for a loss.
+   * A mirrored append is alone in its group, because it names the log end offset that it continues.
+   * Gaps in its offsets are stored before the write, or recovery would take them for lost records.
    */
   private boolean placeMirrored(QueuedAppend next, AppendGroup group, PartitionLog log)
       throws IOException {
@@ -265,7 +265,7 @@ public final class ShardAppends {
       group.waitForGaps();
       return false;
     }
-    LogAppend append = log.beginCopied(next.batches(), group.timestampMs());
+    LogAppend append = log.beginWithOffsets(next.batches(), group.timestampMs());
     next.accepted(append.batches(), append.sizeBytes());
     group.begin(next, append);
     shard.work().runDiskTasks(next.partition());

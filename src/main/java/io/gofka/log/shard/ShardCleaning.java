@@ -147,7 +147,7 @@ public final class ShardCleaning {
     ShardPartition partition = found.get();
     LogCompaction compaction = partition.log().compaction();
     Expiry expiry =
-        isCopiedBelow(partition, scope.get().endOffset()) ? Expiry.POSTPONED : Expiry.ALLOWED;
+        isReplicatingBelow(partition, scope.get().endOffset()) ? Expiry.POSTPONED : Expiry.ALLOWED;
     boolean isMirrored = partition.writers().beganWithMirror();
     LogCleaning cleaning =
         new LogCleaning(
@@ -164,8 +164,8 @@ public final class ShardCleaning {
     return true;
   }
 
-  private static boolean isCopiedBelow(ShardPartition partition, long offset) {
-    return partition.led().filter(led -> led.replica().isCopiedBelow(offset)).isPresent();
+  private static boolean isReplicatingBelow(ShardPartition partition, long offset) {
+    return partition.led().filter(led -> led.replica().isReplicatingBelow(offset)).isPresent();
   }
 
   private void cleanNext(Run run, Iterator<List<SegmentShape>> groups) {
@@ -193,7 +193,7 @@ public final class ShardCleaning {
     }
     long expiredEndOffset = cleaned.removals().expiredEndOffset();
     // A follower may have come back since the round began; the next round leaves it the tombstones.
-    if (mustEnd(run) || isCopiedBelow(run.partition, expiredEndOffset)) {
+    if (mustEnd(run) || isReplicatingBelow(run.partition, expiredEndOffset)) {
       cleaned.release();
       discard(run, cleaned);
       return;

@@ -209,6 +209,7 @@ public final class ShardReads {
     }
   }
 
+  /** The next attempt finds the cached records in {@link ActiveRead#remote}. */
   private void readCache(ActiveRead read, List<ReadRemote.Part> parts, int preparations) {
     active.put(read.request().readId(), read);
     shard
@@ -239,7 +240,7 @@ public final class ShardReads {
   }
 
   /**
-   * @param inBucket gets the partition if its records are only there
+   * @param inBucket the partition is added to this list if its records are only in the bucket
    */
   private Finding find(
       PartitionRead read,

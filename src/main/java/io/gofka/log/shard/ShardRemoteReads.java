@@ -22,9 +22,11 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**
- * Asks the broker's reader of the bucket for a shard, and reports what fails, in the log and in the
- * partition's status, where a search is a read at its first offset. A failure doesn't count if the
- * pointer has changed meanwhile: retention or a newer manifest may have removed the object.
+ * Sends a shard's reads and searches in the bucket to {@code RemoteReadsVerticle}.
+ *
+ * <p>A failure is logged and shown in the partition's status. There, a search counts as a read at
+ * its first offset. A failure is ignored if the pointer has changed meanwhile: retention or a newer
+ * manifest may have removed the object.
  */
 final class ShardRemoteReads {
   private static final Logger LOG = Loggers.of(ShardRemoteReads.class);
@@ -107,7 +109,7 @@ final class ShardRemoteReads {
         .isPresent();
   }
 
-  /** Whether the failure counts. */
+  /** Reports the failure and returns true, unless the pointer has changed. */
   private boolean report(TopicIdPartition id, TierPointer asked, long offset, String sentence) {
     Optional<TierPointer> current =
         shard.partition(id).flatMap(ShardPartition::openLog).flatMap(log -> log.tier().pointer());

@@ -1,7 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.log.disk.WriteBack;
-import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.replication.TransferThrottles;
 import io.gofka.log.tier.Uploader;
 import java.util.List;
 import java.util.Optional;
@@ -25,5 +25,5 @@ public record ShardResources(
     Supplier<List<WriteBack>> writeBack,
     LongConsumer pauseMs,
     Supplier<UUID> uniqueIds,
-    CopyThrottles throttles,
+    TransferThrottles throttles,
     Optional<Uploader> uploads) {}

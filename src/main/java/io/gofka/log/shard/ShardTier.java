@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** All that a shard asks of tiered storage. Confined to the shard's thread. */
+/**
+ * All that a shard asks of tiered storage. {@link BucketTier} implements it, or {@link
+ * NoBucketTier} on a broker without a bucket. Confined to the shard's thread.
+ */
 public interface ShardTier {
   boolean hasBucket();
 
@@ -28,8 +31,8 @@ public interface ShardTier {
   void raiseStart(ShardPartition partition, long offset);
 
   /**
-   * Gets the cached records of each part, and starts the other downloads. The caller releases the
-   * records.
+   * Gets the cached records of each part, and starts to download the missing records. The caller
+   * releases the records.
    */
   void read(ReadRemote request, Consumer<List<Result>> found);
 

@@ -22,13 +22,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Fetches and appends the partitions of one mirror that this broker leads. It owns the timer and
- * hands out the steps; {@link MirroredPartition} decides. Confined to its event loop.
+ * Fetches and appends the partitions of one mirror that this broker leads. It owns the timer.
+ * {@link MirroredPartition} decides each step, and {@link SourceSteps} or {@link LocalSteps}
+ * carries it out. Confined to its event loop.
  */
 public final class MirrorFetcher {
   static final int TICK_MS = 50;
 
-  /** Nothing is fetched while appends hold more. */
+  /** Nothing is fetched while unfinished appends hold more bytes than this. */
   private static final long MAX_APPENDING_BYTES = 32 * 1024 * 1024;
 
   private record Led(int leaderEpoch, MirroredPartition rules) {}

@@ -31,8 +31,8 @@ import java.util.UUID;
  *
  * <p>Fetches name the source's leader epoch, so the source refuses them after any election. After
  * each failure, and in each new instance, the last local batch is fetched again and compared before
- * anything is appended. If either side has removed it, the copy goes on. The local log is never
- * truncated: it may hold the only copy.
+ * anything is appended. If either cluster has removed that batch, mirroring continues without the
+ * comparison. The local log is never truncated, because the source may no longer have its records.
  *
  * <p>The steps follow the topic's state: COPYING fetches and appends, ENDING ends and reports,
  * STOPPED and PROMOTED do nothing.
@@ -186,8 +186,9 @@ public final class MirroredPartition {
   }
 
   /**
-   * A power failure can take the first batch after a gap that has begun a segment. No follower can
-   * reach the log's end then, so a pause would last for ever.
+   * Whether the log end offset lies beyond the last batch. That happens when a segment begins after
+   * a gap, and a power failure loses its first batch. No follower can reach such an end, so the ISR
+   * would never grow and end the pause.
    */
   private boolean endsInAGap() {
     long start = Math.max(logStartOffset, localStartOffset);

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Carries out steps at the source, with one fetch in flight for each of its brokers. Gaps are
- * confirmed by a second fetch on another connection, so that its long wait holds up no other
- * partition.
+ * Carries out steps at the source, with one fetch in flight for each of its brokers. A {@link
+ * TrailingGap} is confirmed by a second fetch on another connection, so that the long wait of this
+ * fetch delays no other partition.
  */
 final class SourceSteps {
   /** For all ordinary fetches in flight together; a single larger batch comes all the same. */
@@ -50,7 +50,7 @@ final class SourceSteps {
     private boolean isFetching;
     private boolean isConfirmingGaps;
 
-    /** Since when one of the answered partitions has always been writing. */
+    /** Since this time, at least one partition in {@code answered} has been writing. */
     private long writingSinceMs;
 
     Node(int nodeId) {
@@ -170,9 +170,10 @@ final class SourceSteps {
   }
 
   /**
-   * A fetch that waits at the source would hold up partitions whose records are still being
-   * appended. So it waits for these appends. If they last a whole tick, the fetch is sent without
-   * their partitions, and waits only one tick at the source.
+   * Sends the next fetch to a broker when the records of its last answer are appended. An earlier
+   * fetch would lack the partitions that are still appending, and they would have to wait for its
+   * answer. If the appends last a whole tick, the fetch is sent without these partitions, and waits
+   * only one tick at the source.
    */
   void maybeFetch(MirrorImage mirror, boolean isTick) {
     if (mirror.throttleBytesPerSecond() != throttleBytesPerSecond) {

@@ -9,7 +9,7 @@ import io.gofka.log.Batches;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
-import io.gofka.log.replication.CopiedBatches;
+import io.gofka.log.replication.BatchesWithOffsets;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.ShardFixture;
@@ -182,10 +182,10 @@ class CompactedRecoveryTest {
       LogProcess follower = new LogProcess(COMPACTED, NOW);
       ByteBuf records = Batches.plain(NOW, "v");
       Batches.view(records).get(0).assign(offset, 0);
-      List<RecordBatch> copied = CopiedBatches.check(records, 0, 0, 0);
+      List<RecordBatch> copied = BatchesWithOffsets.check(records, 0, 0, 0);
       assertTrue(follower.log.mustAnnounceGaps(copied, 0));
       follower.runAllDiskTasks();
-      LogAppend append = follower.log.beginCopied(copied, NOW);
+      LogAppend append = follower.log.beginWithOffsets(copied, NOW);
       assertTrue(follower.awaitDurability(append));
       append.write();
       follower.log.commit(append, NOW, 0);
@@ -251,7 +251,7 @@ class CompactedRecoveryTest {
     Batches.view(far).get(0).assign(3L * Integer.MAX_VALUE, 0);
     assertTrue(log.mustAnnounceGaps(Batches.view(far), 0));
     Cleanings.runDiskTasks(log);
-    log.beginCopied(Batches.view(far), NOW).close();
+    log.beginWithOffsets(Batches.view(far), NOW).close();
     far.release();
   }
 

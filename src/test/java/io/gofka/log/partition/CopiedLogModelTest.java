@@ -9,7 +9,7 @@ import io.gofka.log.Chances;
 import io.gofka.log.QuietRecovery;
 import io.gofka.log.RandomHistory;
 import io.gofka.log.RandomProducers;
-import io.gofka.log.replication.CopiedBatches;
+import io.gofka.log.replication.BatchesWithOffsets;
 import io.gofka.log.shard.ShardFixture;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
@@ -197,13 +197,13 @@ class CopiedLogModelTest {
       ByteBuf records = Unpooled.buffer();
       next.forEach(batch -> records.writeBytes(batch.bytes()));
       List<RecordBatch> batches =
-          CopiedBatches.check(records, log.logEndOffset(), log.latestEpoch(), epoch);
+          BatchesWithOffsets.check(records, log.logEndOffset(), log.latestEpoch(), epoch);
       if (log.mustAnnounceGaps(batches, 0)) {
         met.add("copies with gaps", 1);
         follower.process.runAllDiskTasks(); // Before a byte is written.
       }
       for (int done = 0; done < batches.size(); ) {
-        LogAppend append = log.beginCopied(batches.subList(done, batches.size()), timestampMs);
+        LogAppend append = log.beginWithOffsets(batches.subList(done, batches.size()), timestampMs);
         write(follower, append);
         log.commit(append, timestampMs, step());
         done += append.batches().size();

@@ -24,26 +24,26 @@ class LeaderCompactionTest extends LedPartition {
     leadFollowedBy(2);
   }
 
-  private static List<Effect> copyAgain(long session) {
+  private static List<Effect> replicateAgain(long session) {
     return List.of(new Send(3, new Diverged(TOPIC, 0, EPOCH, session, Diverged.NOTHING_IN_COMMON)));
   }
 
   @Test
   void onlyAFollowerThatEndsBeforeAnExpiredTombstoneCopiesAgain() {
-    assertEquals(copyAgain(1), followEffects(3, 1, 5, 3, 0));
+    assertEquals(replicateAgain(1), followEffects(3, 1, 5, 3, 0));
     follow(3, 2, 6, 3);
   }
 
   @Test
   void followerThatLacksWhatItsOwnCompactionReliedOnCopiesAgain() {
     Follow follow = new Follow(TOPIC, 0, EPOCH, 1, 7, 3, 0, 8);
-    assertEquals(copyAgain(1), leader.onFollower(3, brokerEpoch(3), follow, 0));
+    assertEquals(replicateAgain(1), leader.onFollower(3, brokerEpoch(3), follow, 0));
   }
 
   @Test
   void logThatCompactionHasLeftWithoutRecordsIsNotTakenForANewOne() {
     Follow follow = new Follow(TOPIC, 0, EPOCH, 1, 7, -1, 0, 8);
-    assertEquals(copyAgain(1), leader.onFollower(3, brokerEpoch(3), follow, 0));
+    assertEquals(replicateAgain(1), leader.onFollower(3, brokerEpoch(3), follow, 0));
   }
 
   @Test
@@ -53,25 +53,25 @@ class LeaderCompactionTest extends LedPartition {
     assertEquals(List.of(), leader.onExpiring(2));
     follow(3, 3, 2, 3);
     assertEquals(List.of(new SessionEnded(3)), leader.onExpiring(3));
-    assertEquals(copyAgain(4), followEffects(3, 4, 2, 3, 0));
+    assertEquals(replicateAgain(4), followEffects(3, 4, 2, 3, 0));
   }
 
   @Test
   void followerThatLosesAnExpiredTombstoneInACrashCopiesAgain() {
     follow(3, 1, 7, 3);
     leader.onStreamDown(3);
-    assertEquals(copyAgain(1), followEffects(3, brokerEpoch(3) + 1, 1, 5, 3, 0));
+    assertEquals(replicateAgain(1), followEffects(3, brokerEpoch(3) + 1, 1, 5, 3, 0));
   }
 
   @Test
   void onlyAFollowerThatIsConnectedAndNotFencedKeepsTombstones() {
-    assertFalse(leader.isCopiedBelow(8));
+    assertFalse(leader.isReplicatingBelow(8));
     follow(3, 1, 7, 3);
-    assertTrue(leader.isCopiedBelow(8));
-    assertFalse(leader.isCopiedBelow(7));
+    assertTrue(leader.isReplicatingBelow(8));
+    assertFalse(leader.isReplicatingBelow(7));
     cluster = fenced(3);
     image(0, 1, 2);
-    assertFalse(leader.isCopiedBelow(8));
+    assertFalse(leader.isReplicatingBelow(8));
   }
 
   @Test
@@ -116,6 +116,6 @@ class LeaderCompactionTest extends LedPartition {
         List.of(refusal(3, EPOCH, 1, ErrorCode.REPLICA_NOT_AVAILABLE)),
         followEffects(3, brokerEpoch(3) + 1, 1, 5, 3, 0));
     image(0, 1, 2);
-    assertEquals(copyAgain(2), followEffects(3, brokerEpoch(3) + 1, 2, 5, 3, 0));
+    assertEquals(replicateAgain(2), followEffects(3, brokerEpoch(3) + 1, 2, 5, 3, 0));
   }
 }

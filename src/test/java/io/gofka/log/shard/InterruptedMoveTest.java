@@ -11,7 +11,7 @@ import io.gofka.log.message.CleanLog;
 import io.gofka.log.partition.Cleanings;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.replication.LogTruncations;
-import io.gofka.log.replication.ThrottledCopy;
+import io.gofka.log.replication.ThrottledTransfer;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
@@ -166,7 +166,7 @@ class InterruptedMoveTest extends TwoDirectories {
     host.runAll();
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, answer.get(0).error());
     assertEquals(LogState.WRITES_REFUSED, fixture.state(ID));
-    host.advance(ThrottledCopy.LOOK_MS);
+    host.advance(ThrottledTransfer.LOOK_MS);
     host.runAll();
     a.heal();
     finishFast();
@@ -200,7 +200,7 @@ class InterruptedMoveTest extends TwoDirectories {
   void notAfterARestartWhenItWasNotWantedAnyMore() throws IOException {
     beginSlowMove();
     move("/a");
-    host.advance(ThrottledCopy.LOOK_MS);
+    host.advance(ThrottledTransfer.LOOK_MS);
     host.runAll();
     restart();
     finishFast();

@@ -16,7 +16,7 @@ import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MoveLogs;
 import io.gofka.log.message.MoveLogs.Move;
 import io.gofka.log.partition.LogState;
-import io.gofka.log.replication.ThrottledCopy;
+import io.gofka.log.replication.ThrottledTransfer;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.protocol.record.RecordBatch;
@@ -118,7 +118,7 @@ class LogMoveTest extends TwoDirectories {
     host.runAll();
     throttleMoves(100 * MEBI);
     while (directory().equals("/a")) {
-      assertTrue(host.nowMs() - fromMs < 2 * ThrottledCopy.LOOK_MS, "it still waits");
+      assertTrue(host.nowMs() - fromMs < 2 * ThrottledTransfer.LOOK_MS, "it still waits");
       host.advance(50);
       host.runAll();
     }
@@ -132,7 +132,7 @@ class LogMoveTest extends TwoDirectories {
     host.runAll();
     assertTrue(described(true).isPresent());
     move("/a");
-    host.advance(ThrottledCopy.LOOK_MS);
+    host.advance(ThrottledTransfer.LOOK_MS);
     host.runAll();
     assertTrue(described(true).isEmpty());
     assertEquals(List.of(), memoryB.files(LogFiles.SEGMENT), "what was copied goes");
@@ -147,7 +147,7 @@ class LogMoveTest extends TwoDirectories {
     host.runAll();
     move("/a");
     move("/b");
-    host.advance(ThrottledCopy.LOOK_MS);
+    host.advance(ThrottledTransfer.LOOK_MS);
     host.runAll();
     assertTrue(described(true).isPresent(), "the one that ends leaves the other");
     host.throttle(BrokerConfig.DEFAULTS);

@@ -26,7 +26,7 @@ import io.gofka.log.message.ReadRecords.Form;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
-import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.replication.TransferThrottles;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
@@ -112,7 +112,7 @@ class LogShardVerticleTest {
                     0,
                     LogDirs.of(directory.getParent().toString()),
                     BrokerConfig.of(config),
-                    new CopyThrottles(BrokerConfig.DEFAULTS, 0),
+                    new TransferThrottles(BrokerConfig.DEFAULTS, 0),
                     Optional.empty(),
                     new ManualClock(0, NOW))));
   }

@@ -14,7 +14,7 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ReplicasUnusable;
-import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.replication.TransferThrottles;
 import io.gofka.log.tier.Uploader;
 import io.gofka.log.tier.read.RemoteReads;
 import io.gofka.platform.bucket.Bucket;
@@ -59,7 +59,7 @@ public class ManualShardHost implements Loop {
   private List<LogDirState> directories = List.of();
   private List<TopicIdPartition> unusable = List.of();
   private Optional<String> brokenDirectories = Optional.empty();
-  private final CopyThrottles throttles = new CopyThrottles(BrokerConfig.DEFAULTS, 0);
+  private final TransferThrottles throttles = new TransferThrottles(BrokerConfig.DEFAULTS, 0);
   private final ManualClock clock = new ManualClock(0, NOW);
   private final Map<Address<?, ?>, Handler<?, ?>> handlers = new HashMap<>();
   private long nextId;
@@ -104,7 +104,7 @@ public class ManualShardHost implements Loop {
         uploads);
   }
 
-  public CopyThrottles throttles() {
+  public TransferThrottles throttles() {
     return throttles;
   }
 

@@ -15,7 +15,7 @@ import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.AppendResult.RecordError;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
-import io.gofka.log.replication.CopiedBatches;
+import io.gofka.log.replication.BatchesWithOffsets;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.compression.Codec;
@@ -121,7 +121,7 @@ class ProducedRecordsTest {
   @Test
   void followerTakesWhatAnEarlierReleaseHasStoredForItsLeader() {
     ByteBuf batch = OddBatches.cutOff(Codec.ZSTD, host.timestampMs(), "a", "b");
-    assertEquals(1, CopiedBatches.check(batch, 0, -1, 0).size());
+    assertEquals(1, BatchesWithOffsets.check(batch, 0, -1, 0).size());
     batch.release();
   }
 

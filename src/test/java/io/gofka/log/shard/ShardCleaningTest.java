@@ -19,7 +19,7 @@ import io.gofka.log.message.DeleteRecordsBefore.Deletion;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.Cleanings;
-import io.gofka.log.replication.CopiedBatches;
+import io.gofka.log.replication.BatchesWithOffsets;
 import io.gofka.log.replication.LogTruncations;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
@@ -291,7 +291,7 @@ class ShardCleaningTest {
           fixture.read(partition, offset, 1, 0, IsolationLevel.READ_UNCOMMITTED);
       host.runAll();
       ByteBuf bytes = (ByteBuf) answer.get(0).records().part();
-      for (RecordBatch batch : CopiedBatches.check(bytes, 0, 0, 0)) {
+      for (RecordBatch batch : BatchesWithOffsets.check(bytes, 0, 0, 0)) {
         found.add(batch.baseOffset() + " " + batch.recordsCount() + " " + batch.crc());
         offset = batch.nextOffset();
       }

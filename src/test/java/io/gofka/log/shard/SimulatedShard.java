@@ -23,8 +23,8 @@ import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.StreamChanged;
-import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.LedPartition;
+import io.gofka.log.replication.TransferThrottles;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.metadata.image.TierPointer;
@@ -111,7 +111,7 @@ public final class SimulatedShard {
             brokerEpoch,
             directories,
             config,
-            new CopyThrottles(config, clock.nowMs()),
+            new TransferThrottles(config, clock.nowMs()),
             tier.map(Tier::bucket),
             clock,
             uniqueIds,

@@ -50,7 +50,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * flexible; v13 topic ids; v16 where the leaders are (KIP-951); v15, v17 and v18 add fields that
  * only replicas send.
  *
- * <p>Brokers of this cluster don't copy partitions with this API, so a replica id in a request
+ * <p>Brokers of this cluster don't replicate partitions with this API, so a replica id in a request
  * gives no additional rights: every client reads up to the high watermark only.
  */
 public final class FetchHandler implements ApiHandler<FetchRequest> {

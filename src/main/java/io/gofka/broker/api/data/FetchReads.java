@@ -159,8 +159,8 @@ final class FetchReads {
   }
 
   /**
-   * Whether one of them has something that the client has to be told at once. A shard decides that
-   * itself for a storage error: one of a disk ends its wait, one of the bucket doesn't.
+   * Whether a result has to reach the client at once. Storage errors are left to the shard: a
+   * disk's error ends the shard's wait, and the bucket's error doesn't.
    */
   private static boolean cannotWait(List<ReadResult> results) {
     for (ReadResult result : results) {

@@ -1,5 +1,6 @@
 /**
- * Copies partitions between brokers: one stream for each pair of brokers and log shard.
+ * Replicates partitions between brokers: a follower has one stream to each leader, for all of its
+ * log shards.
  *
  * <p>{@link ReplicaFetcherVerticle} opens the streams to leaders ({@link LeaderStream}), {@link
  * ReplicaServer} serves followers. Records travel in frames of our own inside gRPC ({@link

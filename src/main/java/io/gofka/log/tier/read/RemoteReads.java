@@ -38,25 +38,29 @@ import java.util.function.Supplier;
 /**
  * Serves a broker's reads from the bucket through its cache. Confined to one thread, which never
  * waits for the bucket. Callbacks run once, possibly within the call. Failures are
- * KAFKA_STORAGE_ERROR, and their askers log them.
+ * KAFKA_STORAGE_ERROR, and the callers log them.
  *
- * <p>An eighth of the cache is for manifests and metas, so that consumers who hold chunks can't
- * keep a new leader from its meta.
+ * <p>An eighth of the cache is for manifests and metas, so that a new leader can load its meta even
+ * while consumers hold all chunks.
  */
 public final class RemoteReads {
-  /** For a search or a last meta; below the clients' default timeout. */
+  /**
+   * The longest wait of {@link #find} and {@link #lastMeta}; below the clients' default timeout.
+   */
   static final long MAX_WAIT_MS = 20_000;
 
-  /** A download that has no space yet keeps its turn for so long after its reader has left. */
+  /** A download that waits for space stays queued for this long after its reader has left. */
   private static final long WANTED_MS = 5_000;
 
-  /** Answers release their buffers without telling, so waiting downloads look for space. */
+  /**
+   * The cache isn't told when a response releases its buffer, so waiting downloads poll for space.
+   */
   private static final long LOOK_FOR_SPACE_MS = 10;
 
   private static final int GETS_AHEAD = 4;
   private static final int CHUNKS_OF_A_GET = 8;
 
-  /** Of an answer in memory of its own, unless its one batch is larger. */
+  /** The limit of a response that is copied out of the cache, unless its only batch is larger. */
   private static final int MAX_COPIED_BYTES = 1 << 20;
 
   private final Bucket bucket;
@@ -90,10 +94,11 @@ public final class RemoteReads {
   }
 
   /**
-   * What is in the cache, for each part. The download of the rest begins.
+   * Returns the cached records of each part, and starts to download the missing records.
    *
-   * <p>A client that doesn't read its socket holds the memory of its answer. So one answer gets
-   * about a quarter of the cache, and all together half of it; further ones are small copies.
+   * <p>A client that doesn't read its socket holds the chunks of its response. So a response may
+   * hold about a quarter of the cache, and all responses together half of it. Further responses get
+   * a small copy of their records.
    */
   public List<Result> read(ReadRemote request) {
     List<Result> results = new ArrayList<>();
@@ -163,7 +168,10 @@ public final class RemoteReads {
 
   // ---- from an offset to its chunk
 
-  /** Within it, an uploaded offset never changes. */
+  /**
+   * The cache's key for a partition: its topic id and its folder in the bucket. Under one key, an
+   * offset always has the same record.
+   */
   static String source(TopicIdPartition partition, TierPointer pointer) {
     String key = pointer.manifest();
     return partition.topicId() + key.substring(0, key.lastIndexOf('/') + 1);

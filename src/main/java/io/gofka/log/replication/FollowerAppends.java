@@ -18,11 +18,11 @@ import java.util.function.Consumer;
  * Appends pushed records to a follower's log after checking them. That may take several writes,
  * because the leader's segments may be larger.
  */
-final class CopyAppends {
+final class FollowerAppends {
   private final LogShard shard;
   private final Loop loop;
 
-  CopyAppends(LogShard shard, Loop loop) {
+  FollowerAppends(LogShard shard, Loop loop) {
     this.shard = shard;
     this.loop = loop;
   }
@@ -46,7 +46,7 @@ final class CopyAppends {
       Consumer<Boolean> done) {
     PartitionLog log = partition.log();
     List<RecordBatch> batches =
-        CopiedBatches.check(
+        BatchesWithOffsets.check(
             pushed.records(), log.logEndOffset(), log.latestEpoch(), pushed.leaderEpoch());
     long endOffset = batches.get(batches.size() - 1).nextOffset();
     if (fromOffset != log.logEndOffset() || pushed.endOffset() != endOffset) {
@@ -97,9 +97,9 @@ final class CopyAppends {
       return;
     }
     partition.appends().beginWriting();
-    LogAppend copies;
+    LogAppend append;
     try {
-      copies = log.beginCopied(batches, loop.timestampMs());
+      append = log.beginWithOffsets(batches, loop.timestampMs());
       shard.work().runDiskTasks(partition);
     } catch (IOException failure) {
       shard.failures().onFailure(partition, failure);
@@ -112,7 +112,7 @@ final class CopyAppends {
       done.accept(false);
       return;
     }
-    int count = copies.batches().size();
+    int count = append.batches().size();
     Runnable written =
         count == batches.size()
             ? () -> done.accept(true)
@@ -121,6 +121,6 @@ final class CopyAppends {
         .writes()
         .write(
             partition,
-            new CopyWrite(log, copies, loop.timestampMs(), written, () -> done.accept(false)));
+            new FollowerWrite(log, append, loop.timestampMs(), written, () -> done.accept(false)));
   }
 }

@@ -11,14 +11,15 @@ import java.util.EnumMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The broker's quotas for copying partitions, shared by all of its shards. For throttled replicas
- * that are not in sync, {@code leader.replication.throttled.rate} limits what the broker pushes,
- * and {@code follower.replication.throttled.rate} what it copies; the topics' settings list these
- * replicas (KIP-73). {@code replica.alter.log.dirs.io.max.bytes.per.second} limits moves between
- * log directories (KIP-113), and {@code remote.log.manager.copy.max.bytes.per.second} uploads.
+ * The broker's quotas for replication, directory moves and uploads, shared by all of its shards.
+ * For throttled replicas that are not in sync, {@code leader.replication.throttled.rate} limits
+ * what the broker pushes, and {@code follower.replication.throttled.rate} what it receives; the
+ * topics' settings list these replicas (KIP-73). {@code
+ * replica.alter.log.dirs.io.max.bytes.per.second} limits moves between log directories (KIP-113),
+ * and {@code remote.log.manager.copy.max.bytes.per.second} uploads.
  */
-public final class CopyThrottles {
-  /** The kind of copying that a quota limits. */
+public final class TransferThrottles {
+  /** The kind of transfer that a quota limits. */
   public enum Side {
     LEADING,
     FOLLOWING,
@@ -26,7 +27,7 @@ public final class CopyThrottles {
     UPLOADING
   }
 
-  /** Copied at once even at the lowest rate. */
+  /** Transferred at once even at the lowest rate. */
   static final int MIN_PIECE_BYTES = 64 << 10;
 
   private final EnumMap<Side, Throttle> throttles = new EnumMap<>(Side.class);
@@ -35,14 +36,14 @@ public final class CopyThrottles {
    * @param config of the broker, before any dynamic settings
    * @param nowMs monotonic
    */
-  public CopyThrottles(BrokerConfig config, long nowMs) {
+  public TransferThrottles(BrokerConfig config, long nowMs) {
     long nowNanos = TimeUnit.MILLISECONDS.toNanos(nowMs);
     for (Side side : Side.values()) {
       throttles.put(side, new Throttle(rate(side, config), nowNanos));
     }
   }
 
-  /** Changes the rates, also for copies that are waiting already. */
+  /** Changes the rates, also for transfers that are waiting already. */
   public void use(BrokerConfig config, long nowMs) {
     long nowNanos = TimeUnit.MILLISECONDS.toNanos(nowMs);
     throttles.forEach((side, throttle) -> throttle.bytesPerSecond(rate(side, config), nowNanos));
@@ -59,8 +60,8 @@ public final class CopyThrottles {
   }
 
   /**
-   * How many of these bytes to copy at once: so many that they take about a second, so that a new
-   * rate takes effect soon.
+   * How many of these bytes to transfer at once: so many that they take about a second, so that a
+   * new rate takes effect soon.
    */
   public int piece(Side side, int bytes) {
     double perSecond = throttles.get(side).bytesPerSecond();
@@ -68,16 +69,16 @@ public final class CopyThrottles {
   }
 
   /**
-   * Counts copied bytes against the quota.
+   * Counts transferred bytes against the quota.
    *
    * @param nowMs monotonic
-   * @return their position in the queue of all copied bytes, for {@link #waitMs}
+   * @return their position in the queue of all transferred bytes, for {@link #waitMs}
    */
   public long reserve(Side side, long bytes, long nowMs) {
     return throttles.get(side).reserve(bytes, TimeUnit.MILLISECONDS.toNanos(nowMs));
   }
 
-  /** How many ms to wait at the current rate before copying more; 0 for not at all. */
+  /** How many ms to wait at the current rate before transferring more; 0 for not at all. */
   public long waitMs(Side side, long place, long nowMs) {
     long waitNanos = throttles.get(side).waitNanos(place, TimeUnit.MILLISECONDS.toNanos(nowMs));
     return TimeUnit.NANOSECONDS.toMillis(waitNanos + TimeUnit.MILLISECONDS.toNanos(1) - 1);

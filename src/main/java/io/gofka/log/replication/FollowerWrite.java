@@ -12,17 +12,17 @@ import java.util.Optional;
  * @param written called when they are in the log
  * @param failed called when they are not, and will not be
  */
-record CopyWrite(
-    PartitionLog log, LogAppend copies, long timestampMs, Runnable written, Runnable failed)
+record FollowerWrite(
+    PartitionLog log, LogAppend pending, long timestampMs, Runnable written, Runnable failed)
     implements LogWrite {
   @Override
   public Optional<LogAppend> append() {
-    return Optional.of(copies);
+    return Optional.of(pending);
   }
 
   @Override
   public boolean mustSync() {
-    return log.durability().mustSync(copies.endOffset());
+    return log.durability().mustSync(pending.endOffset());
   }
 
   @Override
@@ -32,7 +32,7 @@ record CopyWrite(
 
   @Override
   public void onFailed() {
-    copies.close();
+    pending.close();
     failed.run();
   }
 

@@ -3,26 +3,26 @@ package io.gofka.log.replication;
 import io.gofka.platform.bus.Loop;
 import java.util.function.BooleanSupplier;
 
-/** Delays a copy until the broker's replication quota allows it. */
-public final class ThrottledCopy {
+/** Delays replication or a directory move until the broker's quota allows it. */
+public final class ThrottledTransfer {
   /**
-   * Interval for checking again whether the copy has to wait: meanwhile rates may change, and the
-   * copy may be cancelled.
+   * Interval for checking again whether the transfer has to wait: meanwhile rates may change, and
+   * the transfer may be cancelled.
    */
   public static final long LOOK_MS = 1_000;
 
-  private ThrottledCopy() {}
+  private ThrottledTransfer() {}
 
   /**
-   * @param bytes that were copied
-   * @param throttled whether the copy is subject to the quota; called repeatedly
-   * @param released called when a waiting copy may continue, never within this call
-   * @return whether the copy has to wait
+   * @param bytes that were transferred
+   * @param throttled whether the transfer is subject to the quota; called repeatedly
+   * @param released called when a waiting transfer may continue, never within this call
+   * @return whether the transfer has to wait
    */
   public static boolean hold(
       Loop loop,
-      CopyThrottles throttles,
-      CopyThrottles.Side side,
+      TransferThrottles throttles,
+      TransferThrottles.Side side,
       long bytes,
       BooleanSupplier throttled,
       Runnable released) {
@@ -37,8 +37,8 @@ public final class ThrottledCopy {
 
   private static void lookLater(
       Loop loop,
-      CopyThrottles throttles,
-      CopyThrottles.Side side,
+      TransferThrottles throttles,
+      TransferThrottles.Side side,
       long place,
       long waitMs,
       BooleanSupplier throttled,
@@ -49,8 +49,8 @@ public final class ThrottledCopy {
 
   private static void waitOn(
       Loop loop,
-      CopyThrottles throttles,
-      CopyThrottles.Side side,
+      TransferThrottles throttles,
+      TransferThrottles.Side side,
       long place,
       BooleanSupplier throttled,
       Runnable released) {

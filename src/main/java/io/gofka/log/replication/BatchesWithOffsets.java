@@ -9,16 +9,17 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * Checks the batches that a leader has pushed, before any of them is written to a follower's log.
+ * Checks batches that already have their offsets, before any of them is written. They come from a
+ * leader or from a mirror's source.
  */
-public final class CopiedBatches {
-  private CopiedBatches() {}
+public final class BatchesWithOffsets {
+  private BatchesWithOffsets() {}
 
   /**
    * The batches in {@code records}, from reader index to writer index.
    *
-   * @param logEndOffset end of the follower's log: the batches begin there, or later where
-   *     compaction has removed records
+   * @param logEndOffset end of the local log: the batches begin there, or later where compaction
+   *     has removed records
    * @param latestEpoch of the log's last record: epochs never decrease within a log
    * @param leaderEpoch of the sender: it can't have records of a later one
    * @throws ApiException CORRUPT_MESSAGE when a batch is incomplete, a CRC is wrong, or epochs or

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.log.replication.CopyThrottles.Side;
+import io.gofka.log.replication.TransferThrottles.Side;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.platform.config.BrokerConfig;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class ThrottledCopyTest {
+class ThrottledTransferTest {
   private static final int MEBI = 1 << 20;
 
   private final ManualShardHost host = new ManualShardHost();
@@ -20,7 +20,7 @@ class ThrottledCopyTest {
   private final AtomicInteger released = new AtomicInteger();
 
   private boolean copy(int bytes) {
-    return ThrottledCopy.hold(
+    return ThrottledTransfer.hold(
         host, host.throttles(), Side.LEADING, bytes, throttled::get, released::incrementAndGet);
   }
 
@@ -51,7 +51,7 @@ class ThrottledCopyTest {
     rate(MEBI);
     assertTrue(copy(50 * MEBI));
     rate(100 * MEBI);
-    pass(ThrottledCopy.LOOK_MS);
+    pass(ThrottledTransfer.LOOK_MS);
     assertEquals(1, released.get());
   }
 
@@ -60,7 +60,7 @@ class ThrottledCopyTest {
     rate(MEBI);
     assertTrue(copy(50 * MEBI));
     throttled.set(false); // Its topic doesn't name it any more, or it is in sync.
-    pass(ThrottledCopy.LOOK_MS);
+    pass(ThrottledTransfer.LOOK_MS);
     assertEquals(1, released.get());
   }
 
@@ -89,7 +89,7 @@ class ThrottledCopyTest {
         };
     ticking.throttle(BrokerConfig.of(Map.of("leader.replication.throttled.rate", "" + MEBI)));
     assertTrue(
-        ThrottledCopy.hold(
+        ThrottledTransfer.hold(
             ticking,
             ticking.throttles(),
             Side.LEADING,

@@ -101,7 +101,9 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
     this.waits = new Waits(loop);
     this.lags =
         new LagGauges(observer().meters(), some -> partitions.find(some, new Place.Latest()));
-    this.positions = new Positions(loop, group, consumption, member, partitions, this::onFailed);
+    this.positions =
+        new Positions(
+            loop, cluster.backoff(), group, consumption, member, partitions, this::onFailed);
     this.commits =
         guarantee == Guarantee.EXACTLY_ONCE
             ? new TransactionalCommits(

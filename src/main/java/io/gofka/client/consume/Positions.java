@@ -3,6 +3,7 @@ package io.gofka.client.consume;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Failures;
+import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.consume.order.Consumption;
 import io.gofka.client.consume.order.PartitionStay;
 import io.gofka.client.group.StartingPoint;
@@ -23,9 +24,10 @@ import org.slf4j.Logger;
  */
 final class Positions {
   private static final Logger LOG = Loggers.of(Positions.class);
-  private static final long RETRY_MS = 1_000;
+  private static final int RETRY_MS = 1_000;
 
   private final ClientLoop loop;
+  private final int retryMs;
   private final String group;
   private final Consumption consumption;
   private final ClusterAccess.Member member;
@@ -38,12 +40,14 @@ final class Positions {
    */
   Positions(
       ClientLoop loop,
+      RetryBackoff backoff,
       String group,
       Consumption consumption,
       ClusterAccess.Member member,
       ClusterAccess.Partitions partitions,
       Consumer<Throwable> onFailure) {
     this.loop = loop;
+    this.retryMs = backoff.constantMs(RETRY_MS);
     this.group = group;
     this.consumption = consumption;
     this.member = member;
@@ -154,7 +158,7 @@ final class Positions {
                 onAnswer.accept(result.result());
               } else if (Failures.toUser(result.cause()) instanceof GofkaException.Unavailable) {
                 LOG.warn("group {}: {}; trying again", group, result.cause().getMessage());
-                loop.pause(RETRY_MS).onSuccess(v -> keepAsking(isNeeded, question, onAnswer));
+                loop.pause(retryMs).onSuccess(v -> keepAsking(isNeeded, question, onAnswer));
               } else {
                 onFailure.accept(result.cause());
               }

@@ -43,7 +43,7 @@ import java.util.function.Consumer;
  * QueueCore}. Confined to the client's event loop.
  */
 final class QueueShell implements Shell, QueueClient.Listener {
-  private static final long TICK_MS = 1_000;
+  private static final int TICK_MS = 1_000;
 
   /** Of each step after the handlers: the last acknowledgements, the listener, leaving. */
   private static final long STEP_MS = 5_000;
@@ -119,7 +119,7 @@ final class QueueShell implements Shell, QueueClient.Listener {
         .onFailure(
             cause -> {
               if (Failures.toUser(cause) instanceof GofkaException.Unavailable) {
-                loop.pause(TICK_MS).onSuccess(over -> join());
+                loop.pause(cluster.backoff().constantMs(TICK_MS)).onSuccess(over -> join());
               } else {
                 onFailed(cause);
               }

@@ -342,7 +342,7 @@ public final class GroupMember {
         .recover(
             cause ->
                 attempt < LEAVE_ATTEMPTS && MemberRequests.isCuredByWaiting(cause)
-                    ? cluster.pause(RETRY_MS).compose(over -> tellLeaving(memberId, attempt + 1))
+                    ? retryPause().compose(over -> tellLeaving(memberId, attempt + 1))
                     : Future.succeededFuture());
   }
 

@@ -78,7 +78,11 @@ final class TopicWatch {
       leader
           .findChange(then, followers.get(), subscribed)
           .onSuccess(change -> change.filter(reason -> !ended).ifPresent(onChange))
-          .onFailure(cause -> cluster.pause(SHORT_INTERVAL_MS).onSuccess(over -> compare(then)));
+          .onFailure(
+              cause ->
+                  cluster
+                      .pause(cluster.settings().backoff().constantMs(SHORT_INTERVAL_MS))
+                      .onSuccess(over -> compare(then)));
     }
   }
 

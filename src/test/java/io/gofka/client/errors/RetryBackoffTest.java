@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.Position;
+import io.gofka.client.RunningConsumer;
 import io.gofka.client.Topic;
 import io.gofka.client.errors.ErrorProxy.Case;
 import io.gofka.common.ErrorCode;
@@ -15,12 +16,14 @@ import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Ports;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +73,8 @@ class RetryBackoffTest {
         Map.of(
             "client.id",
             failing.toString(),
+            "group.protocol",
+            api == ApiKey.LEAVE_GROUP ? "classic" : "auto",
             "retry.backoff.ms",
             BACKOFF_MS,
             "retry.backoff.max.ms",
@@ -77,6 +82,19 @@ class RetryBackoffTest {
     Gofka kafka = Gofka.builder("127.0.0.1:" + port).vertx(vertx).properties(properties).connect();
     clients.add(kafka);
     use.apply(kafka).subscribe().with(done -> {}, closed -> {});
+  }
+
+  private static Uni<?> joinAndLeave(Gofka kafka) {
+    var handled = new CompletableFuture<Void>();
+    RunningConsumer consumer =
+        kafka
+            .consume(TOPIC)
+            .group("leaving", Position.earliest())
+            .start(record -> Uni.createFrom().voidItem().invoke(() -> handled.complete(null)));
+    return Uni.createFrom()
+        .completionStage(handled)
+        .emitOn(Infrastructure.getDefaultWorkerPool())
+        .invoke(consumer::close);
   }
 
   @Test
@@ -103,6 +121,8 @@ class RetryBackoffTest {
                   .start(record -> Uni.createFrom().voidItem())
                   .closed());
     }
+    failOnce(
+        ApiKey.LEAVE_GROUP, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, RetryBackoffTest::joinAndLeave);
 
     await(Future.all(List.copyOf(pausesMs.values())));
 

@@ -7,8 +7,7 @@ import io.gofka.platform.disk.KillableDisks;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.internal.VertxBootstrap;
-import io.vertx.core.transport.Transport;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -42,7 +41,7 @@ interface MachineRun {
   record Whole(Clock clock, int processors, Disks disks) implements MachineRun {
     @Override
     public Vertx makeVertx(VertxOptions options) {
-      return Vertx.vertx(options);
+      return NodeTransport.makeVertx(options, Optional.empty());
     }
 
     @Override
@@ -69,20 +68,11 @@ interface MachineRun {
 
     @Override
     public Vertx makeVertx(VertxOptions options) {
-      return VertxBootstrap.create()
-          .options(
-              options
-                  .setUseDaemonThread(true) // The process may end without stopping it.
-                  .setMaxEventLoopExecuteTimeUnit(TimeUnit.SECONDS)
-                  .setMaxEventLoopExecuteTime(BLOCKED_SECONDS))
-          .init()
-          .transport(new ObservedTransport(usual().implementation(), connections))
-          .vertx();
-    }
-
-    private static Transport usual() {
-      Transport ofSystem = Transport.nativeTransport();
-      return ofSystem != null && ofSystem.available() ? ofSystem : Transport.NIO;
+      options
+          .setUseDaemonThread(true) // The process may end without stopping it.
+          .setMaxEventLoopExecuteTimeUnit(TimeUnit.SECONDS)
+          .setMaxEventLoopExecuteTime(BLOCKED_SECONDS);
+      return NodeTransport.makeVertx(options, Optional.of(connections));
     }
 
     @Override

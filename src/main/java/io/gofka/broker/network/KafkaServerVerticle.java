@@ -6,7 +6,6 @@ import io.gofka.broker.api.RequestContext.Connection;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
-import io.gofka.platform.bus.VertxAcceptor;
 import io.gofka.platform.quota.RequestQuota;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -75,7 +74,6 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
   private final LogLimiter refusals = new LogLimiter(LOG);
 
   private Optional<ListenerLogin> login = Optional.empty();
-  private final VertxAcceptor acceptor = new VertxAcceptor();
   private NetServer server;
   private long sweeper;
   private boolean stopping;
@@ -149,7 +147,6 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
   private void onConnect(NetSocket accepted) {
     NetSocketInternal socket = (NetSocketInternal) accepted;
     Channel channel = socket.channelHandlerContext().channel();
-    acceptor.onAccepted(channel);
     if (!(channel.remoteAddress() instanceof InetSocketAddress remote)
         || !(channel.localAddress() instanceof InetSocketAddress local)
         || stopping) {
@@ -328,9 +325,8 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     List.copyOf(arrivals).forEach(NetSocket::close);
     handshakes.ifPresent(TlsHandshakes::close);
     // Calls each connection's shutdown handler, and closes those that are left after the time.
-    return acceptor
-        .close()
-        .compose(closed -> server.shutdown(drainTimeoutMs, TimeUnit.MILLISECONDS))
+    return server
+        .shutdown(drainTimeoutMs, TimeUnit.MILLISECONDS)
         .onComplete(closed -> vertx.cancelTimer(sweeper));
   }
 

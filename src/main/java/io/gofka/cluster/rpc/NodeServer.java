@@ -12,7 +12,6 @@ import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
 import io.gofka.common.Role;
 import io.gofka.metadata.raft.NodeStatus;
-import io.gofka.platform.bus.VertxAcceptor;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -76,7 +75,6 @@ public final class NodeServer {
   private final LinkFaults faults;
   private final Map<HttpConnection, ConnectedNode> connected = new HashMap<>();
   private final Map<String, BiConsumer<HttpServerRequest, NodeStatus>> byHand = new HashMap<>();
-  private final VertxAcceptor acceptor = new VertxAcceptor();
   private HttpServer http;
 
   /**
@@ -168,9 +166,7 @@ public final class NodeServer {
   }
 
   Future<Void> close() {
-    return http == null
-        ? Future.succeededFuture()
-        : acceptor.close().compose(closed -> http.close());
+    return http == null ? Future.succeededFuture() : http.close();
   }
 
   /** The node that sent a request. Known, because requests before the greeting are refused. */
@@ -223,7 +219,6 @@ public final class NodeServer {
   }
 
   private void onConnection(HttpConnection connection) {
-    acceptor.onAccepted(connection);
     if (connected.size() >= Limits.MAX_CONNECTIONS) {
       LOG.debug("No more than {} connections are accepted", Limits.MAX_CONNECTIONS);
       connection.close();

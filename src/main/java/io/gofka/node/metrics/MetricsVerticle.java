@@ -5,7 +5,6 @@ import io.gofka.coordinator.group.message.FollowGroups.Followed;
 import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
-import io.gofka.platform.bus.VertxAcceptor;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -63,7 +62,6 @@ public final class MetricsVerticle extends BusVerticle {
   private final HttpSettings settings;
   private final ReadinessShell readiness;
   private Optional<Parts> parts = Optional.empty();
-  private final VertxAcceptor acceptor = new VertxAcceptor();
   private HttpServer server;
   private Optional<UnaryOperator<HttpServerOptions>> tls = Optional.empty();
   private Optional<BiConsumer<HttpServerRequest, Runnable>> login = Optional.empty();
@@ -102,7 +100,6 @@ public final class MetricsVerticle extends BusVerticle {
     server =
         vertx
             .createHttpServer(tls.map(keys -> keys.apply(options)).orElse(options))
-            .connectionHandler(acceptor::onAccepted)
             .requestHandler(this::answer);
     return readiness
         .listen(handlers)
@@ -144,7 +141,7 @@ public final class MetricsVerticle extends BusVerticle {
 
   @Override
   public Future<?> stop() {
-    return acceptor.close().compose(closed -> server.close()).eventually(super::stop);
+    return server.close().eventually(super::stop);
   }
 
   /** The port that the server listens at. */

@@ -1,7 +1,6 @@
 package io.gofka.node.metrics;
 
 import io.gofka.common.Loggers;
-import io.gofka.platform.bus.VertxAcceptor;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -13,7 +12,6 @@ import org.slf4j.Logger;
 public final class RegistryPortVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(RegistryPortVerticle.class);
 
-  private final VertxAcceptor acceptor = new VertxAcceptor();
   private final HttpServerOptions options;
   private final Handler<HttpServerRequest> registry;
 
@@ -26,7 +24,6 @@ public final class RegistryPortVerticle extends VerticleBase {
   public Future<?> start() {
     return vertx
         .createHttpServer(options)
-        .connectionHandler(acceptor::onAccepted)
         .requestHandler(registry)
         .listen()
         .onSuccess(
@@ -36,10 +33,5 @@ public final class RegistryPortVerticle extends VerticleBase {
                     options.isSsl() ? "https" : "http",
                     options.getHost(),
                     server.actualPort()));
-  }
-
-  @Override
-  public Future<?> stop() {
-    return acceptor.close();
   }
 }

@@ -42,15 +42,6 @@ final class LogAudit {
 
   private static final Pattern FRAME = Pattern.compile("^\\s+at |^io\\.vertx\\..*Thread blocked$");
 
-  /**
-   * A connection that comes in the moment in which a stopping broker has no loop for it any more,
-   * and its port is still open: Netty says so with a stack, and closes it.
-   */
-  private static final Pattern LATE_CONNECTION =
-      Pattern.compile(
-          "java\\.lang\\.IllegalStateException\\R\\s+at io\\.vertx\\.core\\.net\\.impl"
-              + "\\.VertxEventLoopGroup\\.next.*\\R(\\s+at .*\\R)+");
-
   /** A peer that dies while it is being connected to: Netty finds nobody to tell, and says so. */
   private static final Pattern DEAD_WHILE_CONNECTING =
       Pattern.compile(
@@ -77,8 +68,7 @@ final class LogAudit {
   static void check(String log, List<String> allowed, Path file, TestRun run) {
     List<Pattern> expected = allowed.stream().map(Pattern::compile).toList();
     var bad = new ArrayList<String>();
-    String examined = LATE_CONNECTION.matcher(log).replaceAll("");
-    examined = DEAD_WHILE_CONNECTING.matcher(examined).replaceAll("");
+    String examined = DEAD_WHILE_CONNECTING.matcher(log).replaceAll("");
     examined = DEAD_WHILE_WRITING.matcher(examined).replaceAll("");
     for (String line : withoutExcused(examined.lines().toList(), run)) {
       if (BAD.matcher(line).find() && expected.stream().noneMatch(p -> p.matcher(line).find())) {

@@ -9,18 +9,40 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.InternetProtocolFamily;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.datagram.DatagramSocketOptions;
+import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TcpConfig;
 import io.vertx.core.spi.transport.Transport;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 
-/** The usual transport of Vert.x, with event loops whose {@link Connections} are known. */
-record ObservedTransport(Transport usual, Connections connections) implements Transport {
+/**
+ * The usual transport of Vert.x, with servers that close {@link LateConnections}.
+ *
+ * @param connections learns of all channels, if the node can be killed
+ */
+record NodeTransport(Transport usual, Optional<Connections> connections) implements Transport {
+  /** A Vert.x instance with this transport: native if the system has one, otherwise NIO. */
+  static Vertx makeVertx(VertxOptions options, Optional<Connections> connections) {
+    var ofSystem = io.vertx.core.transport.Transport.nativeTransport();
+    var usual =
+        ofSystem != null && ofSystem.available() ? ofSystem : io.vertx.core.transport.Transport.NIO;
+    return VertxBootstrap.create()
+        .options(options)
+        .init()
+        .transport(new NodeTransport(usual.implementation(), connections))
+        .vertx();
+  }
+
   @Override
   public EventLoopGroup eventLoopGroup(
       int type, int threads, ThreadFactory threadFactory, int ioRatio) {
-    return connections.loops(threads, threadFactory, ioHandlerFactory());
+    return connections
+        .map(known -> known.loops(threads, threadFactory, ioHandlerFactory()))
+        .orElseGet(() -> usual.eventLoopGroup(type, threads, threadFactory, ioRatio));
   }
 
   @Override
@@ -92,5 +114,6 @@ record ObservedTransport(Transport usual, Connections connections) implements Tr
   @Override
   public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {
     usual.configure(config, domainSocket, bootstrap);
+    bootstrap.handler(new LateConnections(bootstrap.config().childGroup()));
   }
 }

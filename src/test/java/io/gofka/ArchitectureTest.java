@@ -1,10 +1,13 @@
 package io.gofka;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameStartingWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -28,6 +31,7 @@ import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.ApiKey;
 import io.gofka.support.PackageOrder;
+import io.vertx.core.eventbus.EventBus;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -651,6 +655,17 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule LOGGERS_ARE_NAMED_IN_ONE_PLACE =
       noClasses().should().callMethod(LoggerFactory.class, "getLogger", Class.class);
+
+  /** Other consumers warn of messages that are on their way when a node stops. */
+  @ArchTest
+  static final ArchRule ONLY_THE_BUS_CREATES_CONSUMERS =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(Bus.class)
+          .should()
+          .callMethodWhere(
+              target(owner(assignableTo(EventBus.class)))
+                  .and(target(nameMatching("consumer|localConsumer"))));
 
   @ArchTest
   static final ArchRule VERTICLES_THAT_USE_THE_BUS_EXTEND_BUS_VERTICLE =

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.call;
 
 import io.gofka.common.Loggers;
+import io.gofka.platform.bus.Bus;
 import io.gofka.platform.security.audit.AuditEntry;
 import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
@@ -63,10 +64,8 @@ public final class CallsShell {
       if (this.calls.put(call.name(), call) != null) {
         throw new IllegalStateException("There are two calls " + call.name());
       }
-      vertx
-          .eventBus()
-          .<JsonObject>localConsumer(
-              Call.PREFIX + call.name(),
+      Bus.<JsonObject>consumerOf(vertx.eventBus(), Call.PREFIX + call.name())
+          .handler(
               message -> {
                 Caller caller = permissions.caller(message.headers().get(Caller.FIELD));
                 reply(message, answer(call, message.body(), caller));

@@ -10,6 +10,7 @@ import io.gofka.dashboard.call.Rights;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.Session;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -80,10 +81,8 @@ final class Bridge {
     this.rights = rights;
     this.guard = guard;
     feeds.listen(this::show);
-    vertx
-        .eventBus()
-        .<JsonObject>localConsumer(
-            SNAPSHOT,
+    Bus.<JsonObject>consumerOf(vertx.eventBus(), SNAPSHOT)
+        .handler(
             asked -> {
               try {
                 asked.reply(feeds.whole(asked.body().getString("view")));

@@ -118,7 +118,7 @@ public class Bus {
     if (owners.containsKey(address.name())) {
       throw new IllegalStateException(address.name() + " has a handler already");
     }
-    MessageConsumer<Q> consumer = consumerOf(address.name());
+    MessageConsumer<Q> consumer = consumerOf(eventBus, address.name());
     owners.put(address.name(), new Local<>(context, handler, consumer));
     consumer.handler(message -> answer(message, handler));
     return consumer.completion();
@@ -160,13 +160,16 @@ public class Bus {
           .computeIfAbsent(announcement.name(), name -> ConcurrentHashMap.newKeySet())
           .add(context.nettyEventLoop());
     }
-    return this.<T>consumerOf(announcement.name())
+    return Bus.<T>consumerOf(eventBus, announcement.name())
         .handler(message -> listener.accept(message.body()))
         .completion();
   }
 
-  /** A message that is on its way when its handler ends is normal at a stop; Vert.x would warn. */
-  private <T> MessageConsumer<T> consumerOf(String address) {
+  /**
+   * A local consumer, also for the untyped addresses that browsers send to. It silently drops a
+   * message that is on its way when the consumer ends: that is normal at a stop.
+   */
+  public static <T> MessageConsumer<T> consumerOf(EventBus eventBus, String address) {
     MessageConsumer<T> consumer = eventBus.localConsumer(address);
     if (consumer instanceof MessageConsumerImpl<T> actual) {
       actual.discardHandler(

@@ -14,6 +14,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.impl.MessageConsumerImpl;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.List;
@@ -135,6 +136,24 @@ class BusTest {
           assertEquals(how.equals("refused") ? 0 : 1, lines.count("test.who failed"), how);
         }
       }
+    }
+  }
+
+  @Test
+  void messageOnItsWayToAWithdrawnHandlerIsDroppedWithoutAWarning() throws Exception {
+    on(owner, () -> bus.serve(WHO, asked -> Future.succeededFuture()));
+    try (LogLines ofVertx = new LogLines(MessageConsumerImpl.class);
+        LogLines ofBus = new LogLines(Bus.class)) {
+      on(
+          owner,
+          () -> {
+            vertx.eventBus().send(WHO.name(), "late");
+            return bus.withdraw(WHO);
+          });
+      on(owner, Future::succeededFuture); // Behind the message, since a loop keeps the order.
+
+      assertEquals(0, ofVertx.count("consumer is not registered"));
+      assertEquals(0, ofBus.count("discarded"));
     }
   }
 

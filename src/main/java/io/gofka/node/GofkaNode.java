@@ -220,7 +220,7 @@ public final class GofkaNode implements RunningNode {
         .compose(
             next ->
                 server.isController()
-                    ? controller.start()
+                    ? startController()
                     : stages.control(new MetadataFollowerVerticle(bus)))
         .compose(next -> context.permissions().load())
         .compose(
@@ -230,6 +230,13 @@ public final class GofkaNode implements RunningNode {
         .onSuccess(started -> warnOfRestrictions())
         .compose(next -> traffic.serve(server.isBroker() ? context.shards().count() : 0))
         .compose(next -> allowFaults());
+  }
+
+  private Future<Void> startController() {
+    return stages
+        .loops()
+        .callOnControlLoop(registration::keepControllerRegistered)
+        .compose(listening -> controller.start());
   }
 
   private void warnOfRestrictions() {

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -61,6 +62,12 @@ final class NodeRegistration {
   private boolean registering;
   private ClusterImage image = ClusterImage.EMPTY;
   private volatile OptionalLong onlyBrokerEpoch = OptionalLong.empty();
+
+  /** Null before the first registration, and while the controller registers again. */
+  private final AtomicReference<RegisteredController> registeredController =
+      new AtomicReference<>();
+
+  private record RegisteredController(int id, RegisterController command) {}
 
   NodeRegistration(Bus bus, NodeConfig config, UUID incarnationId) {
     this.bus = bus;
@@ -164,7 +171,46 @@ final class NodeRegistration {
             endpoints(listeners),
             Optional.of(config.server().hostPort()).filter(address -> config.opensNodePort()),
             Features.supported());
-    return ask(Commands.REGISTER_CONTROLLER, command);
+    return registerController(command);
+  }
+
+  private Future<Integer> registerController(RegisterController command) {
+    return ask(Commands.REGISTER_CONTROLLER, command)
+        .onSuccess(
+            id -> {
+              registeredController.set(new RegisteredController(id, command));
+              maybeRegisterControllerAgain(); // The removal can overtake the reply.
+            });
+  }
+
+  /**
+   * Registers the controller again whenever it has been unregistered, as Kafka does: features may
+   * only be raised to levels that all running controllers support.
+   */
+  Future<Void> keepControllerRegistered() {
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> maybeRegisterControllerAgain());
+  }
+
+  private void maybeRegisterControllerAgain() {
+    RegisteredController last = registeredController.get();
+    if (last == null) {
+      return;
+    }
+    // An announced image can be older than the registration; the current image can't.
+    bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .onSuccess(
+            current -> {
+              if (!current.controllers().containsKey(last.id())
+                  && registeredController.compareAndSet(last, null)) {
+                LOG.warn(
+                    "Controller {} was unregistered while it runs, so it registers again."
+                        + " To remove it, stop it first",
+                    last.id());
+                registerController(last.command())
+                    .onFailure(
+                        cause -> LOG.error("Controller {} can't register again", last.id(), cause));
+              }
+            });
   }
 
   private <Q, R> Future<R> ask(Command<Q, R> command, Q asked) {

@@ -80,7 +80,7 @@ class ClusterHandlersTest {
   private static DescribeQuorumResponse quorum() {
     PartitionData partition =
         new PartitionData()
-            .errorMessage(null)
+            .errorMessage("")
             .leaderId(2)
             .leaderEpoch(9)
             .highWatermark(501)
@@ -91,7 +91,7 @@ class ClusterHandlersTest {
             .observers(List.of(replica(3, new UUID(9, 9), -1, -1, -1)));
     TopicData topic = new TopicData().topicName("__cluster_metadata");
     topic.partitions().add(partition);
-    DescribeQuorumResponse response = new DescribeQuorumResponse().errorMessage(null);
+    DescribeQuorumResponse response = new DescribeQuorumResponse().errorMessage("");
     response.topics().add(topic);
     return response.unknownTaggedFields(
         List.of(NodeNames.field(Map.of(1, "n1", 2, "n2", 3, "n3"))));
@@ -114,6 +114,8 @@ class ClusterHandlersTest {
       DescribeQuorumResponse response = describeQuorum("__cluster_metadata", 0, version);
       assertEquals(0, response.errorCode());
       var partition = response.topics().get(0).partitions().get(0);
+      assertEquals("", response.errorMessage());
+      assertEquals("", partition.errorMessage());
       assertEquals(2, partition.leaderId());
       assertEquals(9, partition.leaderEpoch());
       assertEquals(501, partition.highWatermark());

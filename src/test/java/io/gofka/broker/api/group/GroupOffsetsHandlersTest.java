@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.gofka.broker.api.AuthorizedOperations;
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.message.DeleteGroupsRequest;
 import io.gofka.protocol.message.DeleteGroupsResponse;
@@ -22,6 +23,7 @@ import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopic;
 import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.gofka.protocol.message.OffsetFetchResponse;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -203,7 +205,7 @@ class GroupOffsetsHandlersTest extends GroupBroker {
   @Test
   void groupsAreDeletedInEveryVersion() throws Exception {
     member("busy");
-    for (int version = 0; version <= 2; version++) {
+    for (int version = 0; version <= 3; version++) {
       commit("g", "topic", topicId, 0, 5, 9);
       DeleteGroupsResponse response =
           broker.ask(
@@ -214,6 +216,28 @@ class GroupOffsetsHandlersTest extends GroupBroker {
       assertEquals(
           List.of(NONE, ErrorCode.NON_EMPTY_GROUP.code(), ErrorCode.GROUP_ID_NOT_FOUND.code()),
           response.results().stream().map(result -> result.errorCode()).toList());
+      if (version >= 3) {
+        assertEquals(
+            Arrays.asList(
+                null,
+                "The group is not empty. Stop its members first.",
+                "The group id does not exist."),
+            response.results().stream().map(result -> result.errorMessage()).toList());
+      }
     }
+  }
+
+  @Test
+  void refusalOfAWholeDeletionGivesEachGroupItsMessage() {
+    var request = new DeleteGroupsRequest().groupsNames(List.of("a", "b"));
+    var error = new ApiException(ErrorCode.NOT_COORDINATOR, "The coordinator has moved.");
+
+    var response =
+        (DeleteGroupsResponse)
+            new DeleteGroupsHandler(broker.context).errorResponse(request, error);
+
+    assertEquals(
+        List.of(error.getMessage(), error.getMessage()),
+        response.results().stream().map(result -> result.errorMessage()).toList());
   }
 }

@@ -136,9 +136,20 @@ abstract class DelayedLane extends Lane {
   /** A record in an open call has left its origin, and has not reached this lane yet. */
   @Override
   boolean mayGetEarlier(Lane waiting) {
-    return next == null
-        && (callsBefore.stream().anyMatch(before -> !before.queue().isEmpty())
-            || origins.stream().anyMatch(origin -> origin.holdsBack(waiting)));
+    if (next != null) {
+      return false;
+    }
+    for (CallsBefore before : callsBefore) {
+      if (!before.queue().isEmpty()) {
+        return true;
+      }
+    }
+    for (Lane origin : origins) {
+      if (origin.holdsBack(waiting)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   InputOffset.Waiting waiting() {

@@ -93,7 +93,7 @@ final class JoinOrder {
 
   /** Stamps follow from the records that {@link #choose} lets through, and so do timers' waits. */
   private static boolean needsChosenRecords(Stage stage) {
-    return stage.stamper != null || (stage.expiryLane != null && !stage.node.expiresRows());
+    return stage.stamper != null || stage.expiryLane instanceof TimerLane;
   }
 
   private void maybeWarnOfMissingCodecs() {
@@ -168,8 +168,11 @@ final class JoinOrder {
   }
 
   private void addExpiryLane(Stage stage) {
-    if (stage.node.expiresRows() || (stage.hasExpiries() && plan.leadsToJoin(stage.node))) {
-      stage.expiryLane = new ExpiryLane(task, stage, inTask(plan.lanesBefore(stage.node)), stages);
+    if (stage.node.expiresRows()) {
+      stage.expiryLane =
+          new DeletionLane(task, stage, inTask(plan.lanesBefore(stage.node)), stages);
+    } else if (stage.hasExpiries() && plan.leadsToJoin(stage.node)) {
+      stage.expiryLane = new TimerLane(task, stage, inTask(plan.lanesBefore(stage.node)), stages);
     }
   }
 

@@ -528,6 +528,22 @@ class JoinOrderTest {
         PRICES, app -> join(app.stream(ORDERS), withMakers(app.table(PRICES), app.table(MAKERS))));
   }
 
+  @Test
+  void steadyFlowOfOlderRowsDoesNotKeepAWindowOpen() {
+    expectOrderAmidSteadyFlow(
+        PRICES,
+        app ->
+            join(
+                app.idleAfter(ofSeconds(1)).stream(ORDERS)
+                    .grace(Duration.ZERO)
+                    .aggregate("w", Windows.tumbling(ofSeconds(1)), Aggregate.last())
+                    .results()
+                    .map(window -> window.value()),
+                app.table(PRICES)
+                    .aggregateBy("n", JoinOrderTest::named, TEXT, Aggregate.count())
+                    .repartition("fitted")));
+  }
+
   /** The flow is a day behind the order, and so dense that no task is ever at its input's end. */
   private static void expectOrderAmidSteadyFlow(
       Topic<String, String> busy, Function<Streams, KeyedStream<String, String>> program) {

@@ -13,14 +13,19 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyContext;
+import io.gofka.streams.Processor;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.TestDriver;
 import io.gofka.streams.state.EntryKind;
 import io.gofka.streams.state.KeyRange;
 import io.gofka.streams.state.TimedKey;
+import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Layout;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -119,6 +124,46 @@ class TimeToLiveTest {
 
     assertEquals(list("a=row@9"), task.output());
     assertNoRows(task);
+  }
+
+  /** Reports a key that has had no change for 10 ms. */
+  private static final class SilentKeys implements Processor<String, String, Long, String> {
+    @Override
+    public void onRecord(String value, KeyContext<String, Long, String> key) {
+      key.setTimer("silent", key.timestamp().plusMillis(10));
+    }
+
+    @Override
+    public void onTimer(String name, KeyContext<String, Long, String> key) {
+      key.emit(name);
+    }
+  }
+
+  @Test
+  void deletionDoesNotMoveAnEarlierTimerThatWaitsForTheRowsOfAJoin() {
+    var moved = new TopicPartition("app.moved.repartition", 0);
+    app.idleAfter(ofMillis(100))
+        .table(IN, ofMillis(50))
+        .changes()
+        .map(change -> "")
+        .process("timers", Codec.int64(), new SilentKeys())
+        .leftJoin(app.table(ROWS).repartition("moved"), (value, row) -> value)
+        .to(OUT);
+    var layout = new Layout(Description.of(app).finish(), Map.of("in", 1, "rows", 1));
+    var backlog = new Backlog(layout.topology());
+    var ends = Map.of(new TopicPartition("rows", 0), 0L, moved, 0L);
+    var task = new OwnedTask(app);
+    task.fetch(moved.topic());
+    task.fetch("in", "a=v@1", "b=v@45");
+
+    for (int check = 0; check < 10; check++) {
+      task.run();
+      task.task.onBacklog(backlog.onCheck(layout, Map.of(), ends, task.now().nowMs()));
+      task.pass(100);
+      task.fetch("in");
+    }
+
+    assertEquals(list("a=silent@11 b=silent@55 a=silent@61 b=silent@105"), task.output());
   }
 
   @Test

@@ -28,6 +28,9 @@ import java.util.stream.IntStream;
  * what the senders before it had yet to write.
  */
 public final class Backlog {
+  /** A queue of another version that stands for this long may be waiting for this version. */
+  private static final long STALLED_AFTER_MS = 30_000;
+
   private static final Comparator<JoinPlan.Lane> UPSTREAM_FIRST =
       Comparator.comparingInt(
           lane -> lane instanceof JoinPlan.Delayed table ? table.node().id() : -1);
@@ -78,6 +81,21 @@ public final class Backlog {
     }
   }
 
+  /** A sender's queue that only another version has. */
+  private static final class RenamedQueue {
+    final Progress progress = new Progress();
+    private long first = -1;
+    private long movedAtMs;
+
+    boolean isStalled(InputOffset.Waiting queue, long nowMs) {
+      if (queue.first() != first) {
+        first = queue.first();
+        movedAtMs = nowMs;
+      }
+      return nowMs - movedAtMs >= STALLED_AFTER_MS;
+    }
+  }
+
   /**
    * A lane of a sender: the input whose offset tells of it, its name there, and each sender's
    * progress in its queue.
@@ -90,12 +108,16 @@ public final class Backlog {
       String name,
       boolean isRead,
       Map<Integer, Progress> queues,
-      Map<Integer, Map<String, Progress>> renamed) {}
+      Map<Integer, Map<String, RenamedQueue>> renamed) {}
 
   private final Map<Source<?, ?>, List<Watched>> lanesBefore = new LinkedHashMap<>();
   private final Set<String> topics = new TreeSet<>();
   private final Set<String> internal;
   private final Set<String> queueNames = new HashSet<>(Set.of(MergingLane.WAITING));
+
+  /** The queues of other versions that have stalled. They never count again. */
+  private final Set<String> stalledNames = new HashSet<>();
+
   private final Map<TopicPartition, Progress> progress = new HashMap<>();
   private final Map<String, List<Sender>> senders = new HashMap<>();
 
@@ -178,7 +200,7 @@ public final class Backlog {
     for (Source<?, ?> source : lanesBefore.keySet()) {
       List<Sender> all =
           IntStream.range(0, layout.senders(source))
-              .mapToObj(number -> check(source, number, layout, offsets, ends))
+              .mapToObj(number -> check(source, number, layout, offsets, ends, askedAtMs))
               .toList();
       senders.put(source.topicName(), all);
       follow.accept(
@@ -192,7 +214,8 @@ public final class Backlog {
       int number,
       Layout layout,
       Map<TopicPartition, InputOffset> offsets,
-      Map<TopicPartition, Long> ends) {
+      Map<TopicPartition, Long> ends,
+      long askedAtMs) {
     List<Sender> known = senders.getOrDefault(source.topicName(), List.of());
     Sender before =
         number < known.size() ? known.get(number) : new Sender(Long.MIN_VALUE, List.of(), ends);
@@ -220,7 +243,7 @@ public final class Backlog {
                   new Report(caughtUpAtMs, queue.map(InputOffset.Waiting::next).orElse(0L)));
       if (lane.renamed() != null) {
         var renamed = lane.renamed().computeIfAbsent(number, any -> new HashMap<>());
-        caughtUpAtMs = checkRenamed(renamed, at, caughtUpAtMs);
+        caughtUpAtMs = checkRenamed(renamed, at, caughtUpAtMs, askedAtMs);
         isHolding |= !renamed.isEmpty();
       }
     }
@@ -231,18 +254,27 @@ public final class Backlog {
     return new Sender(caughtUpAtMs, reached, hasRested ? before.ends() : ends);
   }
 
-  /** In a rolling upgrade, the sender may run a version that has other names for its queues. */
-  private long checkRenamed(Map<String, Progress> renamed, InputOffset at, long addedAtMs) {
-    renamed.keySet().removeIf(name -> at.waitingIn(name).isEmpty());
+  /**
+   * In a rolling upgrade, the sender may run a version that has other names for its queues. Such a
+   * queue may also belong to a join that this version lacks, and wait for the sender's results. So
+   * it counts only while it moves.
+   */
+  private long checkRenamed(
+      Map<String, RenamedQueue> renamed, InputOffset at, long addedAtMs, long askedAtMs) {
     long caughtUpAtMs = addedAtMs;
     for (InputOffset.Waiting queue : at.waiting()) {
-      if (!queueNames.contains(queue.name())) {
+      if (queueNames.contains(queue.name()) || stalledNames.contains(queue.name())) {
+        continue;
+      }
+      RenamedQueue known = renamed.computeIfAbsent(queue.name(), any -> new RenamedQueue());
+      if (known.isStalled(queue, askedAtMs)) {
+        stalledNames.add(queue.name());
+      } else {
         caughtUpAtMs =
-            renamed
-                .computeIfAbsent(queue.name(), any -> new Progress())
-                .onCheck(queue.first(), new Report(caughtUpAtMs, queue.next()));
+            known.progress.onCheck(queue.first(), new Report(caughtUpAtMs, queue.next()));
       }
     }
+    renamed.keySet().removeIf(name -> at.waitingIn(name).isEmpty() || stalledNames.contains(name));
     return caughtUpAtMs;
   }
 }

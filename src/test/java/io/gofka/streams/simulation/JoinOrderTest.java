@@ -561,6 +561,42 @@ class JoinOrderTest {
     assertEquals(1, trial.output.size());
   }
 
+  /** Returns a table whose rows have passed two joins and three repartition topics. */
+  private static Table<String, Long> behindTwoJoins(
+      Streams app, KeyedStream<String, String> orders) {
+    var counts = moved(orders, "by").aggregate("n", Aggregate.count());
+    var joined = join(moved(join(orders, counts), "joined"), app.table(PRICES));
+    joined.to(OUT);
+    var totals = moved(joined, "again").aggregate("totals", Aggregate.count());
+    // With these joins all versions have the same inputs and changelogs, and so share the tasks.
+    totals.join("both", counts, Long::sum, Codec.int64());
+    join(app.stream(MAKERS), totals);
+    return totals;
+  }
+
+  @Test
+  void versionsWithAndWithoutAJoinDoNotWaitForEachOther() {
+    var trial =
+        new Trial(
+            1,
+            app -> {
+              var orders = app.stream(ORDERS);
+              join(orders, behindTwoJoins(app, orders));
+            });
+    Streams next = Streams.named(Shop.NAME);
+    behindTwoJoins(next, next.stream(ORDERS));
+    trial.startBeside(next);
+    trial.pass(60 * SECONDS);
+
+    for (int i = 0; i < 40; i++) {
+      trial.send(ORDERS, trial.anyKey(), trial.anyKey() + "o" + i, YESTERDAY_MS + i);
+    }
+    trial.pass(120 * SECONDS);
+
+    assertEquals(40, trial.output.size());
+    assertEquals(2, trial.instances.running().size());
+  }
+
   @Test
   void idleApplicationClosesItsWindowOnTimeAndWritesNextToNothing() {
     var trial =
@@ -668,6 +704,13 @@ class JoinOrderTest {
       instances.all().stream()
           .filter(machine -> machine.life().isEmpty())
           .forEach(machine -> machine.start(process -> Description.of(app).finish()));
+    }
+
+    /** Starts the first instance with the program, and the second with another version. */
+    void startBeside(Streams version) {
+      instances.all().get(0).start(process -> Description.of(app).finish());
+      pass(20 * SECONDS);
+      instances.all().get(1).start(process -> Description.of(version).finish());
     }
 
     void pass(long micros) {

@@ -43,6 +43,14 @@ final class MemoryTopics {
         .filter(record -> Envelope.of(record) instanceof Envelope.Data)
         .forEach(record -> waiting.merge(record.topic(), 1L, Long::sum));
     upgrade.checkWaiting(waiting);
+    upgrade
+        .withKeysToCheck()
+        .forEach(
+            (changelog, refusal) -> {
+              if (logs.keySet().stream().noneMatch(log -> log.topic().equals(changelog))) {
+                throw refusal;
+              }
+            });
     Layout layout = layOut(next);
     upgrade
         .fills()

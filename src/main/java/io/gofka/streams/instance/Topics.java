@@ -112,9 +112,8 @@ final class Topics {
         () -> {
           var upgrade = new Upgrades(versions, shapes::containsKey, topology);
           unused = new UnusedTopics(topology, upgrade, this, status, scope, access);
-          unused.check(
-              application,
-              () -> checkFills(upgrade, () -> addVersion(application, upgrade.fills(), next)));
+          Runnable add = () -> addVersion(application, upgrade.fills(), next);
+          unused.check(application, () -> checkKeys(upgrade, () -> checkFills(upgrade, add)));
         });
   }
 
@@ -150,6 +149,30 @@ final class Topics {
 
   private Stream<Fill> existingFills() {
     return Fill.possibleIn(topology).stream().filter(fill -> shapes.containsKey(fill.changelog()));
+  }
+
+  /** Refuses a new key codec for a changelog that has never had a record. */
+  private void checkKeys(Upgrades upgrade, Runnable next) {
+    Map<String, GofkaException> ifEmpty = new TreeMap<>(upgrade.withKeysToCheck());
+    if (ifEmpty.isEmpty()) {
+      next.run();
+      return;
+    }
+    List<String> existing = ifEmpty.keySet().stream().filter(shapes::containsKey).toList();
+    scope.ask(
+        () -> access.ends(partitionsOf(existing)),
+        ends -> {
+          ends.forEach(
+              (partition, log) -> {
+                if (log.highWatermark() > 0) {
+                  ifEmpty.remove(partition.topic());
+                }
+              });
+          if (!ifEmpty.isEmpty()) {
+            throw ifEmpty.values().iterator().next();
+          }
+          next.run();
+        });
   }
 
   /**

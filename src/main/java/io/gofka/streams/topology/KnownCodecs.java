@@ -28,6 +28,11 @@ final class KnownCodecs {
     return before.codecs().indexOf("") == 0 && hasStringKeys(after);
   }
 
+  /** Whether a key codec that may write other bytes has replaced {@code string}. */
+  static boolean keysWereStrings(Graph.Name before, Graph.Name after) {
+    return hasStringKeys(before) && after.codecs().indexOf("") == 0;
+  }
+
   static boolean hasStringKeys(Graph.Name name) {
     return name.codecs().indexOf(NAMES.get(Codec.string())) == 0;
   }

@@ -103,6 +103,28 @@ public final class Upgrades {
   }
 
   /**
+   * The changelogs that must not be empty, with the refusal for each. Only stored keys can show
+   * that a custom codec writes what {@code string} wrote, and {@link #hadStringKeys} relies on
+   * that. The table of a topic gets its keys from the topic, whatever the codec.
+   */
+  public Map<String, GofkaException> withKeysToCheck() {
+    Map<String, GofkaException> refusals = new TreeMap<>();
+    for (Graph.Name name : next.names()) {
+      if (name.kind().hasChangelog()
+          && name.kind() != NameKind.TABLE
+          && !isNew(name.name())
+          && KnownCodecs.keysWereStrings(old.get(name.name()), name)) {
+        refusals.put(
+            InternalTopics.changelog(topology.name(), name.name()),
+            refused(
+                "%s has no keys yet that show whether its new key codec writes the same bytes as Codec.string(). Give it another name"
+                    .formatted(name.name())));
+      }
+    }
+    return refusals;
+  }
+
+  /**
    * A stream and a table of one topic share their offsets, so the stream would get its records
    * again.
    */

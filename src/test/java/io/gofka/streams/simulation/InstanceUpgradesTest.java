@@ -90,6 +90,31 @@ class InstanceUpgradesTest {
     assertEquals(Map.of("all", "160"), output);
   }
 
+  private static Consumer<Streams> counting(String name, Codec<String> keys) {
+    return app ->
+        app.stream(IN)
+            .keyBy("by", value -> "all", keys)
+            .aggregate(name, Aggregate.count())
+            .changes()
+            .map(change -> "" + change.after())
+            .to(OUT, count -> "all");
+  }
+
+  @Test
+  void customKeyCodecReplacesStringOnlyWhereStoredKeysCanCheckIt() {
+    Codec<String> custom = TEXT.map(key -> key, key -> key);
+    stop(start(counting("x", TEXT)));
+    assertStops(start(counting("x", custom)), "x has no keys yet");
+
+    RunningStreams old = start(counting("x", TEXT));
+    send(1, "1");
+    stop(old);
+    start(counting("x", custom));
+    send(1, "1");
+
+    assertEquals(Map.of("all", "2"), output);
+  }
+
   @Test
   void fillGoesOnAfterACrashAndBeforeNewRecords() {
     send(600, "1");

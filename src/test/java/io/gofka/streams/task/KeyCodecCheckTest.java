@@ -155,6 +155,18 @@ class KeyCodecCheckTest {
     assertDoesNotThrow(() -> driver.restart(text));
   }
 
+  /** The version with string keys could come back later, and wouldn't find the JSON keys. */
+  @Test
+  void changeFromStringToACustomCodecIsRefusedWhereNoKeyCanCheckIt() {
+    TestDriver driver = TestDriver.start(counting(id -> id, Codec.string()), Instant.EPOCH);
+    Streams json = counting(Id::new, Codec.json(Id.class));
+
+    String message =
+        assertThrows(GofkaException.Refused.class, () -> driver.restart(json)).getMessage();
+    assertTrue(message.contains("n has no keys yet"), message);
+    assertTrue(message.contains("Give it another name"), message);
+  }
+
   private static <K> Streams joining(Function<String, K> key, Codec<K> codec) {
     Streams app = Streams.named("app");
     var counts = app.stream(IN).keyBy("by", key, codec).aggregate("n", Aggregate.count());

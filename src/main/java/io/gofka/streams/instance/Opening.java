@@ -168,7 +168,13 @@ final class Opening {
         task -> {
           RunningTask running =
               new RunningTask(
-                  task, changelogs, List.copyOf(inputs.keySet()), scope, parts, listener);
+                  task,
+                  changelogs,
+                  List.copyOf(inputs.keySet()),
+                  scope,
+                  parts,
+                  listener,
+                  this::onFailure);
           running.start(offsets);
           listener.onOpened(running);
         },

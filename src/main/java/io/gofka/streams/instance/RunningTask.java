@@ -51,6 +51,7 @@ final class RunningTask {
   private final Scope reading;
   private final Parts parts;
   private final Owner owner;
+  private final Consumer<Throwable> onEarlyFailure;
   private final Workers.Lane lane;
   private final Alarm alarm;
   private final Set<TopicPartition> changelogs;
@@ -63,6 +64,7 @@ final class RunningTask {
   private boolean isWoken;
   private boolean isToSeal;
   private boolean knowsOfRecords;
+  private boolean hasCommitted;
 
   /** {@code null} when it has no batch that waits for its commit. */
   private Turn.Sealed sealed;
@@ -80,13 +82,18 @@ final class RunningTask {
 
   private long finishAtMs;
 
+  /**
+   * @param onEarlyFailure gets the failure of a turn before the first commit, which proves that
+   *     this instance owns the task
+   */
   RunningTask(
       Task task,
       Set<TopicPartition> changelogs,
       List<TopicPartition> inputs,
       Scope scope,
       Parts parts,
-      Owner owner) {
+      Owner owner,
+      Consumer<Throwable> onEarlyFailure) {
     this.task = task;
     this.id = task.id();
     this.changelogs = changelogs;
@@ -95,6 +102,7 @@ final class RunningTask {
     this.reading = scope.inner();
     this.parts = parts;
     this.owner = owner;
+    this.onEarlyFailure = onEarlyFailure;
     this.lane = parts.workers().laneOf(id);
     this.alarm = new Alarm(scope, this::wake);
     this.sealedAtMs = scope.now().nowMs();
@@ -173,6 +181,7 @@ final class RunningTask {
     Now sealedAt = sealed.at();
     parts.committed().onCommitted(sealed.batch().offsets());
     sealed = null;
+    hasCommitted = true;
     tell(
         each -> {
           each.onCommitted(lastOffsets, sealedAt);
@@ -190,7 +199,16 @@ final class RunningTask {
     isWoken = true;
     if (!hasTurn && !scope.hasEnded()) {
       hasTurn = true;
-      scope.when(lane.runPrepared(this::prepareTurn), Runnable::run);
+      scope.when(lane.runPrepared(this::prepareTurn), Runnable::run, this::onTurnFailed);
+    }
+  }
+
+  /** The task gets no further turn. */
+  private void onTurnFailed(Throwable cause) {
+    if (hasCommitted) {
+      scope.stopInstance(cause);
+    } else {
+      onEarlyFailure.accept(cause);
     }
   }
 

@@ -597,6 +597,46 @@ class JoinOrderTest {
     assertEquals(2, trial.instances.running().size());
   }
 
+  /** With this seed, the former owner restores the bounds of a queue without its first item. */
+  @Test
+  void formerOwnerThatRunsOnPartOfANewerQueueDoesNotStop() {
+    var trial =
+        new Trial(
+            50,
+            app -> {
+              var orders = app.stream(ORDERS);
+              join(orders, moved(orders, "by").aggregate("n", Aggregate.count())).to(OUT);
+            });
+    Machine former = trial.instances.all().get(0);
+    Machine later = trial.instances.all().get(1);
+    trial.cluster.faults().begin();
+    for (int i = 0; i < 10; i++) {
+      trial.send(ORDERS, trial.anyKey(), trial.anyKey() + "o" + i, YESTERDAY_MS + i);
+    }
+    later.start(process -> Description.of(trial.app).finish());
+    trial.pass(20 * SECONDS);
+    later.crash();
+    trial.pass(20 * SECONDS);
+    former.start(process -> Description.of(trial.app).finish());
+    Machine.Life paused = former.life().orElseThrow();
+    for (int i = 0; i < 100_000 && !paused.running.status().toString().contains("restoring"); i++) {
+      trial.pass(MILLIS);
+    }
+    trial.pass(trial.world.between(0, 10) * MILLIS);
+    paused.process.pause(40 * SECONDS);
+    later.start(process -> Description.of(trial.app).finish());
+    trial.pass(35 * SECONDS);
+    for (int i = 10; i < 300; i++) {
+      trial.send(ORDERS, trial.anyKey(), trial.anyKey() + "o" + i, YESTERDAY_MS + i);
+    }
+    trial.pass(10 * SECONDS);
+    trial.cluster.faults().end();
+    trial.pass(60 * SECONDS);
+
+    assertEquals(300, trial.output.size());
+    assertEquals(2, trial.instances.running().size());
+  }
+
   @Test
   void idleApplicationClosesItsWindowOnTimeAndWritesNextToNothing() {
     var trial =

@@ -528,6 +528,22 @@ class JoinOrderTest {
         PRICES, app -> join(app.stream(ORDERS), withMakers(app.table(PRICES), app.table(MAKERS))));
   }
 
+  @Test
+  void steadyFlowOfOlderRowsDoesNotKeepAWindowOpen() {
+    expectOrderAmidSteadyFlow(
+        PRICES,
+        app ->
+            join(
+                app.idleAfter(ofSeconds(1)).stream(ORDERS)
+                    .grace(Duration.ZERO)
+                    .aggregate("w", Windows.tumbling(ofSeconds(1)), Aggregate.last())
+                    .results()
+                    .map(window -> window.value()),
+                app.table(PRICES)
+                    .aggregateBy("n", JoinOrderTest::named, TEXT, Aggregate.count())
+                    .repartition("fitted")));
+  }
+
   /** The flow is a day behind the order, and so dense that no task is ever at its input's end. */
   private static void expectOrderAmidSteadyFlow(
       Topic<String, String> busy, Function<Streams, KeyedStream<String, String>> program) {
@@ -543,6 +559,82 @@ class JoinOrderTest {
       trial.pass(4 * MILLIS);
     }
     assertEquals(1, trial.output.size());
+  }
+
+  /** Returns a table whose rows have passed two joins and three repartition topics. */
+  private static Table<String, Long> behindTwoJoins(
+      Streams app, KeyedStream<String, String> orders) {
+    var counts = moved(orders, "by").aggregate("n", Aggregate.count());
+    var joined = join(moved(join(orders, counts), "joined"), app.table(PRICES));
+    joined.to(OUT);
+    var totals = moved(joined, "again").aggregate("totals", Aggregate.count());
+    // With these joins all versions have the same inputs and changelogs, and so share the tasks.
+    totals.join("both", counts, Long::sum, Codec.int64());
+    join(app.stream(MAKERS), totals);
+    return totals;
+  }
+
+  @Test
+  void versionsWithAndWithoutAJoinDoNotWaitForEachOther() {
+    var trial =
+        new Trial(
+            1,
+            app -> {
+              var orders = app.stream(ORDERS);
+              join(orders, behindTwoJoins(app, orders));
+            });
+    Streams next = Streams.named(Shop.NAME);
+    behindTwoJoins(next, next.stream(ORDERS));
+    trial.startBeside(next);
+    trial.pass(60 * SECONDS);
+
+    for (int i = 0; i < 40; i++) {
+      trial.send(ORDERS, trial.anyKey(), trial.anyKey() + "o" + i, YESTERDAY_MS + i);
+    }
+    trial.pass(120 * SECONDS);
+
+    assertEquals(40, trial.output.size());
+    assertEquals(2, trial.instances.running().size());
+  }
+
+  /** With this seed, the former owner restores the bounds of a queue without its first item. */
+  @Test
+  void formerOwnerThatRunsOnPartOfANewerQueueDoesNotStop() {
+    var trial =
+        new Trial(
+            50,
+            app -> {
+              var orders = app.stream(ORDERS);
+              join(orders, moved(orders, "by").aggregate("n", Aggregate.count())).to(OUT);
+            });
+    Machine former = trial.instances.all().get(0);
+    Machine later = trial.instances.all().get(1);
+    trial.cluster.faults().begin();
+    for (int i = 0; i < 10; i++) {
+      trial.send(ORDERS, trial.anyKey(), trial.anyKey() + "o" + i, YESTERDAY_MS + i);
+    }
+    later.start(process -> Description.of(trial.app).finish());
+    trial.pass(20 * SECONDS);
+    later.crash();
+    trial.pass(20 * SECONDS);
+    former.start(process -> Description.of(trial.app).finish());
+    Machine.Life paused = former.life().orElseThrow();
+    for (int i = 0; i < 100_000 && !paused.running.status().toString().contains("restoring"); i++) {
+      trial.pass(MILLIS);
+    }
+    trial.pass(trial.world.between(0, 10) * MILLIS);
+    paused.process.pause(40 * SECONDS);
+    later.start(process -> Description.of(trial.app).finish());
+    trial.pass(35 * SECONDS);
+    for (int i = 10; i < 300; i++) {
+      trial.send(ORDERS, trial.anyKey(), trial.anyKey() + "o" + i, YESTERDAY_MS + i);
+    }
+    trial.pass(10 * SECONDS);
+    trial.cluster.faults().end();
+    trial.pass(60 * SECONDS);
+
+    assertEquals(300, trial.output.size());
+    assertEquals(2, trial.instances.running().size());
   }
 
   @Test
@@ -652,6 +744,13 @@ class JoinOrderTest {
       instances.all().stream()
           .filter(machine -> machine.life().isEmpty())
           .forEach(machine -> machine.start(process -> Description.of(app).finish()));
+    }
+
+    /** Starts the first instance with the program, and the second with another version. */
+    void startBeside(Streams version) {
+      instances.all().get(0).start(process -> Description.of(app).finish());
+      pass(20 * SECONDS);
+      instances.all().get(1).start(process -> Description.of(version).finish());
     }
 
     void pass(long micros) {

@@ -80,7 +80,7 @@ final class TopicPolicy {
         after.get(minIsr))) {
       throw violation(
           TopicPolicyKeys.MIN_INSYNC_REPLICAS,
-          "its min.insync.replicas would be " + after.get(minIsr));
+          "its min.insync.replicas would be " + after.get(minIsr) + origin(after, minIsr));
     }
     checkRetention(TopicPolicyKeys.MAX_RETENTION_MS, TopicConfigs.RETENTION_MS, before, after);
     checkRetention(
@@ -91,10 +91,16 @@ final class TopicPolicy {
       ConfigKey<Long> rule, ConfigKey<Long> key, Optional<TopicConfig> before, TopicConfig after) {
     long kept = retention(after, key);
     if (risesAbove(rules.find(rule), before.map(it -> retention(it, key)), kept)) {
-      String what = after.deletes() ? key.name() : "retention without a cleanup.policy";
-      throw violation(
-          rule, "its " + what + " would be " + (kept == UNLIMITED ? "unlimited" : kept));
+      if (!after.deletes()) {
+        throw violation(rule, "its retention without a cleanup.policy would be unlimited");
+      }
+      String value = kept == UNLIMITED ? "unlimited" : Long.toString(kept);
+      throw violation(rule, "its " + key.name() + " would be " + value + origin(after, key));
     }
+  }
+
+  private static String origin(TopicConfig topic, ConfigKey<?> key) {
+    return topic.inherits(key) ? " (the broker's default)" : "";
   }
 
   /** Retention has no meaning for a topic that is only compacted, so every bound allows it. */

@@ -139,11 +139,15 @@ public final class BrokerConfigs {
         .build("Unknown to brokers.");
   }
 
-  /** Whether neither this release nor Kafka has a setting with this name. */
+  /**
+   * Whether a name may belong to another release or to a plug-in: it is no setting of this release
+   * or of Kafka, no misspelled rule for topics, and no setting of Gofka without its prefix.
+   */
   static boolean isUnknown(String name) {
     return definition(name).type() == ConfigType.UNKNOWN
         && !RefusedKeys.isRefused(name)
-        && !TopicPolicyKeys.hasPrefix(name);
+        && !TopicPolicyKeys.hasPrefix(name)
+        && KEYS.find("gofka." + name).isEmpty();
   }
 
   /** Whether the values of a setting must not be shown. */

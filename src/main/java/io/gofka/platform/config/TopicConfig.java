@@ -59,6 +59,11 @@ public final class TopicConfig implements ConfigValues {
     return override.isPresent() ? override : broker.inheritedText(key).map(key.parser());
   }
 
+  /** Whether the topic has no value of its own for a setting, so that the broker's applies. */
+  public boolean inherits(ConfigKey<?> key) {
+    return key.overrideIn(overrides).isEmpty();
+  }
+
   /** Size at which a new segment is started. */
   public int segmentBytes() {
     return find(TopicConfigs.INTERNAL_SEGMENT_BYTES).orElse(get(TopicConfigs.SEGMENT_BYTES));

@@ -14,6 +14,9 @@ import java.util.function.Predicate;
 public record ValueRule(String text, Predicate<Object> test) {
   public static final ValueRule ANY = new ValueRule("", value -> true);
 
+  /** Begins a text that lists all allowed values, so that the type needs no mention. */
+  private static final String ONLY = "only ";
+
   public ValueRule {
     Objects.requireNonNull(text, "text");
     Objects.requireNonNull(test, "test");
@@ -23,6 +26,9 @@ public record ValueRule(String text, Predicate<Object> test) {
   String describe(ConfigType type) {
     if (text.isEmpty()) {
       return type.text();
+    }
+    if (text.startsWith(ONLY)) {
+      return text.substring(ONLY.length());
     }
     // In "text, earliest or latest", the type would look like one of the values.
     boolean saysAll = type == ConfigType.STRING && !text.startsWith("of ");

@@ -221,4 +221,39 @@ class TopicRestrictionsTest {
             change(ALL_BROKERS, "gofka.topic.policy.max.retention.ms", "1000"),
             change(TOPIC, "retention.ms", "-1")));
   }
+
+  @Test
+  void ruleWithoutItsPrefixIsRefusedAndOtherUnknownNamesAreStored() {
+    var request =
+        new IncrementalAlterConfigsRequest()
+            .resources(List.of(change(ALL_BROKERS, "topic.policy.max.partitions", "3")));
+    var answer = ((IncrementalAlterConfigsResponse) controller.ask(request)).responses().get(0);
+
+    assertEquals(INVALID_REQUEST, ErrorCode.of(answer.errorCode()));
+    assertEquals(
+        "Unknown broker config name: topic.policy.max.partitions (did you mean gofka.topic.policy.max.partitions?)",
+        answer.errorMessage());
+    assertEquals(INVALID_REQUEST, set(ConfigResource.broker(1), "durability", "fsync"));
+    assertEquals(NONE, set(ALL_BROKERS, "topic.policy.of.a.plugin", "3"));
+    assertEquals(NONE, set(ALL_BROKERS, "topic.policy.max.partitions", null));
+  }
+
+  private String violation(Map<String, String> settings) {
+    var response =
+        (CreateTopicsResponse) controller.ask(Requests.create(topic("t", 1, 1, settings)));
+    return response.topics().get(0).errorMessage().replaceFirst(".*: ", "");
+  }
+
+  @Test
+  void violationSaysWhenTheValueIsTheBrokersDefault() {
+    rule("max.retention.ms", "1000");
+    assertEquals("its retention.ms would be 604800000 (the broker's default)", violation(Map.of()));
+    assertEquals(
+        "its retention.ms would be 604800000", violation(Map.of("retention.ms", "604800000")));
+
+    rule("min.insync.replicas", "2");
+    assertEquals("its min.insync.replicas would be 1 (the broker's default)", violation(Map.of()));
+    assertEquals(
+        "its min.insync.replicas would be 1", violation(Map.of("min.insync.replicas", "1")));
+  }
 }

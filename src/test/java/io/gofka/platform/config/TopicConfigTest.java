@@ -154,4 +154,13 @@ class TopicConfigTest {
   private static TopicConfig topic(String name, String value) {
     return TopicConfig.of(BrokerConfig.DEFAULTS, Map.of(name, value));
   }
+
+  @Test
+  void delayOfUploadsIsRefusedWithTheAllowedValues() {
+    String time = TopicConfigs.KEYS.validate(Map.of("remote.copy.lag.ms", "1000")).get(0).message();
+    assertTrue(time.contains("must be 0, because Gofka doesn't delay"), time);
+    String bytes =
+        TopicConfigs.KEYS.validate(Map.of("remote.copy.lag.bytes", "1")).get(0).message();
+    assertTrue(bytes.contains("must be -1 or 0, because Gofka doesn't delay"), bytes);
+  }
 }

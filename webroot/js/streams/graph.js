@@ -19,10 +19,11 @@ const rate = perSecond => `${perSecond > 0 && perSecond < 1 ? Math.max(0.1, perS
 
 function operator(place) {
   const one = place.operator;
-  const topic = one.reads ?? one.writes;
+  const topic = one.reads ?? one.writes ?? one.dynamicSink;
   const [what, rest] = lines(one);
   const store = one.changelog ?? one.stores?.join(', ');
   const about = [one.name ?? one.label, one.reads && `reads ${one.reads}, ${plural(one.partitions, 'partition')}`, one.writes && `writes ${one.writes}`,
+    one.dynamicSink && 'writes each record to the topic that its TopicNameExtractor chooses',
     store && `keeps its state in ${store}`, one.records !== undefined && `has got ${plural(one.records, 'record')}`];
   return html`<li class=${topic ? 'topic' : store ? 'stores' : ''} title=${about.filter(Boolean).join('\n')} ${px({ x: place.x, y: place.y, ow: place.width })}>
     ${place.in ? html`<span class="no in">${place.in}</span>` : nothing}<b>${what}</b>${rest ? html`<span>${rest}</span>` : nothing}${one.perSecond === undefined ? nothing : html`<span class="rate">${rate(one.perSecond)}</span>`}${lateRecords(one.late)}

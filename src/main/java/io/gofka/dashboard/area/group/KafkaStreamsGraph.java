@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.coordinator.group.streams.topology.TopologyDescription;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.DescribedGroup;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.TopologyDescriptionNode;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.TopologyDescriptionSubtopology;
@@ -37,6 +38,7 @@ record KafkaStreamsGraph(
 
   /**
    * @param name as in the application's log and metrics
+   * @param dynamicSink whether a {@code TopicNameExtractor} chooses the topic for each record
    */
   record Operator(
       int id,
@@ -46,6 +48,7 @@ record KafkaStreamsGraph(
       Optional<String> reads,
       int partitions,
       Optional<String> writes,
+      boolean dynamicSink,
       List<String> stores) {}
 
   /**
@@ -114,6 +117,7 @@ record KafkaStreamsGraph(
               Optional.of(String.join(", ", node.sourceTopics())).filter(names -> !names.isEmpty()),
               node.sourceTopics().stream().mapToInt(partitions).max().orElse(0),
               Optional.ofNullable(node.sinkTopic()),
+              isDynamicSink(node),
               node.stores()));
       node.successors()
           .forEach(next -> inputs.computeIfAbsent(next, first -> new ArrayList<>()).add(id));
@@ -146,12 +150,19 @@ record KafkaStreamsGraph(
     return sorted;
   }
 
+  private static boolean isDynamicSink(TopologyDescriptionNode node) {
+    return node.nodeType() == TopologyDescription.Node.SINK && node.sinkTopic() == null;
+  }
+
   private static String label(TopologyDescriptionNode node) {
     if (!node.sourceTopics().isEmpty()) {
       return String.join(", ", node.sourceTopics());
     }
     if (node.sinkTopic() != null) {
       return "to " + node.sinkTopic();
+    }
+    if (isDynamicSink(node)) {
+      return "to (dynamic topic)";
     }
     Matcher generated = GENERATED.matcher(node.name());
     String what = generated.matches() ? generated.group(1).toLowerCase(Locale.ROOT) : node.name();

@@ -48,4 +48,13 @@ class KafkaStreamsGraphTest {
         KafkaStreamsGraph.of(new DescribedGroup(), topic -> 1).notes().get(0).contains("4.4"));
     assertTrue(graph(Collections.nCopies(4_001, node("a"))).notes().get(0).contains("too large"));
   }
+
+  @Test
+  void sinkWithATopicNameExtractorIsDrawnAsASink() {
+    assertEquals(
+        List.of("to (dynamic topic)[]", "to out[]"),
+        drawn(
+            node("KSTREAM-SINK-0000000001").nodeType((byte) 3),
+            node("KSTREAM-SINK-0000000002").nodeType((byte) 3).sinkTopic("out")));
+  }
 }

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.feed;
 
 import io.gofka.dashboard.call.Failures;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
@@ -92,6 +93,10 @@ final class Feed {
     return failed
         .map(why -> new JsonObject().put("failed", why))
         .orElseGet(() -> new JsonObject().put("number", number).put("state", state));
+  }
+
+  Future<Void> firstAnswer() {
+    return view.firstAnswer();
   }
 
   void join() {

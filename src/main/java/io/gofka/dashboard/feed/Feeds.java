@@ -3,6 +3,7 @@ package io.gofka.dashboard.feed;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,6 +134,11 @@ final class Feeds {
   /** Looks at the state of an open view. */
   Feed.Look look(String address) {
     return open.get(address).look();
+  }
+
+  /** See {@link View#firstAnswer}. */
+  Future<Void> firstAnswer(String address) {
+    return open.get(address).firstAnswer();
   }
 
   void rest(String address, long nowMs, long tookMs) {

@@ -164,7 +164,8 @@ public final class FeedsShell {
   }
 
   /**
-   * The state of a view, for somebody who doesn't want to see it change.
+   * The state of a view, for somebody who doesn't want to see it change. Waits for the {@link
+   * View#firstAnswer}.
    *
    * <p>Fails with {@link io.gofka.dashboard.call.Refused} like {@link #open}.
    */
@@ -176,14 +177,27 @@ public final class FeedsShell {
         Math.max(1, warmAtMs - nowMs()),
         id -> {
           publish(address); // Others may look, too, and would miss this change.
-          JsonObject whole = feeds.whole(address);
-          close(address);
-          if (whole.containsKey("failed")) {
-            state.fail(Refused.unavailable(whole.getString("failed")));
+          Future<Void> answer = feeds.firstAnswer(address);
+          if (answer.isComplete()) {
+            finishRead(address, state);
           } else {
-            state.complete(whole.getJsonObject("state"));
+            answer.onComplete(
+                answered -> {
+                  publish(address);
+                  finishRead(address, state);
+                });
           }
         });
     return state.future();
+  }
+
+  private void finishRead(String address, Promise<JsonObject> state) {
+    JsonObject whole = feeds.whole(address);
+    close(address);
+    if (whole.containsKey("failed")) {
+      state.fail(Refused.unavailable(whole.getString("failed")));
+    } else {
+      state.complete(whole.getJsonObject("state"));
+    }
   }
 }

@@ -6,6 +6,8 @@ import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
 import io.gofka.tools.admin.Tools;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 
 /**
@@ -16,6 +18,7 @@ final class KafkaStreamsView implements View {
   private final DashboardContext context;
   private final String group;
   private final Caller caller;
+  private final Promise<Void> firstAnswer = Promise.promise();
   private boolean isAsking;
   private JsonObject shown = new JsonObject();
 
@@ -40,9 +43,15 @@ final class KafkaStreamsView implements View {
               answer -> {
                 isAsking = false;
                 shown = answer;
+                firstAnswer.tryComplete();
               });
     }
     return shown;
+  }
+
+  @Override
+  public Future<Void> firstAnswer() {
+    return firstAnswer.future();
   }
 
   private int partitions(String topic) {

@@ -15,6 +15,7 @@ import io.gofka.tools.streams.Summary.TaskRow;
 import io.gofka.tools.streams.SummaryJson;
 import io.gofka.tools.streams.TimeHolder;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +41,7 @@ final class StreamsView implements View {
   private Optional<UUID> topicId = Optional.empty();
   private StatusReader reader;
   private long nextOffset;
+  private final Promise<Void> firstAnswer = Promise.promise();
   private boolean isReading;
   private Optional<Application> application = Optional.empty();
   private Optional<String> failure = Optional.empty();
@@ -63,6 +65,12 @@ final class StreamsView implements View {
         .map(why -> JsonObject.of("failure", why))
         .or(() -> application.map(this::json))
         .orElseGet(JsonObject::new);
+  }
+
+  /** Without the application's topic, nothing is read, and there is no answer to wait for. */
+  @Override
+  public Future<Void> firstAnswer() {
+    return isReading ? firstAnswer.future() : Future.succeededFuture();
   }
 
   private void maybeRead() {
@@ -103,6 +111,7 @@ final class StreamsView implements View {
               } else {
                 forget();
               }
+              firstAnswer.tryComplete();
             });
   }
 

@@ -16,6 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -52,9 +53,12 @@ public final class BrokersCommand implements Callable<Integer> {
     if (waitSeconds < 0) {
       throw connection.mistake("--wait takes a number of seconds");
     }
-    return waitSeconds == 0
-        ? connection.ask(BrokersCommand::lines, this::show)
-        : connection.administer(this::awaitInSync);
+    return connection.administer(waitSeconds == 0 ? this::showNow : this::awaitInSync);
+  }
+
+  private int showNow(Tools tools) {
+    show(tools.connect().chain(() -> lines(tools)).await().indefinitely(), tools);
+    return 0;
   }
 
   /** Shows the last answer. While nodes restart, there may be none for a while. */
@@ -66,7 +70,7 @@ public final class BrokersCommand implements Callable<Integer> {
         List<Line> lines = lines(tools).await().indefinitely();
         boolean inSync = lines.stream().allMatch(Line::isInSync);
         if (inSync || last) {
-          show(lines);
+          show(lines, tools);
           return inSync
               ? 0
               : connection.fail(
@@ -102,11 +106,13 @@ public final class BrokersCommand implements Callable<Integer> {
         .toList();
   }
 
-  private void show(List<Line> lines) {
-    new Listing<>("brokers", lines, BrokersCommand::json).print(connection, BrokersCommand::print);
+  private void show(List<Line> lines, Tools tools) {
+    Set<Integer> cordoned = tools.partitions().cordonedBrokers().await().indefinitely();
+    new Listing<>("brokers", lines, line -> json(line).put("cordoned", cordoned.contains(line.id)))
+        .print(connection, (all, out) -> print(all, cordoned, out));
   }
 
-  private static void print(List<Line> lines, PrintWriter out) {
+  private static void print(List<Line> lines, Set<Integer> cordoned, PrintWriter out) {
     TextTable table =
         new TextTable(
             "BROKER", "NAME", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "OUT OF SYNC");
@@ -116,7 +122,7 @@ public final class BrokersCommand implements Callable<Integer> {
           line.name.orElse("-"),
           line.broker.address(),
           line.broker.rack().orElse("-"),
-          line.broker.fenced() ? "fenced" : "active",
+          line.broker.fenced() ? "fenced" : cordoned.contains(line.id) ? "cordoned" : "active",
           line.load.leaders().cell(),
           line.load.replicas().cell(),
           line.load.outOfSync().cell());

@@ -18,11 +18,14 @@ import io.gofka.protocol.message.AddRaftVoterResponse;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
 import io.gofka.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
+import io.gofka.protocol.message.DescribeLogDirsResponse;
+import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.DescribeQuorumResponse.PartitionData;
 import io.gofka.protocol.message.DescribeQuorumResponse.ReplicaState;
 import io.gofka.protocol.message.DescribeQuorumResponse.TopicData;
 import io.gofka.protocol.message.MetadataResponse;
+import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
@@ -55,6 +58,7 @@ class ClusterCommandTest {
     ApiKey.DESCRIBE_CLUSTER,
     ApiKey.DESCRIBE_QUORUM,
     ApiKey.METADATA,
+    ApiKey.DESCRIBE_LOG_DIRS,
     ApiKey.ADD_RAFT_VOTER,
     ApiKey.REMOVE_RAFT_VOTER
   };
@@ -67,6 +71,7 @@ class ClusterCommandTest {
   private boolean controllersListener;
   private List<ApiKey> offered = List.of(OFFERED);
   private boolean silent;
+  private boolean cordoned;
   private boolean voteLost;
   private boolean voteRemoved;
   private ScriptedNode node;
@@ -102,6 +107,9 @@ class ClusterCommandTest {
       case DESCRIBE_CLUSTER -> cluster((DescribeClusterRequest) asked.request());
       case DESCRIBE_QUORUM -> quorum();
       case METADATA -> metadata();
+      case DESCRIBE_LOG_DIRS ->
+          new DescribeLogDirsResponse()
+              .results(List.of(new DescribeLogDirsResult().logDir("/data").isCordoned(cordoned)));
       case ADD_RAFT_VOTER ->
           new AddRaftVoterResponse().errorCode(verdict.code()).errorMessage("for a reason");
       case REMOVE_RAFT_VOTER ->
@@ -182,6 +190,15 @@ class ClusterCommandTest {
                   .isrNodes(index == 0 || !restarted ? List.of(1) : List.of(1, 5)));
     }
     MetadataResponse response = new MetadataResponse();
+    if (cordoned) {
+      response
+          .brokers()
+          .add(
+              new MetadataResponseBroker()
+                  .nodeId(1)
+                  .host(node.address().host())
+                  .port(node.address().port()));
+    }
     response.topics().add(topic);
     return response;
   }
@@ -302,6 +319,20 @@ class ClusterCommandTest {
         """,
         out.toString());
     assertEquals(0, run("brokers", "--json"));
+  }
+
+  @Test
+  void cordonedBrokerIsShownAsCordoned() {
+    cordoned = true;
+    assertEquals(0, run("brokers"), err::toString);
+    assertTrue(out.toString().contains("east  cordoned  3"), out::toString);
+
+    assertEquals(0, run("brokers", "--json"), err::toString);
+    var brokers =
+        new JsonObject(out.toString().substring(out.toString().indexOf('{')))
+            .getJsonArray("brokers");
+    assertEquals(true, brokers.getJsonObject(0).getBoolean("cordoned"));
+    assertEquals(false, brokers.getJsonObject(1).getBoolean("cordoned"));
   }
 
   @Test

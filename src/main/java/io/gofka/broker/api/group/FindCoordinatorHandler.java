@@ -55,10 +55,12 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
   private static final byte SHARE = 2;
 
   private final BrokerContext broker;
+  private final CoordinatorTopics coordinatorTopics;
   private final LogLimiter refusals = new LogLimiter(LOG);
 
   public FindCoordinatorHandler(BrokerContext broker) {
     this.broker = broker;
+    this.coordinatorTopics = new CoordinatorTopics(broker, Clock.SYSTEM);
   }
 
   @Override
@@ -74,7 +76,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         topicOf(request.keyType())
             .filter(
                 topic -> keys.stream().anyMatch(key -> mayFind(key, request.keyType(), context)))
-            .map(topic -> CoordinatorTopics.create(broker, topic, context))
+            .map(topic -> coordinatorTopics.create(topic, context))
             .orElseGet(Future::succeededFuture);
     return ready.map(
         done -> {

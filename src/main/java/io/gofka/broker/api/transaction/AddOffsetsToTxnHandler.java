@@ -6,6 +6,7 @@ import io.gofka.broker.api.CoordinatorTopics;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.runtime.CoordinatorPartitions;
@@ -30,9 +31,11 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
   private static final int FIRST_WITH_FENCED = 2;
 
   private final BrokerContext broker;
+  private final CoordinatorTopics coordinatorTopics;
 
   public AddOffsetsToTxnHandler(BrokerContext broker) {
     this.broker = broker;
+    this.coordinatorTopics = new CoordinatorTopics(broker, Clock.SYSTEM);
   }
 
   @Override
@@ -46,7 +49,8 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
         context, Operation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactionalId());
     broker.require(context, Operation.READ, ResourceType.GROUP, request.groupId());
     // A producer looks for the group's coordinator only after this request.
-    return CoordinatorTopics.create(broker, TopicImage.CONSUMER_OFFSETS, context)
+    return coordinatorTopics
+        .create(TopicImage.CONSUMER_OFFSETS, context)
         .compose(created -> add(request))
         .map(
             error ->

@@ -51,7 +51,7 @@ export function sentence(group) {
   if (group.lostAt) return [`${name} lost its members ${span((now() - group.lostAt) / 1000)} ago.`, `${plural(group.records, 'record waits', 'records wait')}. Start a consumer, or delete the group.`];
   if (group.unread) {
     const text = group.history?.unowned.text;
-    return [`${name} does not read all that it subscribes to.`, text ? `${text[0].toUpperCase()}${text.slice(1)}.` : ''];
+    return [`${name} ${group.state === 'NotReady' ? 'is not ready' : 'does not read all that it subscribes to'}.`, text ? `${text[0].toUpperCase()}${text.slice(1)}.` : ''];
   }
   if (group.state === 'NotReady') return [`${name} is not ready.`, 'Its tasks are assigned when all topics of its topology exist.'];
   const behind = `${name} is ${group.exact ? '' : 'about '}${span(group.behind)} behind`;

@@ -29,6 +29,7 @@ import java.util.Optional;
 record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject> history) {
   private static final String NONE = "-";
   private static final String UNKNOWN = "?";
+  private static final String NOT_READY = "NotReady";
 
   private static final Comparator<TopicPartition> BY_PARTITION =
       Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition);
@@ -38,6 +39,7 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
     groups.forEach(group -> table.add(group.name(), state(group), members(group), type(group)));
     table.print(out);
     printSwitchedOff(groups, out);
+    printNotReady(groups, out);
   }
 
   static void printListWithLag(List<GroupReport> groups, PrintWriter out) {
@@ -55,7 +57,15 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
     }
     table.print(out);
     printSwitchedOff(groups.stream().map(GroupReport::group).toList(), out);
+    printNotReady(groups.stream().map(GroupReport::group).toList(), out);
     printWithoutAge(groups, out);
+  }
+
+  private static void printNotReady(List<GroupDetails> groups, PrintWriter out) {
+    if (groups.stream().anyMatch(group -> group.state().equals(NOT_READY))) {
+      out.println(
+          "A group is not ready while its topics are missing or don't fit; 'gofka groups GROUP' names missing topics.");
+    }
   }
 
   private GroupLag lag() {
@@ -195,7 +205,7 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
   }
 
   private static String state(GroupDetails group) {
-    return group.state().equals("NotReady")
+    return group.state().equals(NOT_READY)
         ? "not ready"
         : group.description().state().name().toLowerCase(Locale.ROOT);
   }

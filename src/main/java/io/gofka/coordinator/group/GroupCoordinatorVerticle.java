@@ -26,6 +26,7 @@ import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.coordinator.group.story.MeasureGroups;
 import io.gofka.coordinator.group.story.StoryStore;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups;
+import io.gofka.coordinator.group.streams.ReportFailedCreation;
 import io.gofka.coordinator.group.streams.StreamsHeartbeat;
 import io.gofka.coordinator.group.streams.UpdateDescription;
 import io.gofka.coordinator.group.table.ClusterView;
@@ -199,6 +200,10 @@ public final class GroupCoordinatorVerticle
         GroupAddresses.STREAMS_UPDATE_DESCRIPTION,
         UpdateDescription::groupId,
         (groups, step, id, update) -> groups.streams().updateDescription(step, id, update));
+    serve(
+        GroupAddresses.STREAMS_FAILED_CREATION,
+        ReportFailedCreation::groupId,
+        (groups, step, id, report) -> groups.streams().reportFailedCreation(step, id, report));
     serveEach(
         GroupAddresses.STREAMS_DESCRIBE,
         DescribeStreamsGroups::groupIds,

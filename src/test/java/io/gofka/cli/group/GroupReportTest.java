@@ -161,6 +161,17 @@ class GroupReportTest {
   }
 
   @Test
+  void listSaysHowToFindWhyAGroupIsNotReady() {
+    GroupDetails waiting =
+        group(GroupDetails.Type.STREAMS, "NotReady", member("m-1", Assignment.of(Set.of())));
+
+    GroupReport.printList(List.of(waiting), new PrintWriter(out));
+
+    assertTrue(
+        out.toString().endsWith("'gofka groups GROUP' names missing topics.\n"), out::toString);
+  }
+
+  @Test
   void streamsGroupShowsTasks() {
     Assignment tasks =
         new Assignment(

@@ -7,7 +7,7 @@ import io.gofka.broker.api.topic.CreateTopicsHandler;
 import io.gofka.broker.api.topic.MetadataHandler;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
-import io.gofka.coordinator.group.streams.topology.Status;
+import io.gofka.coordinator.group.story.FailedCreation;
 import io.gofka.coordinator.group.streams.topology.Topology.InternalTopic;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.InternalTopics;
@@ -45,17 +45,17 @@ final class InternalTopicCreation {
    *
    * @return why some of them can't be created, as far as that is known yet
    */
-  Optional<String> create(List<InternalTopic> missing, RequestContext client) {
-    List<String> failures = new ArrayList<>();
+  List<FailedCreation> create(List<InternalTopic> missing, RequestContext client) {
+    List<FailedCreation> failures = new ArrayList<>();
     List<CreatableTopic> due = new ArrayList<>();
     long partitions = 0;
     for (InternalTopic topic : missing) {
       String name = topic.name();
       if (!CreateTopicsHandler.mayCreate(broker, client, name)) {
-        failures.add(name + " (" + client.principal() + " may not create it)");
+        failures.add(new FailedCreation(name, client.principal() + " may not create it"));
         continue;
       }
-      attempts.failure(name).ifPresent(why -> failures.add(name + " (" + why + ")"));
+      attempts.failure(name).ifPresent(why -> failures.add(new FailedCreation(name, why)));
       if (attempts.isDue(name, clock.nowMs())
           && (due.isEmpty() || partitions + topic.partitions() <= MAX_PARTITIONS)) {
         partitions += topic.partitions();
@@ -65,9 +65,7 @@ final class InternalTopicCreation {
     if (!due.isEmpty()) {
       askController(due, client);
     }
-    return failures.isEmpty()
-        ? Optional.empty()
-        : Optional.of("creation failed for " + Status.summary(failures));
+    return failures;
   }
 
   private CreatableTopic creatable(InternalTopic topic) {

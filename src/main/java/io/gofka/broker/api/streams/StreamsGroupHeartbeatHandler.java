@@ -10,6 +10,8 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.story.FailedCreation;
+import io.gofka.coordinator.group.streams.ReportFailedCreation;
 import io.gofka.coordinator.group.streams.StreamsHeartbeat;
 import io.gofka.coordinator.group.streams.Task;
 import io.gofka.coordinator.group.streams.topology.Status;
@@ -59,12 +61,34 @@ public final class StreamsGroupHeartbeatHandler
     return broker
         .bus()
         .request(GroupAddresses.STREAMS_HEARTBEAT, heartbeat)
-        .map(result -> Reply.of(response(result, context).memberId(heartbeat.beat().memberId())));
+        .compose(
+            result -> {
+              List<FailedCreation> failures = creation.create(result.missingTopics(), context);
+              var response =
+                  response(result, failures, context).memberId(heartbeat.beat().memberId());
+              return report(heartbeat.groupId(), failures).map(Reply.of(response));
+            });
+  }
+
+  /**
+   * Tells the coordinator the first failure. If it misses the report, the next heartbeat repeats
+   * it.
+   */
+  private Future<Void> report(String groupId, List<FailedCreation> failures) {
+    if (failures.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return broker
+        .bus()
+        .request(
+            GroupAddresses.STREAMS_FAILED_CREATION,
+            new ReportFailedCreation(groupId, failures.get(0)))
+        .<Void>mapEmpty()
+        .otherwiseEmpty();
   }
 
   private StreamsGroupHeartbeatResponse response(
-      StreamsHeartbeat.Result result, RequestContext context) {
-    Optional<String> failure = creation.create(result.missingTopics(), context);
+      StreamsHeartbeat.Result result, List<FailedCreation> failures, RequestContext context) {
     var response =
         new StreamsGroupHeartbeatResponse()
             .memberEpoch(result.memberEpoch())
@@ -79,7 +103,7 @@ public final class StreamsGroupHeartbeatHandler
                         status ->
                             context.apiVersion() >= 1
                                 || status.code() != Status.Code.MISSING_CLIENT_TAGS)
-                    .map(status -> status(status, failure))
+                    .map(status -> status(status, failures))
                     .toList())
             .endpointInformationEpoch(result.endpointEpoch());
     result
@@ -100,10 +124,14 @@ public final class StreamsGroupHeartbeatHandler
   }
 
   private static StreamsGroupHeartbeatResponse.Status status(
-      Status status, Optional<String> creationFailure) {
+      Status status, List<FailedCreation> failures) {
     String more =
-        status.code() == Status.Code.MISSING_INTERNAL_TOPICS
-            ? creationFailure.map(why -> "; " + why).orElse("")
+        status.code() == Status.Code.MISSING_INTERNAL_TOPICS && !failures.isEmpty()
+            ? "; creation failed for "
+                + Status.summary(
+                    failures.stream()
+                        .map(failed -> failed.topic() + " (" + failed.reason() + ")")
+                        .toList())
             : "";
     return new StreamsGroupHeartbeatResponse.Status()
         .statusCode(status.code().id())

@@ -13,6 +13,7 @@ import io.gofka.coordinator.group.share.ShareHeartbeat;
 import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.coordinator.group.story.MeasureGroups;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups;
+import io.gofka.coordinator.group.streams.ReportFailedCreation;
 import io.gofka.coordinator.group.streams.StreamsHeartbeat;
 import io.gofka.coordinator.group.streams.UpdateDescription;
 import io.gofka.log.message.FindEndOffsets;
@@ -185,6 +186,10 @@ public final class GroupAddresses {
    */
   public static final Address<UpdateDescription, ErrorCode> STREAMS_UPDATE_DESCRIPTION =
       new Address<>("group.streams-update-description");
+
+  /** Keeps why an internal topic can't be created, and warns of it. Errors: GROUP_ID_NOT_FOUND. */
+  public static final Address<ReportFailedCreation, ErrorCode> STREAMS_FAILED_CREATION =
+      new Address<>("group.streams-failed-creation");
 
   private GroupAddresses() {}
 }

@@ -54,6 +54,7 @@ public record GroupStory(
       unowned.partitions().forEach(partitions -> named.add(partitions.topic()));
     }
     named.addAll(unowned.missingTopics());
+    unowned.failedCreation().ifPresent(failure -> named.add(failure.topic()));
     finished.stream()
         .filter(story -> story.type() != GroupType.STREAMS)
         .flatMap(story -> story.moves().orElse(Moves.NONE).listed().stream())

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -59,6 +60,11 @@ public interface Observed {
 
   default Patterns patterns() {
     return Patterns.NONE;
+  }
+
+  /** Why a missing internal topic of a streams group can't be created, if that is known. */
+  default Optional<FailedCreation> failedCreation() {
+    return Optional.empty();
   }
 
   /** False if the coordinator can't read the assignments, as in a group of Kafka Connect. */

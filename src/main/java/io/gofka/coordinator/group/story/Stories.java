@@ -1,6 +1,7 @@
 package io.gofka.coordinator.group.story;
 
 import io.gofka.common.GroupType;
+import io.gofka.common.WarningInterval;
 import io.gofka.coordinator.runtime.Deadlines;
 import io.gofka.coordinator.runtime.Step;
 import java.util.ArrayDeque;
@@ -48,6 +49,9 @@ public final class Stories {
     private Set<String> topics = Set.of();
 
     private long topicsHash;
+
+    /** Members with different rights get different failures, and each check may warn. */
+    private final WarningInterval failureChecks = new WarningInterval(SETTLED_GRACE_MS);
   }
 
   private final StoryStore store;
@@ -176,6 +180,15 @@ public final class Stories {
     }
   }
 
+  /** {@link Observed#failedCreation} has changed. */
+  public void onFailedCreation(Step<?> step, String groupId) {
+    if (track(groupId).failureChecks.tryBegin(step.nowMs())) {
+      check(step, groupId);
+    } else {
+      checks.arm(groupId, step.nowMs() + SETTLED_GRACE_MS);
+    }
+  }
+
   public OptionalLong nextDeadlineMs() {
     return Deadlines.earliest(checks.next(), topicsCheckMs);
   }
@@ -228,6 +241,7 @@ public final class Stories {
         known
             ? Unowned.find(observed.wanted(numPartitions), members)
                 .withUnmatched(patterns.unmatched())
+                .withFailedCreation(observed.failedCreation())
             : Unowned.NONE;
     if (unowned.equals(group.unowned)) {
       return;

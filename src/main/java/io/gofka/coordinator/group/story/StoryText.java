@@ -84,10 +84,15 @@ public final class StoryText {
     if (missing > 0) {
       parts.add(
           missing
-              + (missing == 1 ? " subscribed topic does" : " subscribed topics do")
+              + (unowned.failedCreation().isPresent() ? "" : " subscribed")
+              + (missing == 1 ? " topic does" : " topics do")
               + " not exist"
               + names(unowned.missingTopics(), missing > unowned.missingTopics().size()));
     }
+    unowned
+        .failedCreation()
+        .ifPresent(
+            failure -> parts.add(failure.topic() + " can't be created: " + failure.reason()));
     int unmatched = unowned.numUnmatchedPatterns();
     if (unmatched > 0) {
       parts.add(

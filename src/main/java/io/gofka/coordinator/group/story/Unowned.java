@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -17,6 +18,7 @@ import java.util.SortedSet;
  * @param missingTopics the first {@link #MAX_LISTED} of these
  * @param numUnmatchedPatterns subscribed regular expressions that match no topic
  * @param unmatchedPatterns the first {@link #MAX_LISTED} of these
+ * @param failedCreation why one of the missing topics of a streams group can't be created
  */
 public record Unowned(
     int count,
@@ -24,7 +26,8 @@ public record Unowned(
     int numMissingTopics,
     List<String> missingTopics,
     int numUnmatchedPatterns,
-    List<String> unmatchedPatterns) {
+    List<String> unmatchedPatterns,
+    Optional<FailedCreation> failedCreation) {
   public static final Unowned NONE = new Unowned(0, List.of(), 0, List.of());
 
   static final int MAX_LISTED = 5;
@@ -33,6 +36,24 @@ public record Unowned(
     partitions = List.copyOf(partitions);
     missingTopics = List.copyOf(missingTopics);
     unmatchedPatterns = List.copyOf(unmatchedPatterns);
+  }
+
+  /** Without a failed creation. */
+  public Unowned(
+      int count,
+      List<Numbers> partitions,
+      int numMissingTopics,
+      List<String> missingTopics,
+      int numUnmatchedPatterns,
+      List<String> unmatchedPatterns) {
+    this(
+        count,
+        partitions,
+        numMissingTopics,
+        missingTopics,
+        numUnmatchedPatterns,
+        unmatchedPatterns,
+        Optional.empty());
   }
 
   /** Without patterns. */
@@ -48,7 +69,19 @@ public record Unowned(
         numMissingTopics,
         missingTopics,
         patterns.size(),
-        patterns.stream().limit(MAX_LISTED).map(Cause::printable).toList());
+        patterns.stream().limit(MAX_LISTED).map(Cause::printable).toList(),
+        failedCreation);
+  }
+
+  Unowned withFailedCreation(Optional<FailedCreation> failure) {
+    return new Unowned(
+        count,
+        partitions,
+        numMissingTopics,
+        missingTopics,
+        numUnmatchedPatterns,
+        unmatchedPatterns,
+        failure);
   }
 
   public boolean isEmpty() {

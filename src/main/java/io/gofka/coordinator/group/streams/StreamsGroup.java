@@ -14,6 +14,7 @@ import io.gofka.coordinator.group.epoch.MemberHeartbeat;
 import io.gofka.coordinator.group.epoch.TopicInputs;
 import io.gofka.coordinator.group.message.CommitOffsets;
 import io.gofka.coordinator.group.story.Cause;
+import io.gofka.coordinator.group.story.FailedCreation;
 import io.gofka.coordinator.group.story.Observed;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups.Described;
 import io.gofka.coordinator.group.streams.assign.TaskAssignor;
@@ -60,6 +61,9 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
 
   /** Whether the topics were ready at the last heartbeat; the members' tasks follow from that. */
   private Optional<Boolean> wasReady = Optional.empty();
+
+  /** The latest that was reported; its topic may exist by now. */
+  private Optional<FailedCreation> failedCreation = Optional.empty();
 
   /** Computed when needed. */
   private Optional<Processes> processes = Optional.empty();
@@ -116,6 +120,7 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     }
     if (first) {
       description.forget();
+      failedCreation = Optional.empty();
       firstAssignmentMs =
           OptionalLong.of(step.nowMs() + config().get(STREAMS_INITIAL_REBALANCE_DELAY_MS));
     }
@@ -123,6 +128,7 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
       write(step, List.of(new TopologyRecord(groupId(), request.topology())));
     }
     wasReady = Optional.of(resolved().isReady());
+    failedCreation = failedCreation(); // It must not come back if its topic is deleted later.
     offsets.onReport(step, member.memberId(), request.taskOffsets());
     results.maybeShutDown(step, request);
     return results.of(step, member, request, reconcile(step, member, beat));
@@ -208,6 +214,24 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
               .formatted(update.topologyEpoch(), epoch));
     }
     description.update(step, update.description());
+  }
+
+  void onFailedCreation(Step<GroupRecord> step, FailedCreation failure) {
+    if (isMissing(failure.topic()) && !failedCreation.equals(Optional.of(failure))) {
+      failedCreation = Optional.of(failure);
+      table().stories().onFailedCreation(step, groupId());
+    }
+  }
+
+  /** Empty as soon as its topic exists. */
+  Optional<FailedCreation> failedCreation() {
+    return failedCreation.filter(failure -> isMissing(failure.topic()));
+  }
+
+  private boolean isMissing(String internalTopic) {
+    return topology.isPresent()
+        && resolved().missingTopics().stream()
+            .anyMatch(topic -> topic.name().equals(internalTopic));
   }
 
   /** Only for a group that has one. */

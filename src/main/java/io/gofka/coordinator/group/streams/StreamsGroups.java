@@ -44,4 +44,11 @@ public final class StreamsGroups {
     groups.existing(update.groupId()).updateDescription(step, update);
     step.answer(requestId, ErrorCode.NONE);
   }
+
+  /** Answered with {@link ErrorCode#NONE}. */
+  public void reportFailedCreation(
+      Step<GroupRecord> step, long requestId, ReportFailedCreation report) {
+    groups.existing(report.groupId()).onFailedCreation(step, report.failure());
+    step.answer(requestId, ErrorCode.NONE);
+  }
 }

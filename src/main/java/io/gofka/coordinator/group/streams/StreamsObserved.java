@@ -1,6 +1,7 @@
 package io.gofka.coordinator.group.streams;
 
 import io.gofka.coordinator.group.epoch.EpochObserved;
+import io.gofka.coordinator.group.story.FailedCreation;
 import io.gofka.metadata.image.ClusterImage;
 import java.util.Collection;
 import java.util.List;
@@ -16,11 +17,13 @@ import java.util.function.ToIntFunction;
  */
 final class StreamsObserved extends EpochObserved<Task> {
   private final Optional<GroupTopology> topology;
+  private final Optional<FailedCreation> failedCreation;
   private final ClusterImage image;
 
   StreamsObserved(StreamsGroup group, Optional<GroupTopology> topology) {
     super(group);
     this.topology = topology;
+    this.failedCreation = group.failedCreation();
     this.image = group.table().image();
   }
 
@@ -29,7 +32,15 @@ final class StreamsObserved extends EpochObserved<Task> {
     return new TaskNames(topology.map(known -> known.inputCounts(image)).orElse(Map.of()));
   }
 
-  /** The active tasks; while there can't be any, the input topics that are missing. */
+  @Override
+  public Optional<FailedCreation> failedCreation() {
+    return failedCreation;
+  }
+
+  /**
+   * The active tasks; while there can't be any, the input topics that are missing. Changelog topics
+   * count as missing only after a creation has failed.
+   */
   @Override
   public SortedMap<String, Integer> wanted(ToIntFunction<String> numPartitions) {
     SortedMap<String, Integer> wanted = new TreeMap<>();
@@ -39,6 +50,13 @@ final class StreamsObserved extends EpochObserved<Task> {
     topics().stream()
         .filter(topic -> numPartitions.applyAsInt(topic) == 0)
         .forEach(topic -> wanted.put(topic, 0));
+    if (failedCreation.isPresent()) {
+      topology
+          .orElseThrow()
+          .resolved(image)
+          .missingTopics()
+          .forEach(topic -> wanted.put(topic.name(), 0));
+    }
     return wanted;
   }
 

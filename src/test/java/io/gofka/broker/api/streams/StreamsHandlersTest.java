@@ -8,6 +8,10 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.RefusingAuthorizer;
 import io.gofka.broker.api.group.GroupBroker;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.GroupType;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.story.GroupStory;
+import io.gofka.coordinator.group.story.StoryText;
 import io.gofka.coordinator.group.streams.topology.Status;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.StreamsGroupDescribeRequest;
@@ -150,6 +154,26 @@ class StreamsHandlersTest extends GroupBroker {
     assertEquals("process", group.members().get(0).processId());
     assertEquals(
         2, group.topology().subtopologies().get(0).stateChangelogTopics().get(0).partitions());
+  }
+
+  @Test
+  void coordinatorLearnsWhyAnInternalTopicIsMissing() throws Exception {
+    var request = join(new TopicInfo().name("bad").replicationFactor((short) 3));
+    Await.until("the failure is told", () -> missingTopics(request).contains("creation failed"));
+
+    GroupStory.Told told =
+        broker
+            .loop
+            .run(
+                () ->
+                    broker
+                        .context
+                        .bus()
+                        .request(GroupAddresses.GROUP_STORY, new GroupStory.Ask(List.of("g"))))
+            .get(0);
+    String text = StoryText.unowned(GroupType.STREAMS, told.story().orElseThrow().unowned());
+    assertTrue(text.startsWith("1 topic does not exist (bad); bad can't be created: "), text);
+    assertTrue(text.contains("Replication factor: 3"), text);
   }
 
   @Test

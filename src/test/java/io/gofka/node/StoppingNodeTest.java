@@ -14,6 +14,7 @@ import io.netty.channel.SingleThreadEventLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.VertxInternal;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class StoppingNodeTest {
     var resumed = new CompletableFuture<Void>();
     try (LogLines netty = new LogLines(ServerBootstrap.class)) {
       await(holdBeforeNextAccept(acceptor, resumed));
-      try (Socket client = new Socket("127.0.0.1", port)) {
+      try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
         Future<Void> stopped = node.running().stop();
         Await.until("the node asks to close its port", () -> acceptor.pendingTasks() > 0);
         resumed.complete(null);

@@ -75,14 +75,21 @@ class PlainValuesTest {
         List.of(twiceADay.toLocalDate(), twiceADay.toLocalTime(), twiceADay.toLocalDateTime()),
         Arrays.asList(null, Optional.empty(), Optional.of(DayOfWeek.MONDAY)),
         Map.of(new Line("a", 1), Set.of(1L), "empty", Collections.emptyMap()),
-        new Window<>("k", Instant.EPOCH, Instant.EPOCH, new Change<>(1, null, new Line(null, 2))),
-        new Masked("the component"));
+        new Window<>("k", Instant.EPOCH, Instant.EPOCH, new Change<>(1, null, new Line(null, 2))));
   }
 
   @ParameterizedTest(name = "{index}")
   @MethodSource
   void plainValues(Object value) {
     assertEquals(value, restored(value));
+  }
+
+  @Test
+  void componentIsKeptAlthoughItsAccessorHidesIt() {
+    var masked = new Masked("the component");
+
+    assertEquals("***", masked.secret());
+    assertEquals(masked, restored(masked));
   }
 
   @Test

@@ -4,22 +4,40 @@
 groups:
   - name: gofka-nodes
     rules:
+      # The jobs that are clusters: the job named gofka, and each job in which a node has ever answered.
+      # Add your own job's name to the first line, or a cluster that never comes up has no alert.
+      - record: job:gofka:monitored
+        expr: |
+          group by (job) (
+            up{job=~"gofka"}
+            or last_over_time(gofka_connections[1h])
+            or (last_over_time(job:gofka:monitored[24h]) and on (job) up)
+          )
+      # Only the active controller reports the next two metrics. Without it, their last values stay.
+      - record: job_node:gofka_broker_fenced:last
+        expr: |
+          max by (job, node_id) (gofka_broker_fenced)
+          or (job_node:gofka_broker_fenced:last and on (job) job:gofka:monitored unless on (job) gofka_controller_active == 1)
+      - record: job:gofka_partitions_offline:last
+        expr: |
+          max by (job) (gofka_partitions_offline)
+          or (job:gofka_partitions_offline:last and on (job) job:gofka:monitored unless on (job) gofka_controller_active == 1)
       - alert: GofkaNodeUnreachable
-        expr: up == 0 and on (job, instance) last_over_time(gofka_connections[1h])
+        expr: up == 0 and on (job) job:gofka:monitored
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} doesn't answer Prometheus."
           description: "See whether the node runs, and read its log."
       - alert: GofkaBrokerDown
-        expr: max by (job, node_id) (gofka_broker_fenced) == 1
+        expr: job_node:gofka_broker_fenced:last == 1
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Broker {{ $labels.node_id }} is down or cut off from the controllers."
           description: "Start it again. Unregister a broker that is gone for good."
       - alert: GofkaNoActiveController
-        expr: group by (job) (last_over_time(gofka_connections[1h])) unless on (job) gofka_controller_active == 1
+        expr: job:gofka:monitored unless on (job) gofka_controller_active == 1
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -40,10 +58,58 @@ groups:
           summary: "{{ $labels.instance }} pauses for garbage collection {{ $value | humanizePercentage }} of the time."
           description: "Give it a larger heap."
 
+  - name: gofka-resources
+    rules:
+      # A disk that is more than 40 % free may still be growing towards its retention.
+      - alert: GofkaDiskFilling
+        expr: |
+          gofka_directory_free_bytes / gofka_directory_capacity_bytes < 0.4
+          and predict_linear(gofka_directory_free_bytes[2h], 12 * 3600) < 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "At this rate, the disk of {{ $labels.directory }} on {{ $labels.instance }} is full within 12 hours."
+          description: "Shorten the retention of large topics, move partitions to other brokers, or enlarge the disk."
+      - alert: GofkaDiskSpaceLow
+        expr: gofka_directory_free_bytes / gofka_directory_capacity_bytes < 0.15
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} is only {{ $value | humanizePercentage }} free."
+          description: "Shorten the retention of large topics, move partitions to other brokers, or enlarge the disk."
+      - alert: GofkaDiskAlmostFull
+        expr: gofka_directory_free_bytes / gofka_directory_capacity_bytes < 0.05
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} is only {{ $value | humanizePercentage }} free."
+          description: "A full disk refuses writes. Free some space now."
+      - alert: GofkaCertificateExpiring
+        expr: gofka_certificate_expiry_timestamp_seconds < time() + 14 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate for {{ $labels.used_by }} on {{ $labels.instance }} is valid until {{ $value | humanizeTimestamp }}."
+          description: "Replace its file; the node needs no restart. If the alert stays, the node's log says why it refuses the file."
+      - alert: GofkaCertificateAlmostExpired
+        expr: gofka_certificate_expiry_timestamp_seconds < time() + 2 * 86400
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The certificate for {{ $labels.used_by }} on {{ $labels.instance }} is valid until {{ $value | humanizeTimestamp }}."
+          description: "After that time, new connections fail. Replace the certificate's file now."
+      - alert: GofkaManyOpenFiles
+        expr: process_open_fds / process_max_fds > 0.8 and on (job, instance) gofka_build_info
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its limit of open files."
+          description: "Look for a client that leaks connections, or raise the limit. See \"Sizing\" in docs/deploy.md."
+
   - name: gofka-partitions
     rules:
       - alert: GofkaPartitionsOffline
-        expr: max by (job) (gofka_partitions_offline) > 0
+        expr: job:gofka_partitions_offline:last > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -93,6 +159,13 @@ groups:
         annotations:
           summary: "{{ $labels.api }} requests for {{ $labels.topic }} keep failing."
           description: "gofka_partition_errors_total has the error codes."
+      - alert: GofkaLoginsFailing
+        expr: sum by (job) (increase(gofka_failed_logins_total[10m])) > 10
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Logins to the cluster {{ $labels.job }} keep failing."
+          description: "A client has an outdated password, or somebody guesses passwords. The audit log names users and hosts."
       - alert: GofkaTransactionOpen
         expr: gofka_transactions_oldest_seconds > 60
         for: 5m

@@ -30,6 +30,7 @@
         <include>CHANGELOG.md</include>
         <include>LICENSE</include>
         <include>README.md</include>
+        <include>SECURITY.md</include>
         <include>conf/**</include>
         <include>docs/**</include>
       </includes>

@@ -40,6 +40,7 @@ final class Reachability {
     IOException last = new UnknownHostException(address.host());
     for (InetAddress each : InetAddress.getAllByName(address.host())) {
       try (Socket socket = new Socket()) {
+        socket.setReuseAddress(true); // Or no node could listen at its local port for a minute.
         socket.connect(new InetSocketAddress(each, address.port()), waitMs);
         return;
       } catch (IOException failure) {

@@ -10,6 +10,7 @@ import io.gofka.node.config.ConfigMistakesException;
 import io.gofka.node.config.HomeDirectory;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.NodeKeys;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -111,6 +112,10 @@ public final class ServerRunner {
 
   private OptionalInt start(NodeConfig config) {
     Logger log = logger();
+    if (config.get(NodeKeys.LOG_FORMAT).equals("json") && !logAsJson()) {
+      log.warn(
+          "server.log_format has no effect: a logging configuration of your own sets the format");
+    }
     config.notes().forEach(log::warn);
     MemoryLimit.OF_PROCESS.warning(HeapShare.HEAP_BYTES).ifPresent(log::warn);
     config.interpretations().forEach(log::info);
@@ -139,6 +144,12 @@ public final class ServerRunner {
       errors.println("The start was interrupted.");
     }
     return OptionalInt.of(FAILURE);
+  }
+
+  /** Logback may be missing. */
+  private static boolean logAsJson() {
+    return LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.")
+        && StandardLogging.switchToJson();
   }
 
   /** Returns false when a signal has begun to end the process during the start. */

@@ -5,12 +5,14 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
 import io.gofka.cli.text.Printable;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.TimeZone;
 import java.util.regex.Pattern;
 
 /**
- * {@code 12:34:56.789 INFO ClassName - message}, in local time. Not a Logback pattern, because
- * loading the classes for its date takes longer than the rest of logging.
+ * {@code 2026-01-31T12:34:56.789+01:00 INFO ClassName - message}, in local time. Not a Logback
+ * pattern, because loading the classes for its date takes longer than the rest of logging.
  */
 public final class ShortLayout extends LayoutBase<ILoggingEvent> {
   private static final long DAY_MS = 86_400_000;
@@ -64,7 +66,9 @@ public final class ShortLayout extends LayoutBase<ILoggingEvent> {
   }
 
   private void appendTime(StringBuilder line, long timestampMs) {
-    long localMs = Math.floorMod(timestampMs + timeZone.getOffset(timestampMs), DAY_MS);
+    int offsetMs = timeZone.getOffset(timestampMs);
+    line.append(LocalDate.ofEpochDay(Math.floorDiv(timestampMs + offsetMs, DAY_MS))).append('T');
+    long localMs = Math.floorMod(timestampMs + offsetMs, DAY_MS);
     appendPadded(line, localMs / 3_600_000, 2);
     line.append(':');
     appendPadded(line, localMs / 60_000 % 60, 2);
@@ -72,6 +76,7 @@ public final class ShortLayout extends LayoutBase<ILoggingEvent> {
     appendPadded(line, localMs / 1000 % 60, 2);
     line.append('.');
     appendPadded(line, localMs % 1000, 3);
+    line.append(ZoneOffset.ofTotalSeconds(offsetMs / 1000).getId());
   }
 
   private static void appendPadded(StringBuilder line, long number, int digits) {

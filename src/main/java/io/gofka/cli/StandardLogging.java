@@ -2,14 +2,19 @@ package io.gofka.cli;
 
 import ch.qos.logback.classic.ClassicConstants;
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import org.slf4j.LoggerFactory;
 
 /**
  * The default logging configuration: short lines on the standard output, from INFO for Gofka and
@@ -34,6 +39,8 @@ public final class StandardLogging extends ContextAwareBase implements Configura
    */
   private static final String REACHABILITY = "io.gofka.client.connection.Connector";
 
+  private static final String CONSOLE = "gofka-console";
+
   @Override
   public ExecutionStatus configure(LoggerContext context) {
     if (System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
@@ -44,18 +51,10 @@ public final class StandardLogging extends ContextAwareBase implements Configura
     layout.setContext(context);
     layout.start();
     LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
-    encoder.setContext(context);
     encoder.setLayout(layout);
-    encoder.start();
-    ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
-    console.setContext(context);
-    console.setEncoder(encoder);
-    console.setTarget((command ? ConsoleTarget.SystemErr : ConsoleTarget.SystemOut).getName());
-    console.start();
-    context
-        .getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)
-        .setLevel(command ? Level.ERROR : Level.WARN);
-    context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).addAppender(console);
+    ConsoleAppender<ILoggingEvent> console = console(context, encoder);
+    context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(command ? Level.ERROR : Level.WARN);
+    context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
     context.getLogger("io.gofka").setLevel(command ? Level.ERROR : Level.INFO);
     context.getLogger(REACHABILITY).setLevel(Level.INFO);
     context.getLogger(CONNECTIONS).setLevel(Level.OFF);
@@ -64,5 +63,45 @@ public final class StandardLogging extends ContextAwareBase implements Configura
     context.getLogger("software.amazon.awssdk").setLevel(Level.ERROR);
     context.getLogger("org.apache.hc").setLevel(Level.ERROR);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  /**
+   * Writes each further line as a JSON object. Logging begins before the settings are read.
+   *
+   * @return false if a configuration file has replaced this configuration
+   */
+  static boolean switchToJson() {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+    Appender<ILoggingEvent> text = root.getAppender(CONSOLE);
+    if (text == null) {
+      return false;
+    }
+    JsonEncoder json = new JsonEncoder();
+    json.setWithFormattedMessage(true);
+    json.setWithMessage(false);
+    json.setWithArguments(false);
+    json.setWithSequenceNumber(false);
+    json.setWithNanoseconds(false);
+    json.setWithContext(false);
+    json.setWithMDC(false);
+    root.addAppender(console(context, json));
+    root.detachAppender(text);
+    return true;
+  }
+
+  private static ConsoleAppender<ILoggingEvent> console(
+      LoggerContext context, Encoder<ILoggingEvent> encoder) {
+    encoder.setContext(context);
+    encoder.start();
+    ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+    console.setName(CONSOLE);
+    console.setContext(context);
+    console.setEncoder(encoder);
+    console.setTarget(
+        (LogStream.isStandardError() ? ConsoleTarget.SystemErr : ConsoleTarget.SystemOut)
+            .getName());
+    console.start();
+    return console;
   }
 }

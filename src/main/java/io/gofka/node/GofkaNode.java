@@ -6,6 +6,7 @@ import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Loggers;
 import io.gofka.common.MovableClock;
+import io.gofka.common.tls.FileTls;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
@@ -19,6 +20,7 @@ import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.node.login.LoginVerticle;
+import io.gofka.node.metrics.ResourcesVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.security.audit.AuditLog;
@@ -28,7 +30,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -198,9 +202,24 @@ public final class GofkaNode implements RunningNode {
 
   private Future<Void> startAll() {
     return startParts(others.load(), http.open())
+        .compose(next -> measureResources())
         .compose(next -> http.serve(broker.initialSync(), broker.registry()))
         .onSuccess(opened -> page = opened)
         .mapEmpty();
+  }
+
+  private Future<Void> measureResources() {
+    return stages.control(
+        new ResourcesVerticle(
+            context.bus(), run.disks(), directories.paths(), this::tls, context.audit()));
+  }
+
+  /** The keys in use, by listener or setting. */
+  private Map<String, FileTls> tls() {
+    Map<String, FileTls> keys = new HashMap<>(clients.tls());
+    others.tls().ifPresent(files -> keys.put("server.cluster.tls", files));
+    http.tls().ifPresent(files -> keys.put("http.tls", files));
+    return keys;
   }
 
   /** Neither other nodes nor clients hear of a node whose HTTP port can't be opened. */

@@ -7,6 +7,7 @@ import io.gofka.broker.api.LocalImage;
 import io.gofka.broker.api.audit.RequestAudit;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.broker.network.RequestRelay;
+import io.gofka.common.tls.FileTls;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.node.config.NodeConfig;
@@ -23,6 +24,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.quota.ClientQuotas;
 import io.vertx.core.Future;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -45,6 +47,7 @@ final class NodeClients {
   private final ClientQuotas quotas;
   private final AtomicBoolean quotasStarted = new AtomicBoolean();
   private final NodePortWarning portWarning;
+  private final List<KafkaListeners> allListeners = new CopyOnWriteArrayList<>();
   private volatile KafkaListeners ofBroker;
   private volatile BrokerListeners altering;
 
@@ -71,6 +74,13 @@ final class NodeClients {
   /** Those of the broker, with the dynamic ones. Known once it listens. */
   BrokerConfig settings() {
     return altering.config();
+  }
+
+  /** The keys of the broker's and the controller's open listeners, by name. */
+  Map<String, FileTls> tls() {
+    Map<String, FileTls> keys = new HashMap<>();
+    allListeners.forEach(listeners -> keys.putAll(listeners.tls()));
+    return keys;
   }
 
   List<String> bootstrapAddresses() {
@@ -191,15 +201,17 @@ final class NodeClients {
             ? Future.succeededFuture()
             : node.stages()
                 .control(new QuotaVerticle(node.bus(), id, kafka.withNodeId(id), quotas));
-    return limited.compose(
-        next ->
-            KafkaListeners.prepare(
-                kafka,
-                quotas,
-                node.stages(),
-                traffic.byLoop(),
-                new SaslListeners(node.bus(), node.audit()),
-                loop -> apis(loop, id, apis)));
+    return limited
+        .compose(
+            next ->
+                KafkaListeners.prepare(
+                    kafka,
+                    quotas,
+                    node.stages(),
+                    traffic.byLoop(),
+                    new SaslListeners(node.bus(), node.audit()),
+                    loop -> apis(loop, id, apis)))
+        .onSuccess(allListeners::add);
   }
 
   /** Creates the handlers of one data loop, with an image that is updated on that loop. */

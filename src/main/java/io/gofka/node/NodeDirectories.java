@@ -119,6 +119,13 @@ final class NodeDirectories implements AutoCloseable {
     return faults.map(found::with).orElse(found);
   }
 
+  /** The absolute paths of the data directory and of the usable log directories. */
+  Set<String> paths() {
+    Set<String> paths = new HashSet<>(Set.of(data.path().toString()));
+    logs.ifPresent(found -> paths.addAll(found.dirs().usable()));
+    return paths;
+  }
+
   /** The ids of a broker's log directories. */
   List<UUID> logDirIds() {
     return logs.orElseThrow().ids();

@@ -22,13 +22,13 @@ import io.gofka.node.config.HttpEndpoint;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.RegistryKeys;
-import io.gofka.node.listener.BindFailure;
 import io.gofka.node.metrics.HttpSettings;
 import io.gofka.node.metrics.InitialSync;
 import io.gofka.node.metrics.MetricsVerticle;
 import io.gofka.node.metrics.RegistryPortVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.ListenerConfig;
+import io.gofka.platform.port.PortWait;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Registry;
@@ -140,6 +140,18 @@ final class NodeHttp {
    */
   Future<Void> open(List<Integer> ports) {
     int port = ports.get(0);
+    Future<Void> started =
+        ports.size() > 1
+            ? start(port)
+            : new PortWait(vertx, http.address(), port).open(() -> start(port));
+    return started.recover(
+        cause ->
+            ports.size() > 1 && PortWait.isInUse(cause)
+                ? open(ports.subList(1, ports.size()))
+                : Future.failedFuture(http.asStartException(port, cause)));
+  }
+
+  private Future<Void> start(int port) {
     MetricsVerticle server =
         new MetricsVerticle(
             bus,
@@ -154,12 +166,12 @@ final class NodeHttp {
         .loops()
         .startOnPageLoop(server)
         .onSuccess(deployed -> opened = Optional.of(new Server(server, deployed)))
-        .<Void>mapEmpty()
-        .recover(
-            cause ->
-                ports.size() > 1 && BindFailure.isPortInUse(cause)
-                    ? open(ports.subList(1, ports.size()))
-                    : Future.failedFuture(http.asStartException(port, cause)));
+        .mapEmpty();
+  }
+
+  /** Empty without {@code http.tls}. */
+  Optional<FileTls> tls() {
+    return tls;
   }
 
   private HttpServerOptions withTls(HttpServerOptions options) {
@@ -172,10 +184,12 @@ final class NodeHttp {
 
   Future<Void> openRegistryPort(int port) {
     HttpServerOptions options = MetricsVerticle.options(new HttpSettings(http.address(), port));
-    return stages
-        .page(
-            new RegistryPortVerticle(
-                withTls(options), request -> dashboard.handleForRegistry(request, "")))
+    return new PortWait(vertx, http.address(), port)
+        .open(
+            () ->
+                stages.page(
+                    new RegistryPortVerticle(
+                        withTls(options), request -> dashboard.handleForRegistry(request, ""))))
         .recover(
             cause ->
                 Future.failedFuture(http.asStartException(RegistryKeys.PORT.name(), port, cause)));

@@ -10,6 +10,7 @@ import io.gofka.cluster.rpc.replica.ReplicaFetcherVerticle;
 import io.gofka.cluster.rpc.replica.ReplicaShards;
 import io.gofka.common.FoundNode;
 import io.gofka.common.HostPort;
+import io.gofka.common.tls.FileTls;
 import io.gofka.common.tls.TlsException;
 import io.gofka.log.message.LogShards;
 import io.gofka.node.config.DiscoverySettings;
@@ -28,12 +29,6 @@ import java.util.Optional;
  * nodes has none, and loads none of their classes.
  */
 final class OtherNodes {
-  /**
-   * First port of the range for outgoing connections, by default on Linux ({@code
-   * net.ipv4.ip_local_port_range}).
-   */
-  private static final int FIRST_OUTGOING_PORT = 32_768;
-
   private final Vertx vertx;
   private final Bus bus;
   private final Stages stages;
@@ -74,6 +69,11 @@ final class OtherNodes {
     } catch (TlsException unusable) {
       throw new StartException("server.cluster.tls: " + unusable.getMessage() + ".");
     }
+  }
+
+  /** Empty without TLS between nodes. Doesn't block once {@link #load} has completed. */
+  Optional<FileTls> tls() {
+    return config.opensNodePort() ? tls.map(NodeTls::load) : Optional.empty();
   }
 
   /** Completes when no worker loads classes any more. */
@@ -123,11 +123,7 @@ final class OtherNodes {
                         + "server.port: can't listen for other nodes at "
                         + config.server().bindAddress()
                         + ": "
-                        + reason
-                        + (config.server().port() < FIRST_OUTGOING_PORT
-                            ? ""
-                            : " An outgoing connection may be using it, since those get ports from"
-                                + " 32768 on: try again, or set a lower port.")))
+                        + reason))
         .orElse(cause);
   }
 

@@ -15,12 +15,12 @@ class ShortLayoutTest {
   private final ShortLayout layout = new ShortLayout(TimeZone.getTimeZone("Asia/Kolkata"));
 
   @Test
-  void lineHasTimeLevelShortNameAndMessage() {
+  void lineHasDateTimeLevelShortNameAndMessage() {
     assertEquals(
-        "23:59:09.007 WARN  Thing - port 5" + System.lineSeparator(),
+        "2026-11-22T23:59:09.007+05:30 WARN  Thing - port 5" + System.lineSeparator(),
         layout.doLayout(event(Level.WARN, "2026-11-22T23:59:09.007+05:30", "port {}", null)));
     assertEquals(
-        "00:00:00.000 ERROR Thing - x" + System.lineSeparator(),
+        "1969-01-01T00:00:00.000+05:30 ERROR Thing - x" + System.lineSeparator(),
         layout.doLayout(event(Level.ERROR, "1969-01-01T00:00:00+05:30", "x", null)));
   }
 
@@ -42,7 +42,7 @@ class ShortLayoutTest {
     var lost = new NotYetConnectedException();
     String time = "2026-11-22T12:00:00+05:30";
     assertEquals(
-        "12:00:00.000 WARN  Pipeline - tail: java.nio.channels.NotYetConnectedException: null"
+        "2026-11-22T12:00:00.000+05:30 WARN  Pipeline - tail: java.nio.channels.NotYetConnectedException: null"
             + System.lineSeparator(),
         layout.doLayout(event("io.netty.Pipeline", Level.WARN, time, "tail", lost)));
     assertTrue(
@@ -57,7 +57,8 @@ class ShortLayoutTest {
             event(
                 Level.INFO, "2026-11-22T12:00:00+05:30", "group a\n12:00 ERROR \u001b[31m", null));
     assertEquals(
-        "12:00:00.000 INFO  Thing - group a\\u000a12:00 ERROR \\u001b[31m" + System.lineSeparator(),
+        "2026-11-22T12:00:00.000+05:30 INFO  Thing - group a\\u000a12:00 ERROR \\u001b[31m"
+            + System.lineSeparator(),
         text);
   }
 

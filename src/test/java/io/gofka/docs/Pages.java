@@ -19,7 +19,9 @@ final class Pages {
 
   static List<Path> all() throws IOException {
     List<Path> pages = new ArrayList<>();
-    Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md").map(Path::of).forEach(pages::add);
+    Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
+        .map(Path::of)
+        .forEach(pages::add);
     try (Stream<Path> examples = Files.list(Path.of("examples"))) {
       examples.sorted().map(example -> example.resolve("README.md")).forEach(pages::add);
     }

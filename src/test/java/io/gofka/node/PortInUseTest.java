@@ -56,9 +56,8 @@ class PortInUseTest {
     assertEquals(listenerRefusal(), refusal(config));
   }
 
-  /** Linux gives such ports to outgoing connections: the other process may be any. */
   @Test
-  void highPortForOtherNodesMayBeFreeAgainSoon() throws Exception {
+  void portForOtherNodesIsNamedByItsSetting() throws Exception {
     String config =
         """
         server: {node_id: n1, id: 1, port: %1$d, cluster: {peers: {n1: "localhost:%1$d", n2: "localhost:%3$d"}}}
@@ -67,8 +66,7 @@ class PortInUseTest {
     assertEquals(
         "server.port: can't listen for other nodes at localhost:"
             + taken.getLocalPort()
-            + ": the port is in use by another process. An outgoing connection may be using it,"
-            + " since those get ports from 32768 on: try again, or set a lower port.",
+            + ": the port is in use by another process.",
         refusal(config));
   }
 

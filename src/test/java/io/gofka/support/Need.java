@@ -34,6 +34,7 @@ public enum Need {
   RCLONE(condaForge("rclone")),
   SCHEMA_CLIENTS("Confluent's clients for Python and Node.js. Run .ci/install"),
   SEAWEEDFS(condaForge("seaweedfs")),
+  SYSTEMD(debian("systemd")),
   WINE("wine. Install Debian's package of that name"),
   ZSH(debian("zsh")),
 
@@ -122,6 +123,7 @@ public enum Need {
       case RCLONE -> isOnPath("rclone");
       case SCHEMA_CLIENTS -> hasSchemaClients();
       case SEAWEEDFS -> isOnPath("weed");
+      case SYSTEMD -> isOnPath("systemd-analyze");
       case WINE -> isOnPath("wine");
       case ZSH -> isOnPath("zsh");
       case LINUX -> OS.LINUX.isCurrentOs();

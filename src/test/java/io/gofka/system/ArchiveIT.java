@@ -64,7 +64,8 @@ class ArchiveIT {
   @Test
   void quickStartOfTheReadmeWorks() throws IOException {
     assertTrue(out(readme("gofka consume")).endsWith("\nhello\n"));
-    out("test -f conf/node1.yaml -a -f LICENSE; grep -q '\r$' bin/gofka.cmd");
+    out(
+        "test -f conf/node1.yaml -a -f conf/gofka.service -a -f SECURITY.md -a -f LICENSE; grep -q '\r$' bin/gofka.cmd");
   }
 
   @Test

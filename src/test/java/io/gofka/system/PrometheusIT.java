@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -33,8 +34,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prometheus watches a cluster with the alert rules and the Grafana dashboard of conf/. */
 class PrometheusIT {
@@ -47,6 +52,13 @@ class PrometheusIT {
 
   /** This cluster has no bucket. TierMetricsTest checks these names. */
   private static final String OF_BUCKET = "gofka_remote_";
+
+  /** Metrics without series in this cluster. GrafanaDashboardTest checks their names. */
+  private static final Pattern WITHOUT_SERIES =
+      Pattern.compile("gofka_(remote_|mirror_|certificate_|group_unowned_)");
+
+  /** These alerts depend on the disk of the machine that runs the test. */
+  private static final String OF_FREE_SPACE = "GofkaDisk(Filling|SpaceLow|AlmostFull)";
 
   @TempDir Path folder;
 
@@ -79,6 +91,7 @@ class PrometheusIT {
         admin = ofCluster;
         producer = toCluster;
         get(admin.createTopics(List.of(new NewTopic("orders", 3, (short) 3))).all());
+        limitEveryProducer();
         billing.subscribe(List.of("orders"));
         assigned.assign(List.of(new TopicPartition("orders", 0)));
         reading.addAll(List.of(billing, assigned));
@@ -154,6 +167,25 @@ class PrometheusIT {
         """);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"outages.yaml", "resources.yaml"})
+  @Needs(Need.PROMETHEUS)
+  void alertsFireAsTheirCasesSay(String name) {
+    Path cases = Path.of("src/test/resources/prometheus", name);
+    Prometheus.promtool(cases, "test", "rules", cases.toString());
+  }
+
+  /** The quota is never reached, but gives its panels data. */
+  private void limitEveryProducer() throws Exception {
+    var anyClient =
+        new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, null));
+    var limit = new ClientQuotaAlteration.Op("producer_byte_rate", 1e9);
+    get(
+        admin
+            .alterClientQuotas(List.of(new ClientQuotaAlteration(anyClient, List.of(limit))))
+            .all());
+  }
+
   private void testRules(String cases) throws Exception {
     Path file = folder.resolve("cases.yaml");
     Files.writeString(file, cases.formatted(RULES.toAbsolutePath()));
@@ -215,7 +247,6 @@ class PrometheusIT {
                 .replaceAll("label_values\\((.*), (\\w+)\\)", "$1 unless on ($2) vector(1)"));
       }
     }
-    queries.removeIf(query -> query.contains(OF_BUCKET));
     assertFalse(queries.isEmpty());
     for (String query : queries) {
       String filled =
@@ -223,6 +254,10 @@ class PrometheusIT {
               .replace("$job", "shop")
               .replaceAll("\\$(group|topic)", ".*")
               .replace("$__rate_interval", "10s");
+      if (WITHOUT_SERIES.matcher(query).find()) {
+        prometheus.query(filled); // Fails on a mistake in the query.
+        continue;
+      }
       until(
           "data for " + filled,
           () -> prometheus.query(filled).stream().anyMatch(one -> !Double.isNaN(one.value())));
@@ -235,13 +270,15 @@ class PrometheusIT {
         "5 s without a pending alert",
         () ->
             prometheus.query("count_over_time(gofka_group_lag_records[6s]) >= 5").size() == 2
-                && prometheus.query("count_over_time(ALERTS[5s])").isEmpty());
+                && prometheus
+                    .query("count_over_time(ALERTS{alertname!~\"" + OF_FREE_SPACE + "\"}[5s])")
+                    .isEmpty());
   }
 
   private void metricsAreWellFormedAndHaveAllThatTheRulesName() throws Exception {
     checkWithPromtool();
     String all = String.join("", texts());
-    Pattern.compile("\\b((gofka|jvm)_\\w+?)(_bucket|_sum)?\\b")
+    Pattern.compile("\\b((gofka|jvm|process)_\\w+?)(_bucket|_sum)?\\b")
         .matcher(Files.readString(RULES))
         .results()
         .filter(name -> !name.group().startsWith(OF_BUCKET))

@@ -3,7 +3,6 @@ package io.gofka.cluster.discovery;
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
-import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
@@ -60,7 +59,7 @@ final class HazelcastShell {
     InetAddress bind = ownAddress();
     try {
       Logger.newLoggerFactory(HazelcastConfig.LOGGING); // Or it warns of Java's modules.
-      Hazelcast.newHazelcastInstance(HazelcastConfig.of(places, bind, new Listener()));
+      ReusablePorts.startMember(HazelcastConfig.of(places, bind, new Listener()));
     } catch (RuntimeException | LinkageError failure) {
       stop();
       throw new IOException(reason(failure), failure);

@@ -53,9 +53,11 @@ final class ListedNodes {
 
   private static boolean listens(InetSocketAddress address, InetSocketAddress self) {
     try (Socket socket = new Socket()) {
+      socket.setReuseAddress(true); // Or no node could listen at its local port for a minute.
       socket.bind(new InetSocketAddress(self.getAddress(), 0));
       socket.connect(address, CONNECT_TIMEOUT_MS);
-      return true;
+      // A socket that is given the port it connects to reaches itself.
+      return !address.equals(socket.getLocalSocketAddress());
     } catch (IOException nobody) {
       return false;
     }

@@ -29,6 +29,7 @@ import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
+import io.gofka.platform.port.PortWait;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.List;
@@ -136,7 +137,10 @@ public final class RpcVerticle extends BusVerticle {
                 Future.all(
                     BrokerCalls.ALL.stream().map(call -> call.forward(handlers, links)).toList())))
         .compose(served -> replicas.map(ReplicaServer::start).orElseGet(Future::succeededFuture))
-        .compose(served -> server.listen());
+        .compose(
+            served ->
+                new PortWait(vertx, settings.bind().host(), settings.bind().port())
+                    .open(server::listen));
   }
 
   private void follow() {

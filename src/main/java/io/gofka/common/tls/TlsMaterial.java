@@ -259,6 +259,14 @@ public final class TlsMaterial {
         .min(Comparator.naturalOrder());
   }
 
+  /** When the first certificate in this side's chains expires, which can be a CA's certificate. */
+  public Optional<Instant> chainsValidUntil() {
+    return identities.stream()
+        .flatMap(identity -> identity.chain().stream())
+        .map(certificate -> certificate.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder());
+  }
+
   X509ExtendedKeyManager keyManager() {
     return keyManager;
   }

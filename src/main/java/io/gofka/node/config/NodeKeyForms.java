@@ -70,6 +70,10 @@ final class NodeKeyForms {
     return matching(text.toLowerCase(Locale.ROOT), "hazelcast");
   }
 
+  static String logFormat(String text) {
+    return matching(text.toLowerCase(Locale.ROOT), "text|json");
+  }
+
   static HostPort multicast(String text) {
     HostPort address = HostPort.parse(text);
     matching(address.host(), "2(2[4-9]|3[0-9])(\\.[0-9]{1,3}){3}|[fF][fF][0-9a-fA-F:]+");

@@ -111,6 +111,12 @@ public final class NodeKeys {
           "Pause before the first new attempt to connect to another node. It doubles with each"
               + " further attempt.");
 
+  public static final ConfigKey<String> LOG_FORMAT =
+      SERVER_KEYS.add(
+          ofForm("server.log_format", "text", "text or json", NodeKeyForms::logFormat),
+          "Form of the log lines of gofka server: text, or json for one JSON object per line. A node"
+              + " inside another program logs as that program does.");
+
   public static final ConfigKey<Path> CONTAINER_ROOT =
       SERVER_KEYS.add(
           ofForm("server.container_root", null, "a path", NodeKeyForms::path),

@@ -1,5 +1,6 @@
 package io.gofka.node.listener;
 
+import io.gofka.platform.port.PortWait;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -10,16 +11,13 @@ public final class BindFailure {
 
   private BindFailure() {}
 
-  public static boolean isPortInUse(Throwable cause) {
-    return String.valueOf(cause.getMessage())
-        .toLowerCase(Locale.ROOT)
-        .contains("address already in use");
-  }
-
   /** The reason as a sentence, for failures that the user can correct. */
   public static Optional<String> reason(Throwable cause) {
     String message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-    if (isPortInUse(cause)) {
+    if (cause instanceof PortWait.StillHeldException) {
+      return Optional.of(cause.getMessage());
+    }
+    if (PortWait.isInUse(cause)) {
       return Optional.of(IN_USE + " by another process.");
     }
     if (message.contains("assign requested address")) { // "Can't" on macOS, "Cannot" elsewhere.

@@ -4,6 +4,7 @@ import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.network.ConnectionGate;
 import io.gofka.broker.network.KafkaServerVerticle;
 import io.gofka.broker.network.LoopTraffic;
+import io.gofka.common.tls.FileTls;
 import io.gofka.node.EventLoops;
 import io.gofka.node.Stages;
 import io.gofka.node.StartException;
@@ -11,8 +12,10 @@ import io.gofka.node.login.SaslListeners;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.SecurityProtocol;
+import io.gofka.platform.port.PortWait;
 import io.gofka.platform.quota.ClientQuotas;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,9 +152,14 @@ public final class KafkaListeners {
 
   private Future<Void> open(Listener configured, BrokerConfig config) {
     KafkaListener listener = new KafkaListener(config, configured);
+    Vertx vertx = loops.dataContext(0).owner();
+    PortWait port = new PortWait(vertx, KafkaListener.addressToBind(configured), configured.port());
     return listener
-        .prepare(loops.dataContext(0).owner())
-        .compose(prepared -> deploy(listener, configured))
+        .prepare(vertx)
+        .compose(
+            prepared ->
+                port.open(() -> deploy(listener, configured))
+                    .recover(cause -> Future.failedFuture(listener.asStartException(cause))))
         .onFailure(cause -> listener.close());
   }
 
@@ -181,10 +189,7 @@ public final class KafkaListeners {
               replace(configured, new Open(listener, List.copyOf(verticles)));
               return (Void) null;
             })
-        .recover(
-            cause ->
-                stop(verticles)
-                    .transform(stopped -> Future.failedFuture(listener.asStartException(cause))));
+        .recover(cause -> stop(verticles).transform(stopped -> Future.failedFuture(cause)));
   }
 
   private Future<Void> close(List<Listener> listeners) {
@@ -226,6 +231,15 @@ public final class KafkaListeners {
     open.forEach(
         (configured, each) -> protocols.put(configured.name(), each.listener().protocol()));
     return protocols;
+  }
+
+  /** The keys of the open listeners that have TLS, by name. */
+  public Map<String, FileTls> tls() {
+    Map<String, FileTls> keys = new LinkedHashMap<>();
+    open.forEach(
+        (configured, each) ->
+            each.listener().tls().ifPresent(tls -> keys.put(configured.name(), tls.tls().files())));
+    return keys;
   }
 
   /** The open listeners as configured. */

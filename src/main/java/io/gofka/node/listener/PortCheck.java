@@ -4,20 +4,16 @@ import io.gofka.common.Loggers;
 import io.gofka.node.StartException;
 import io.gofka.node.config.HttpEndpoint;
 import io.gofka.platform.config.Listener;
+import io.gofka.platform.port.FileTcpSockets;
+import io.gofka.platform.port.PortWait;
 import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardProtocolFamily;
-import java.net.StandardSocketOptions;
-import java.nio.channels.ServerSocketChannel;
 import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**
  * Tests the ports that a node opens only after it has connected to its cluster, by opening them for
  * a moment: the user learns immediately that a port is in use. If it is taken later, the listener
- * itself reports that.
+ * itself reports that. A port that an outgoing connection holds passes: its server waits for it.
  */
 public final class PortCheck {
   private static final Logger LOG = Loggers.of(PortCheck.class);
@@ -32,7 +28,7 @@ public final class PortCheck {
   public static void run(NodeListeners listeners, HttpEndpoint http, boolean known) {
     for (Listener listener : listeners.brokers()) {
       try {
-        open(listener);
+        openAtStart(listener);
       } catch (StartException taken) {
         if (!known) {
           throw taken;
@@ -40,10 +36,29 @@ public final class PortCheck {
         LOG.warn("{}", taken.getMessage());
       }
     }
-    listeners.controllers().forEach(PortCheck::open);
+    listeners.controllers().forEach(PortCheck::openAtStart);
     if (http.isPortSet()) {
       http.ports()
-          .forEach(port -> open(http.address(), port, cause -> http.asStartException(port, cause)));
+          .forEach(
+              port ->
+                  atStart(
+                      port,
+                      () ->
+                          open(http.address(), port, cause -> http.asStartException(port, cause))));
+    }
+  }
+
+  private static void openAtStart(Listener listener) {
+    atStart(listener.port(), () -> open(listener));
+  }
+
+  private static void atStart(int port, Runnable check) {
+    try {
+      check.run();
+    } catch (StartException taken) {
+      if (!FileTcpSockets.isHeldByConnection(port)) {
+        check.run(); // The connection may have ended just now.
+      }
     }
   }
 
@@ -59,14 +74,7 @@ public final class PortCheck {
 
   private static void open(String host, int port, Function<Throwable, Throwable> asStartException) {
     try {
-      InetAddress address = InetAddress.getByName(host);
-      boolean four = address instanceof Inet4Address;
-      try (ServerSocketChannel channel =
-          ServerSocketChannel.open(
-              four ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6)) {
-        channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-        channel.bind(new InetSocketAddress(address, port));
-      }
+      PortWait.probe(host, port);
     } catch (IOException failure) {
       if (BindFailure.reason(failure).isPresent()
           && asStartException.apply(failure) instanceof StartException refusal) {

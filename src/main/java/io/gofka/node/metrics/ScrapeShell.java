@@ -56,6 +56,7 @@ final class ScrapeShell {
     List<Future<String>> texts =
         List.of(
             node(),
+            resources(),
             image.compose(this::controller),
             image.compose(this::topics),
             image.compose(this::validation),
@@ -76,6 +77,14 @@ final class ScrapeShell {
         askDataLoops(NetworkAddresses.TRAFFIC_MEASURE, new MeasureTraffic(Errors.AS_BEFORE, false));
     return Future.all(measures, traffic)
         .map(all -> NodeMetrics.text(measures.result(), traffic.result(), JvmMetrics.read()));
+  }
+
+  /** Empty on a node that stops. */
+  private Future<String> resources() {
+    return bus.request(
+            ResourcesVerticle.RESOURCES_MEASURE, new ResourcesVerticle.MeasureResources())
+        .map(ResourceMetrics::text)
+        .otherwise("");
   }
 
   /** Empty on a node that isn't a controller. */

@@ -16,12 +16,15 @@ import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.raft.QuorumState.Role;
 import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.platform.disk.Disks;
 import io.gofka.platform.quota.MeasureQuotas;
 import io.gofka.platform.quota.QuotaKind;
 import io.gofka.protocol.message.TopicRecord;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,13 @@ class MonitoringPageTest {
                     List.of(shard),
                     List.of(loop),
                     new JvmMetrics(1, 1, 1, 1, 1, List.of(new JvmMetrics.Pauses("Copy", 1, 1))))
+                + new ResourceMetrics(
+                        "1",
+                        Map.of("/a", new Disks.Space(1, 1)),
+                        Map.of("SSL", Instant.EPOCH),
+                        1,
+                        Optional.of(new ResourceMetrics.OpenFiles(1, 1)))
+                    .text()
                 + ControllerMetricsTest.text(Role.LEADER)
                 + TopicMetricsTest.example()
                 + validation()

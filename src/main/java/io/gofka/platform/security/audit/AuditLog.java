@@ -3,6 +3,7 @@ package io.gofka.platform.security.audit;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,8 @@ public final class AuditLog {
   /** Has at most {@link #MAX_LINES} entries. */
   private final Map<Client, Integer> linesByClient = new HashMap<>();
 
+  private final AtomicLong failedLogins = new AtomicLong();
+
   private int lines;
   private long leftOut;
 
@@ -75,10 +78,16 @@ public final class AuditLog {
    * @param method such as the SASL mechanism; may be empty
    */
   public void loginFailed(String user, InetAddress host, String method, String reason) {
+    failedLogins.incrementAndGet();
     if (admit(new Client("", host))) {
       String principal = user.isEmpty() ? "" : "User:" + user;
       out.accept(new AuditEntry(principal, host, "Login", method, "failed: " + reason).line());
     }
+  }
+
+  /** Since the start, including the logins whose lines were left out. */
+  public long failedLogins() {
+    return failedLogins.get();
   }
 
   private synchronized boolean admit(Client client) {

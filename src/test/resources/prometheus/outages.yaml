@@ -1,0 +1,81 @@
+# Cases for `promtool test rules`: an alert fires for as long as its outage lasts, and no longer.
+rule_files: [../../../../conf/prometheus-alerts.yaml]
+tests:
+  - name: the only node is down for three hours
+    interval: 1m
+    input_series:
+      - {series: 'up{job="shop",instance="a"}', values: 1x9 0x179 1x10}
+      - {series: 'gofka_connections{job="shop",instance="a"}', values: 5x9 stale _x179 5x10}
+      - {series: 'gofka_controller_active{job="shop",instance="a"}', values: 1x9 stale _x179 1x10}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 9m, exp_samples: []}
+      - expr: sum by (alertname, job) (count_over_time(ALERTS{alertstate="firing"}[170m30s]))
+        eval_time: 189m
+        exp_samples:
+          - {labels: '{alertname="GofkaNodeUnreachable",job="shop"}', value: 171}
+          - {labels: '{alertname="GofkaNoActiveController",job="shop"}', value: 171}
+      - {expr: ALERTS, eval_time: 191m, exp_samples: []}
+
+  - name: one node of a running cluster never comes up
+    interval: 1m
+    input_series:
+      - {series: 'up{job="shop",instance="a"}', values: 1x200}
+      - {series: 'gofka_connections{job="shop",instance="a"}', values: 5x200}
+      - {series: 'gofka_controller_active{job="shop",instance="a"}', values: 1x200}
+      - {series: 'up{job="shop",instance="b"}', values: 0x200}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 200m
+        exp_samples:
+          - {labels: '{alertname="GofkaNodeUnreachable",instance="b"}', value: 1}
+
+  - name: no node ever comes up, and the targets of other jobs are no nodes
+    interval: 1m
+    input_series:
+      - {series: 'up{job="gofka",instance="a"}', values: 0x200}
+      - {series: 'up{job="gofka-hosts",instance="b"}', values: 0x200}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 200m
+        exp_samples:
+          - {labels: '{alertname="GofkaNodeUnreachable",job="gofka"}', value: 1}
+          - {labels: '{alertname="GofkaNoActiveController",job="gofka"}', value: 1}
+
+  - name: a broker is down, and then the controllers lose their majority
+    interval: 1m
+    input_series:
+      - {series: 'up{job="shop",instance="a"}', values: 1x200}
+      - {series: 'gofka_connections{job="shop",instance="a"}', values: 5x200}
+      - {series: 'gofka_controller_active{job="shop",instance="a"}', values: 1x9 0x179 1x10}
+      - {series: 'gofka_broker_fenced{job="shop",instance="a",node_id="b"}', values: 1x9 stale _x179 0x10}
+      - {series: 'gofka_broker_fenced{job="shop",instance="a",node_id="unregistered"}', values: 1x9 stale}
+      - {series: 'gofka_partitions_offline{job="shop",instance="a"}', values: 7x9 stale _x179 0x10}
+    alert_rule_test:
+      - alertname: GofkaPartitionsOffline
+        eval_time: 189m
+        exp_alerts:
+          - exp_labels: {job: shop, severity: critical}
+            exp_annotations:
+              summary: 7 partitions have no leader.
+              description: They can't be read or written. Start the brokers that have their replicas.
+    promql_expr_test:
+      - expr: count by (node_id) (ALERTS{alertstate="firing",alertname="GofkaBrokerDown"})
+        eval_time: 189m
+        exp_samples:
+          - {labels: '{node_id="b"}', value: 1}
+          - {labels: '{node_id="unregistered"}', value: 1}
+      - {expr: ALERTS, eval_time: 191m, exp_samples: []}
+
+  - name: a cluster is taken out of Prometheus
+    interval: 1m
+    input_series:
+      - {series: 'up{job="shop",instance="a"}', values: 1x9 stale}
+      - {series: 'gofka_connections{job="shop",instance="a"}', values: 5x9 stale}
+      - {series: 'gofka_controller_active{job="shop",instance="a"}', values: 1x9 stale}
+      - {series: 'gofka_broker_fenced{job="shop",instance="a",node_id="b"}', values: 1x9 stale}
+      - {series: 'gofka_partitions_offline{job="shop",instance="a"}', values: 7x9 stale}
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing",alertname="GofkaNoActiveController"})
+        eval_time: 60m
+        exp_samples: [{labels: '{}', value: 1}]
+      - {expr: ALERTS, eval_time: 75m, exp_samples: []}

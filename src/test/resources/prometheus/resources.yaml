@@ -1,0 +1,61 @@
+# Cases for `promtool test rules`: warnings come before a resource of a node runs out.
+rule_files: [../../../../conf/prometheus-alerts.yaml]
+tests:
+  - name: disks
+    interval: 1m
+    input_series:
+      - {series: 'gofka_directory_capacity_bytes{directory="/steady"}', values: 10000x120}
+      - {series: 'gofka_directory_free_bytes{directory="/steady"}', values: 2000x120}
+      - {series: 'gofka_directory_capacity_bytes{directory="/new"}', values: 10000x120}
+      - {series: 'gofka_directory_free_bytes{directory="/new"}', values: 10000-30x120}
+      - {series: 'gofka_directory_capacity_bytes{directory="/filling"}', values: 10000x120}
+      - {series: 'gofka_directory_free_bytes{directory="/filling"}', values: 4000-15x120}
+      - {series: 'gofka_directory_capacity_bytes{directory="/low"}', values: 10000x120}
+      - {series: 'gofka_directory_free_bytes{directory="/low"}', values: 1400x120}
+      - {series: 'gofka_directory_capacity_bytes{directory="/full"}', values: 10000x120}
+      - {series: 'gofka_directory_free_bytes{directory="/full"}', values: 400x120}
+    promql_expr_test:
+      - expr: count by (alertname, directory) (ALERTS{alertstate="firing"})
+        eval_time: 120m
+        exp_samples:
+          - {labels: '{alertname="GofkaDiskFilling",directory="/filling"}', value: 1}
+          - {labels: '{alertname="GofkaDiskSpaceLow",directory="/low"}', value: 1}
+          - {labels: '{alertname="GofkaDiskSpaceLow",directory="/full"}', value: 1}
+          - {labels: '{alertname="GofkaDiskAlmostFull",directory="/full"}', value: 1}
+
+  # The clock begins at 0, and a day has 86400 seconds.
+  - name: certificates
+    interval: 1m
+    input_series:
+      - {series: 'gofka_certificate_expiry_timestamp_seconds{used_by="month"}', values: 2592000x30}
+      - {series: 'gofka_certificate_expiry_timestamp_seconds{used_by="week"}', values: 604800x30}
+      - {series: 'gofka_certificate_expiry_timestamp_seconds{used_by="expired"}', values: 60x30}
+      - {series: 'gofka_certificate_expiry_timestamp_seconds{used_by="renewed"}', values: 86400x27 2592000x2}
+    promql_expr_test:
+      - expr: count by (alertname, used_by) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GofkaCertificateExpiring",used_by="week"}', value: 1}
+          - {labels: '{alertname="GofkaCertificateExpiring",used_by="expired"}', value: 1}
+          - {labels: '{alertname="GofkaCertificateAlmostExpired",used_by="expired"}', value: 1}
+
+  - name: logins and open files
+    interval: 1m
+    input_series:
+      - {series: 'gofka_failed_logins_total{job="typo",instance="a"}', values: 500x20 503x9}
+      - {series: 'gofka_failed_logins_total{job="spread",instance="a"}', values: 0+0.75x30}
+      - {series: 'gofka_failed_logins_total{job="spread",instance="b"}', values: 0+0.75x30}
+      - {series: 'gofka_build_info{job="busy",instance="a",version="1"}', values: 1x30}
+      - {series: 'process_open_fds{job="busy",instance="a"}', values: 3500x30}
+      - {series: 'process_max_fds{job="busy",instance="a"}', values: 4096x30}
+      - {series: 'gofka_build_info{job="calm",instance="a",version="1"}', values: 1x30}
+      - {series: 'process_open_fds{job="calm",instance="a"}', values: 3000x30}
+      - {series: 'process_max_fds{job="calm",instance="a"}', values: 4096x30}
+      - {series: 'process_open_fds{job="other-program",instance="a"}', values: 4000x30}
+      - {series: 'process_max_fds{job="other-program",instance="a"}', values: 4096x30}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GofkaLoginsFailing",job="spread"}', value: 1}
+          - {labels: '{alertname="GofkaManyOpenFiles",job="busy"}', value: 1}

@@ -1,10 +1,13 @@
 package io.gofka;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameStartingWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -24,10 +27,12 @@ import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.gofka.common.Clock;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.ApiKey;
 import io.gofka.support.PackageOrder;
+import io.vertx.core.eventbus.EventBus;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -245,6 +250,34 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching("io\\.gofka\\.metadata\\.image\\.Mirror.*");
+
+  /** A mirror may also ask for offsets, as any client does. */
+  @ArchTest
+  static final ArchRule MIRRORS_USE_ONLY_THEIR_OWN_ADDRESSES_OF_A_SHARD =
+      noClasses()
+          .that()
+          .resideInAPackage("io.gofka.mirror..")
+          .should()
+          .accessFieldWhere(
+              DescribedPredicate.describe(
+                  "the field is a shard's address for other senders",
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(LogAddresses.class)
+                          && !access.getName().matches("LOG_.*MIRROR.*|LOG_FIND_OFFSETS")));
+
+  /** The verticle only connects the addresses. */
+  @ArchTest
+  static final ArchRule SHARDS_SERVE_MIRRORS_ONLY_IN_SHARD_MIRRORS =
+      noClasses()
+          .that()
+          .resideInAPackage("io.gofka.log..")
+          .and()
+          .resideOutsideOfPackage("io.gofka.log.message")
+          .and()
+          .haveNameNotMatching(".*\\.(ShardMirrors|LogShardVerticle)(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching("io\\.gofka\\.log\\.message\\.\\w*Mirror.*");
 
   private static final String BEHIND_SHARD_TIER =
       "(No)?BucketTier|Shard(Uploads|Confirmations|RemoteReads)|PartitionUploads";
@@ -651,6 +684,17 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule LOGGERS_ARE_NAMED_IN_ONE_PLACE =
       noClasses().should().callMethod(LoggerFactory.class, "getLogger", Class.class);
+
+  /** Other consumers warn of messages that are on their way when a node stops. */
+  @ArchTest
+  static final ArchRule ONLY_THE_BUS_CREATES_CONSUMERS =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(Bus.class)
+          .should()
+          .callMethodWhere(
+              target(owner(assignableTo(EventBus.class)))
+                  .and(target(nameMatching("consumer|localConsumer"))));
 
   @ArchTest
   static final ArchRule VERTICLES_THAT_USE_THE_BUS_EXTEND_BUS_VERTICLE =

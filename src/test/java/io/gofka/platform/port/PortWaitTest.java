@@ -43,8 +43,8 @@ class PortWaitTest {
 
   @Test
   void portOfAProgramThatListensIsRefusedWithoutWaitingAlsoIfItHasClients() throws Exception {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(HOST));
-        Socket client = new Socket(HOST, server.getLocalPort())) {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket client = new Socket(server.getInetAddress(), server.getLocalPort())) {
       Throwable refusal = refusal(client.getPort(), Hang.NEVER_MS);
       assertTrue(PortWait.isInUse(refusal), refusal::toString);
     }

@@ -1117,10 +1117,9 @@
                   <exclude>com.google.guava:*</exclude>
                   <exclude>com.google.j2objc:j2objc-annotations</exclude>
                   <exclude>com.google.protobuf:protobuf-java-util</exclude>
-                  <!-- For files with settings, and the client's records in JSON. -->
+                  <!-- For the client's records in JSON; YAML is read with SnakeYAML alone. -->
                   <exclude>com.fasterxml.jackson.dataformat:*</exclude>
                   <exclude>com.fasterxml.jackson.datatype:*</exclude>
-                  <exclude>org.yaml:snakeyaml</exclude>
                   <!-- For compilers. -->
                   <exclude>org.jetbrains:annotations</exclude>
                 </excludes>
@@ -1253,6 +1252,10 @@
                 <relocation>
                   <pattern>org.slf4j.</pattern>
                   <shadedPattern>io.gofka.testing.shaded.org.slf4j.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.yaml.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.org.yaml.</shadedPattern>
                 </relocation>
                 <!-- Not the public package; all that is below it. Test: JarsIT. -->
                 <relocation>

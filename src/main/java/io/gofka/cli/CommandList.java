@@ -7,6 +7,9 @@ import io.gofka.cli.certs.CertsCommand;
 import io.gofka.cli.chaos.ChaosCommand;
 import io.gofka.cli.cluster.BrokersCommand;
 import io.gofka.cli.cluster.ClusterCommand;
+import io.gofka.cli.clusterfile.ApplyCommand;
+import io.gofka.cli.clusterfile.DiffCommand;
+import io.gofka.cli.clusterfile.ExportCommand;
 import io.gofka.cli.completion.CompletionCommand;
 import io.gofka.cli.config.ConfigsCommand;
 import io.gofka.cli.consume.ConsumeCommand;
@@ -49,6 +52,9 @@ enum CommandList {
   USERS(UsersCommand.class, UsersCommand.SUMMARY),
   ACLS(AclsCommand.class, AclsCommand.SUMMARY),
   QUOTAS(QuotasCommand.class, QuotasCommand.SUMMARY),
+  EXPORT(ExportCommand.class, ExportCommand.SUMMARY),
+  DIFF(DiffCommand.class, DiffCommand.SUMMARY),
+  APPLY(ApplyCommand.class, ApplyCommand.SUMMARY),
   PERF(PerfCommand.class, PerfCommand.SUMMARY),
   PROFILES(ProfilesCommand.class, ProfilesCommand.SUMMARY),
   COMPLETION(CompletionCommand.class, CompletionCommand.SUMMARY),

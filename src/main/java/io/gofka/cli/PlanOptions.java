@@ -39,6 +39,11 @@ public final class PlanOptions {
     return dryRun;
   }
 
+  /** Whether a plan waits for the user's answer. */
+  public boolean asks() {
+    return !dryRun && !yes;
+  }
+
   /**
    * Carries plans out, if the user wants that.
    *

@@ -9,6 +9,7 @@ package io.gofka.common;
 public record Principal(String type, String name) {
   private static final String USER = "User";
   private static final String MIRROR = "Mirror";
+  private static final String CLUSTER_FILE = "ClusterFile";
 
   /** A client without authentication. */
   public static final Principal ANONYMOUS = new Principal(USER, "ANONYMOUS");
@@ -41,6 +42,16 @@ public record Principal(String type, String name) {
    */
   public static Principal ofMirror(String name) {
     return new Principal(MIRROR, name);
+  }
+
+  /** A node that applies its cluster file. As for a mirror, no client can have this identity. */
+  public static Principal ofClusterFile(String nodeId) {
+    return new Principal(CLUSTER_FILE, nodeId);
+  }
+
+  /** Whether this is a part of a node, which may do everything. */
+  public boolean isPartOfNode() {
+    return isMirror() || type.equals(CLUSTER_FILE);
   }
 
   public boolean isMirror() {

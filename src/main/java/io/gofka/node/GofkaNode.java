@@ -209,6 +209,7 @@ public final class GofkaNode implements RunningNode {
     ServerSettings server = config.server();
     return stages
         .control(new ReserveVerticle(directories.reserves(), RESERVE_INTERVAL_MS))
+        .compose(next -> broker.readClusterFile())
         .compose(next -> stages.control(new MetadataVerticle(bus)))
         .compose(next -> stages.control(new ForwardingVerticle(bus)))
         .compose(

@@ -47,6 +47,7 @@ import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.mirror.MirrorsVerticle;
 import io.gofka.mirror.api.MirrorApis;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.metrics.InitialSync;
 import io.gofka.platform.bus.Bus;
@@ -55,6 +56,7 @@ import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.schema.Registry;
 import io.gofka.schema.language.Languages;
+import io.gofka.tools.clusterfile.ClusterFile;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.util.List;
@@ -81,6 +83,7 @@ final class NodeBroker {
   private final NodeListeners listeners;
   private volatile Optional<BrokerLifecycleVerticle> lifecycle = Optional.empty();
   private volatile Optional<Registry> registry = Optional.empty();
+  private volatile Optional<ClusterFile> clusterFile = Optional.empty();
 
   NodeBroker(
       NodeContext node,
@@ -119,7 +122,8 @@ final class NodeBroker {
                   .onSuccess(refusal -> node.broken().tryComplete(refusal.getMessage()));
               return startParts(brokerId, broker.registration().brokerEpoch())
                   .compose(opened -> broker.serve(registration.endpoints(opened), security(opened)))
-                  .onSuccess(serving -> warnOfMinIsr(brokerId));
+                  .onSuccess(serving -> warnOfMinIsr(brokerId))
+                  .compose(serving -> applyClusterFile(brokerId));
             });
   }
 
@@ -264,7 +268,34 @@ final class NodeBroker {
                         MirrorApis.addTo(
                             BrokerApis.create(broker, stages.loops().dataLoops(), dirs, validation),
                             broker),
-                    this::announce));
+                    this::announce,
+                    // No client creates one of the file's topics first. Other nodes need this
+                    // broker to serve before it can hold replicas.
+                    () ->
+                        config.opensNodePort()
+                            ? Future.succeededFuture()
+                            : applyClusterFile(brokerId)));
+  }
+
+  /** Mistakes in the file stop the start before the node joins its cluster. */
+  Future<Void> readClusterFile() {
+    if (config.find(NodeKeys.CLUSTER_FILE).isEmpty()) {
+      return Future.succeededFuture();
+    }
+    if (!config.server().isBroker()) {
+      LOG.info("server.cluster_file has no effect here, because only brokers apply it");
+      return Future.succeededFuture();
+    }
+    return node.vertx()
+        .executeBlocking(() -> ClusterFileVerticle.read(config), false)
+        .onSuccess(read -> clusterFile = Optional.of(read))
+        .mapEmpty();
+  }
+
+  private Future<Void> applyClusterFile(int brokerId) {
+    return clusterFile.isEmpty()
+        ? Future.succeededFuture()
+        : ClusterFileVerticle.apply(node, clusterFile.get(), brokerId, registry.orElseThrow());
   }
 
   private Future<NodeRegistry> startRegistry(int brokerId) {

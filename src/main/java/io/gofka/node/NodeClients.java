@@ -30,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The Kafka listeners of a node: those of its broker, and the controller's for Kafka's tools. */
@@ -82,11 +83,16 @@ final class NodeClients {
    *
    * @param apis creates the handlers of one data loop
    * @param announce called with the open listeners when they have changed later
+   * @param beforeOpening called when the handlers answer relayed requests, and no port is open yet
    */
   Future<List<Listener>> listen(
-      int brokerId, Function<BrokerContext, ApiRegistry> apis, Consumer<List<Listener>> announce) {
+      int brokerId,
+      Function<BrokerContext, ApiRegistry> apis,
+      Consumer<List<Listener>> announce,
+      Supplier<Future<Void>> beforeOpening) {
     return prepare(brokerId, apis)
         .compose(prepared -> answerDashboards(prepared.handlers(0)).map(prepared))
+        .compose(prepared -> beforeOpening.get().map(prepared))
         .compose(
             prepared -> {
               ofBroker = prepared;

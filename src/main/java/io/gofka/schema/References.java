@@ -8,22 +8,38 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Fetches all that one schema refers to. */
-final class References {
-  private final Registry registry;
+public final class References {
+  private final Function<Reference, Future<Schema>> schemas;
   private final ReferenceNames names;
   private final Set<SubjectVersion> path = new HashSet<>();
   private final List<SchemaSource.Named> found = new ArrayList<>();
   private long size;
 
-  private References(Registry registry, Schema root) {
+  private References(Function<Reference, Future<Schema>> schemas, Schema root) {
     this.names = new ReferenceNames(root);
-    this.registry = registry;
+    this.schemas = schemas;
   }
 
   static Future<SchemaSource> resolve(Registry registry, Schema schema) {
-    References all = new References(registry, schema);
+    return resolve(reference -> fetch(registry, reference), schema);
+  }
+
+  /** The schema that a registry has for a reference. */
+  public static Future<Schema> fetch(Registry registry, Reference reference) {
+    return registry
+        .version(reference.subject(), reference.version(), reference.version() != Version.LATEST)
+        .map(Version::schema);
+  }
+
+  /**
+   * @param schemas gives the schema of a reference, or fails as a registry does
+   */
+  public static Future<SchemaSource> resolve(
+      Function<Reference, Future<Schema>> schemas, Schema schema) {
+    References all = new References(schemas, schema);
     return all.follow("", schema)
         .map(done -> new SchemaSource(schema.type(), schema.text(), all.found));
   }
@@ -58,20 +74,20 @@ final class References {
       return tooMany();
     }
     path.add(target);
-    return registry
-        .version(target.subject(), target.version(), target.version() != Version.LATEST)
+    return schemas
+        .apply(reference)
         .recover(
             cause ->
                 cause instanceof RegistryException e && e.status() == 404
                     ? refused("refers to " + named + ", which the registry doesn't have")
                     : Future.failedFuture(cause))
         .compose(
-            version ->
-                follow(ReferenceNames.path(referrer, reference), version.schema())
+            schema ->
+                follow(ReferenceNames.path(referrer, reference), schema)
                     .andThen(
                         done -> {
                           path.remove(target);
-                          found.add(new SchemaSource.Named(name.get(), version.schema().text()));
+                          found.add(new SchemaSource.Named(name.get(), schema.text()));
                         }));
   }
 

@@ -36,6 +36,7 @@ final class ClusterBuilder implements GofkaCluster.Builder {
   private Optional<Path> folder = Optional.empty();
   private OptionalInt port = OptionalInt.empty();
   private boolean tls;
+  private Optional<Path> clusterFile = Optional.empty();
   private final Map<String, String> users = new LinkedHashMap<>();
 
   @Override
@@ -111,6 +112,16 @@ final class ClusterBuilder implements GofkaCluster.Builder {
   }
 
   @Override
+  public GofkaCluster.Builder clusterFile(Path file) {
+    if (clusterFile.isPresent()) {
+      throw new IllegalArgumentException(
+          "the cluster has a cluster file already: " + clusterFile.get());
+    }
+    clusterFile = Optional.of(file);
+    return this;
+  }
+
+  @Override
   public GofkaCluster start() {
     int highest = LAST_PORT - nodes + 1;
     if (port.orElse(1) < 1 || port.orElse(1) > highest) {
@@ -125,6 +136,7 @@ final class ClusterBuilder implements GofkaCluster.Builder {
             folder,
             port,
             tls,
-            Collections.unmodifiableMap(new LinkedHashMap<>(users))));
+            Collections.unmodifiableMap(new LinkedHashMap<>(users))),
+        clusterFile);
   }
 }

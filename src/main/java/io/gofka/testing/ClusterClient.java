@@ -13,6 +13,7 @@ import io.gofka.client.NewTopic;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.facade.ClientBuilder;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -62,6 +63,10 @@ final class ClusterClient implements AutoCloseable {
   ClusterClient(ClientBuilder client, Supplier<List<Integer>> running) {
     this.running = running;
     this.kafka = client.closeWithin(CLOSE_LIMIT).vertx(vertx).connect();
+  }
+
+  Tools tools() {
+    return Tools.of(kafka);
   }
 
   /** The names of all topics. */

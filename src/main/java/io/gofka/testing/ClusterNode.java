@@ -3,6 +3,7 @@ package io.gofka.testing;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.Machine;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.schema.Registry;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +68,11 @@ final class ClusterNode {
                     .orElseGet(Future::succeededFuture)
                     .map(node)
                     .toCompletionStage());
+  }
+
+  /** The schema registry of a broker that has started. */
+  Optional<Registry> registry() {
+    return begun.join().result().registry();
   }
 
   boolean isRunning() {

@@ -80,9 +80,18 @@ public interface GofkaCluster extends AutoCloseable {
     }
 
     /**
+     * Applies a cluster file, with its topics, users, ACLs, quotas and schemas. Topics get at most
+     * one replica for each node. ACLs need the setting {@code authorizer.class.name}.
+     */
+    default Builder clusterFile(Path file) {
+      throw new UnsupportedOperationException("this cluster takes no cluster file");
+    }
+
+    /**
      * Starts the nodes, and returns when they can be used.
      *
-     * @throws IllegalArgumentException when a setting is wrong; names all that are
+     * @throws IllegalArgumentException when a setting or the cluster file is wrong; names all
+     *     mistakes
      * @throws IllegalStateException when the start fails; says why, and leaves nothing behind
      */
     GofkaCluster start();

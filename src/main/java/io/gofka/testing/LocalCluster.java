@@ -5,6 +5,7 @@ import io.gofka.node.config.ConfigMistakesException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,10 +40,14 @@ final class LocalCluster implements GofkaCluster {
     this.client = client;
   }
 
-  static GofkaCluster start(ClusterPlan plan) {
+  static GofkaCluster start(ClusterPlan plan, Optional<Path> clusterFile) {
     LoggerFactory.getILoggerFactory(); // It warns when several threads need it first.
+    Optional<TestClusterFile> file =
+        clusterFile.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new TestClusterFile(clusterFile.get(), plan.nodes()));
     try (Unfinished start = new Unfinished(ClusterNodes.prepare(plan))) {
-      return start.finish(plan.topics());
+      return start.finish(plan.topics(), file);
     } catch (ConfigMistakesException wrong) {
       throw new IllegalArgumentException(byKafkaNames(wrong), wrong);
     } catch (StartException | IOException refused) {
@@ -68,12 +73,15 @@ final class LocalCluster implements GofkaCluster {
       this.nodes = nodes;
     }
 
-    GofkaCluster finish(Map<String, Integer> topics) {
+    GofkaCluster finish(Map<String, Integer> topics, Optional<TestClusterFile> file) {
       CompletableFuture<Void> started = nodes.start();
       ClusterClient own =
           new ClusterClient(nodes.ownClient(), nodes::running); // Loads its classes meanwhile.
       client = Optional.of(own);
       Waiting.await(started, Waiting.START_LIMIT, () -> "The cluster doesn't start");
+      if (file.isPresent()) {
+        file.get().apply(own, nodes.broker(1).registry());
+      }
       topics.forEach((name, partitions) -> own.create(name, partitions, Map.of()));
       finished = true;
       return new LocalCluster(nodes, own);

@@ -1,27 +1,13 @@
 package io.gofka.cli.access;
 
 import io.gofka.tools.admin.Acl;
+import io.gofka.tools.admin.AclWords.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options that name the resources of ACLs. */
 final class AclResources {
-  private static final String CLUSTER_NAME = "kafka-cluster";
-
-  /** One resource, or all whose names begin with {@code name}. */
-  record Resource(Acl.Type type, String name, boolean isPrefix) {
-    /** {@code orders*} is a prefix; {@code *} alone is Kafka's name for all resources. */
-    static Resource of(Acl.Type type, String text) {
-      boolean isPrefix = text.length() > 1 && text.endsWith(Acl.ALL);
-      return new Resource(type, isPrefix ? text.substring(0, text.length() - 1) : text, isPrefix);
-    }
-
-    boolean isOf(Acl acl) {
-      return equals(new Resource(acl.type(), acl.name(), acl.isPrefix()));
-    }
-  }
-
   @Option(
       names = "--topic",
       paramLabel = "TOPIC",
@@ -54,7 +40,7 @@ final class AclResources {
     tokens.forEach(name -> all.add(Resource.of(Acl.Type.DELEGATION_TOKEN, name)));
     owners.forEach(name -> all.add(Resource.of(Acl.Type.USER, name)));
     if (cluster) {
-      all.add(new Resource(Acl.Type.CLUSTER, CLUSTER_NAME, false));
+      all.add(Resource.CLUSTER);
     }
     return all;
   }

@@ -1,15 +1,14 @@
 package io.gofka.cli.access;
 
 import io.gofka.cli.text.Bytes;
+import io.gofka.tools.admin.Quota;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The words of the command {@code quotas}: first whom a quota is for, then limits. Mistakes are
@@ -21,8 +20,6 @@ record QuotaWords(Map<String, Optional<String>> entity, List<String> limits) {
   static final String ENTITIES =
       "user=NAME, client-id=NAME, ip=ADDRESS, default-user, default-client-id or default-ip";
 
-  private static final List<String> TYPES = List.of("user", "client-id", "ip");
-  private static final String DEFAULT = "default-";
   private static final int SHORT_BYTES = 1_024;
 
   static QuotaWords of(List<String> words) {
@@ -30,9 +27,9 @@ record QuotaWords(Map<String, Optional<String>> entity, List<String> limits) {
     List<String> limits = new ArrayList<>();
     for (String word : words) {
       String[] parts = word.split("=", 2);
-      boolean isDefault = parts.length == 1 && word.startsWith(DEFAULT);
-      String type = isDefault ? word.substring(DEFAULT.length()) : parts[0];
-      if (!TYPES.contains(type) || (!isDefault && parts.length == 1)) {
+      boolean isDefault = parts.length == 1 && word.startsWith(Quota.DEFAULT);
+      String type = isDefault ? word.substring(Quota.DEFAULT.length()) : parts[0];
+      if (!Quota.TYPES.contains(type) || (!isDefault && parts.length == 1)) {
         limits.add(word);
       } else if (entity.put(type, isDefault ? Optional.empty() : Optional.of(parts[1])) != null) {
         throw new IllegalArgumentException("A quota is for one " + type + ", not for several");
@@ -76,10 +73,7 @@ record QuotaWords(Map<String, Optional<String>> entity, List<String> limits) {
 
   /** An entity as it is written. */
   static String text(Map<String, Optional<String>> entity) {
-    return entity.keySet().stream()
-        .sorted(Comparator.comparing(TYPES::indexOf))
-        .map(type -> entity.get(type).map(name -> type + "=" + name).orElse(DEFAULT + type))
-        .collect(Collectors.joining(" "));
+    return Quota.text(entity);
   }
 
   static String text(String name, double value) {

@@ -1,17 +1,13 @@
 package io.gofka.cli.text;
 
 import io.gofka.common.Counts;
+import io.gofka.tools.admin.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Durations as people write and read them. */
 public final class Ages {
-  private static final Pattern PART =
-      Pattern.compile("(\\d{1,15})\\s*(ms|s|sec|min|m|h|d|w)(?![a-z])\\s*");
-
   /** Above it, the next smaller unit tells nothing that anybody needs. */
   private static final int ONE_UNIT_FROM = 10;
 
@@ -59,28 +55,6 @@ public final class Ages {
 
   /** Reads {@code 90s}, {@code 1h}, {@code 1h30m} or {@code 7d}; empty for anything else. */
   public static Optional<Duration> parse(String text) {
-    Matcher matcher = PART.matcher(text.strip());
-    Duration sum = Duration.ZERO;
-    int end = 0;
-    while (matcher.find() && matcher.start() == end) {
-      end = matcher.end();
-      try {
-        sum = sum.plusMillis(Math.multiplyExact(Long.parseLong(matcher.group(1)), msOf(matcher)));
-      } catch (ArithmeticException tooLong) {
-        return Optional.empty();
-      }
-    }
-    return end > 0 && end == text.strip().length() ? Optional.of(sum) : Optional.empty();
-  }
-
-  private static long msOf(Matcher part) {
-    return switch (part.group(2)) {
-      case "ms" -> 1;
-      case "s", "sec" -> Unit.S.ms;
-      case "m", "min" -> Unit.MIN.ms;
-      case "h" -> Unit.H.ms;
-      case "d" -> Unit.D.ms;
-      default -> 7 * Unit.D.ms;
-    };
+    return SettingValues.duration(text);
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.cli.text;
 
+import io.gofka.tools.admin.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +33,9 @@ public final class SettingText {
         throw mistake.apply("A setting is written NAME=VALUE, not '" + text + "'");
       }
       String name = text.substring(0, equals).strip();
-      settings.put(name, value(name, text.substring(equals + 1).strip()));
+      settings.put(name, SettingValues.parse(name, text.substring(equals + 1).strip()));
     }
     return settings;
-  }
-
-  /** The value as Kafka wants it. */
-  private static String value(String name, String text) {
-    if (isTime(name)) {
-      return Ages.parse(text).map(age -> Long.toString(age.toMillis())).orElse(text);
-    }
-    return isSize(name) ? Bytes.parse(text).map(String::valueOf).orElse(text) : text;
   }
 
   /** The value, and in brackets what a large number means. */
@@ -51,17 +44,11 @@ public final class SettingText {
       return value;
     }
     long number = Long.parseLong(value);
-    if (isTime(name) && number >= SHORT_MS && number < Long.MAX_VALUE / SHORT_MS) {
+    if (SettingValues.isTime(name) && number >= SHORT_MS && number < Long.MAX_VALUE / SHORT_MS) {
       return value + " (" + Ages.text(Duration.ofMillis(number)) + ")";
     }
-    return isSize(name) && number >= SHORT_BYTES ? value + " (" + Bytes.text(number) + ")" : value;
-  }
-
-  private static boolean isTime(String name) {
-    return name.endsWith(".ms");
-  }
-
-  private static boolean isSize(String name) {
-    return name.endsWith("bytes");
+    return SettingValues.isSize(name) && number >= SHORT_BYTES
+        ? value + " (" + Bytes.text(number) + ")"
+        : value;
   }
 }

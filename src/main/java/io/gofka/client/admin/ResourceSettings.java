@@ -19,6 +19,7 @@ import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -143,34 +144,48 @@ public final class ResourceSettings {
   }
 
   Future<Void> set(ConfigResource of, Map<String, String> settings) {
-    return alter(
-        NamedResource.of(of),
-        new TreeMap<>(settings)
-            .entrySet().stream()
-                .map(
-                    each ->
-                        new AlterableConfig()
-                            .name(each.getKey())
-                            .value(each.getValue())
-                            .configOperation(SET))
-                .toList());
+    return alter(of, settings, List.of());
   }
 
   Future<Void> remove(ConfigResource of, Collection<String> names) {
-    return alter(
-        NamedResource.of(of),
-        names.stream()
-            .sorted()
-            .map(name -> new AlterableConfig().name(name).value(null).configOperation(DELETE))
-            .toList());
+    return alter(of, Map.of(), names);
   }
 
-  private Future<Void> alter(NamedResource resource, List<AlterableConfig> changes) {
+  /** Sets and removes settings in one request, so that all changes take effect together. */
+  public Future<Void> alter(
+      ConfigResource of, Map<String, String> set, Collection<String> removed) {
+    return send(NamedResource.of(of), changes(set, removed), false);
+  }
+
+  /** Fails as {@link #alter} would, and changes nothing. */
+  public Future<Void> validate(
+      ConfigResource of, Map<String, String> set, Collection<String> removed) {
+    return send(NamedResource.of(of), changes(set, removed), true);
+  }
+
+  private static List<AlterableConfig> changes(
+      Map<String, String> set, Collection<String> removed) {
+    List<AlterableConfig> changes = new ArrayList<>();
+    new TreeMap<>(set)
+        .forEach(
+            (name, value) ->
+                changes.add(new AlterableConfig().name(name).value(value).configOperation(SET)));
+    removed.stream()
+        .sorted()
+        .forEach(
+            name ->
+                changes.add(new AlterableConfig().name(name).value(null).configOperation(DELETE)));
+    return changes;
+  }
+
+  private Future<Void> send(
+      NamedResource resource, List<AlterableConfig> changes, boolean validateOnly) {
     if (changes.isEmpty()) {
       return Future.succeededFuture();
     }
     IncrementalAlterConfigsRequest request =
         new IncrementalAlterConfigsRequest()
+            .validateOnly(validateOnly)
             .resources(
                 List.of(
                     new AlterConfigsResource()

@@ -18,6 +18,7 @@ public final class HomeDirectory {
   private static final Set<String> PATHS =
       Set.of(
           NodeKeys.DATA_DIR.name(),
+          NodeKeys.CLUSTER_FILE.name(),
           ClusterSecurityKeys.KEYSTORE.name(),
           ClusterSecurityKeys.TRUSTSTORE.name(),
           NodeConfigReader.KAFKA + NodeValues.METADATA_LOG_DIR,

@@ -1,6 +1,7 @@
 package io.gofka.node.config;
 
 import io.gofka.node.config.file.MirrorReferences;
+import io.gofka.node.config.file.References;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigValues;
@@ -18,6 +19,7 @@ import java.util.Optional;
  *     like spelling mistakes
  * @param interpretations sentences for the log about settings that could be meant otherwise:
  *     environment variables that other programs read, too, and durations without a unit
+ * @param references with the node's config providers, for files that the node itself names
  */
 public record NodeConfig(
     ConfigValues values,
@@ -28,6 +30,7 @@ public record NodeConfig(
     BrokerConfig kafka,
     List<String> notes,
     List<String> interpretations,
+    References references,
     MirrorReferences mirrorReferences)
     implements ConfigValues {
 

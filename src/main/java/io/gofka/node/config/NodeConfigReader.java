@@ -158,7 +158,11 @@ public final class NodeConfigReader {
       AddressOnly.note(values).ifPresent(notes::add);
     }
     return values.config(
-        broker, notes, interpretations(), new MirrorReferences(references, settings.values()));
+        broker,
+        notes,
+        interpretations(),
+        references,
+        new MirrorReferences(references, settings.values()));
   }
 
   private NodeValues withDerived(NodeValues written) {

@@ -80,6 +80,13 @@ public final class NodeKeys {
               + " server.data_dir nor kafka.log.dirs is set. It takes the one that has its data,"
               + " else one of the others if a volume is mounted there, else the first.");
 
+  public static final ConfigKey<Path> CLUSTER_FILE =
+      SERVER_KEYS.add(
+          ofForm("server.cluster_file", null, "a path", NodeKeyForms::path),
+          "A cluster file with topics, users, ACLs, quotas and schemas, which a broker applies at its"
+              + " start. It deletes nothing. Default in the image: /etc/gofka/cluster-file.yaml, if"
+              + " that exists.");
+
   static final ConfigKey<String> ADDRESS =
       SERVER_KEYS.add(
           ofHost("server.address", "localhost"),

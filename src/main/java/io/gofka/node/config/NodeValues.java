@@ -3,6 +3,7 @@ package io.gofka.node.config;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.node.config.file.MirrorReferences;
+import io.gofka.node.config.file.References;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigValues;
@@ -262,7 +263,8 @@ public final class NodeValues implements ConfigValues {
       BrokerConfig kafka,
       List<String> notes,
       List<String> interpretations,
-      MirrorReferences references) {
+      References references,
+      MirrorReferences mirrorReferences) {
     return new NodeConfig(
         this,
         new ServerSettings(
@@ -284,6 +286,7 @@ public final class NodeValues implements ConfigValues {
         kafka,
         notes,
         interpretations,
-        references);
+        references,
+        mirrorReferences);
   }
 }

@@ -54,33 +54,37 @@ public final class QuotaAdmin {
 
   /** Other limits of the entity stay as they are. */
   public Uni<Void> set(Quota quota) {
-    return cluster
-        .loop()
-        .uniWithCause(
-            () ->
-                alter(
-                    quota.entity(),
-                    quota.limits().entrySet().stream()
-                        .map(limit -> new OpData().key(limit.getKey()).value(limit.getValue()))
-                        .toList()));
+    return cluster.loop().uniWithCause(() -> send(request(quota)));
+  }
+
+  /** Fails as {@link #set} would, and changes nothing. */
+  public Uni<Void> validate(Quota quota) {
+    return cluster.loop().uniWithCause(() -> send(request(quota).validateOnly(true)));
   }
 
   public Uni<Void> remove(Map<String, Optional<String>> entity, Collection<String> limits) {
-    return cluster
-        .loop()
-        .uniWithCause(
-            () ->
-                alter(
-                    entity,
-                    limits.stream().map(key -> new OpData().key(key).remove(true)).toList()));
+    List<OpData> changes = limits.stream().map(key -> new OpData().key(key).remove(true)).toList();
+    return cluster.loop().uniWithCause(() -> send(request(entity, changes)));
   }
 
-  private Future<Void> alter(Map<String, Optional<String>> entity, List<OpData> changes) {
+  private static AlterClientQuotasRequest request(Quota quota) {
+    return request(
+        quota.entity(),
+        quota.limits().entrySet().stream()
+            .map(limit -> new OpData().key(limit.getKey()).value(limit.getValue()))
+            .toList());
+  }
+
+  private static AlterClientQuotasRequest request(
+      Map<String, Optional<String>> entity, List<OpData> changes) {
     List<EntityData> parts = new ArrayList<>();
     entity.forEach(
         (type, name) -> parts.add(new EntityData().entityType(type).entityName(name.orElse(null))));
-    var request =
-        new AlterClientQuotasRequest().entries(List.of(new EntryData().entity(parts).ops(changes)));
+    return new AlterClientQuotasRequest()
+        .entries(List.of(new EntryData().entity(parts).ops(changes)));
+  }
+
+  private Future<Void> send(AlterClientQuotasRequest request) {
     return cluster
         .ask(Call.of(request))
         .map(

@@ -87,6 +87,14 @@ public final class Tools {
     return new QuotaAdmin(cluster);
   }
 
+  public SettingsAdmin settings() {
+    return new SettingsAdmin(parts);
+  }
+
+  public TopicChecks topicChecks() {
+    return new TopicChecks(calls);
+  }
+
   public MirrorAdmin mirrors() {
     return new MirrorAdmin(calls);
   }

@@ -18,8 +18,10 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -41,7 +43,20 @@ public final class UserAdmin {
 
   /** Adds a user or changes its password, for all mechanisms. Only salted passwords are sent. */
   public Uni<Void> setPassword(String user, String password, int iterations) {
-    return cluster.loop().uniWithCause(() -> upsert(user, password, iterations));
+    return setPassword(user, password, iterations, EnumSet.allOf(Scram.class));
+  }
+
+  /** The same for some mechanisms. */
+  public Uni<Void> setPassword(
+      String user, String password, int iterations, Set<Scram> mechanisms) {
+    return cluster.loop().uniWithCause(() -> upsert(user, password, iterations, mechanisms));
+  }
+
+  /**
+   * Removes the password of a user for one mechanism. Fails with RESOURCE_NOT_FOUND if it has none.
+   */
+  public Uni<Void> remove(String user, Scram mechanism) {
+    return cluster.loop().uniWithCause(() -> delete(user, mechanism));
   }
 
   /** Removes all passwords of a user. Fails with RESOURCE_NOT_FOUND when it has none. */
@@ -71,9 +86,9 @@ public final class UserAdmin {
     return users;
   }
 
-  private Future<Void> upsert(String user, String password, int iterations) {
+  private Future<Void> upsert(String user, String password, int iterations, Set<Scram> mechanisms) {
     Future<Void> done = Future.succeededFuture();
-    for (Scram scram : Scram.values()) {
+    for (Scram scram : mechanisms) {
       done =
           done.compose(
                   before ->
@@ -107,12 +122,15 @@ public final class UserAdmin {
               }
               Future<Void> done = Future.succeededFuture();
               for (Scram scram : users.get(user).keySet()) {
-                var deletion = new ScramCredentialDeletion().name(user).mechanism(scram.code());
-                var request = new AlterUserScramCredentialsRequest().deletions(List.of(deletion));
-                done = done.compose(before -> alter(user, request));
+                done = done.compose(before -> delete(user, scram));
               }
               return done;
             });
+  }
+
+  private Future<Void> delete(String user, Scram scram) {
+    var deletion = new ScramCredentialDeletion().name(user).mechanism(scram.code());
+    return alter(user, new AlterUserScramCredentialsRequest().deletions(List.of(deletion)));
   }
 
   private Future<Void> alter(String user, AlterUserScramCredentialsRequest request) {

@@ -95,7 +95,7 @@ public record Draft(String file, String text, Optional<SchemaType> type, List<St
   }
 
   /** The type that is given, or else that of the file's extension or of the text. */
-  SchemaType language() {
+  public SchemaType language() {
     String name = file.toLowerCase(Locale.ROOT);
     if (type.isPresent() || name.endsWith(".avsc") || name.endsWith(".proto")) {
       return type.orElse(name.endsWith(".avsc") ? SchemaType.AVRO : SchemaType.PROTOBUF);

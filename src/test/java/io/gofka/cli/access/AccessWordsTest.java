@@ -3,8 +3,9 @@ package io.gofka.cli.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.cli.access.AclResources.Resource;
 import io.gofka.tools.admin.Acl;
+import io.gofka.tools.admin.AclWords;
+import io.gofka.tools.admin.AclWords.Resource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

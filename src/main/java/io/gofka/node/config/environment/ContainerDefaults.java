@@ -55,6 +55,15 @@ final class ContainerDefaults {
         .toList();
   }
 
+  /** Names the cluster file that is mounted at its usual place. */
+  void findClusterFile() {
+    String place = environment.place("/etc/gofka/cluster-file.yaml");
+    if (inContainer() && Environment.exists(place)) {
+      given.putIfAbsent(
+          new Setting(NodeKeys.CLUSTER_FILE.name(), place, "default", Setting.Form.YAML));
+    }
+  }
+
   void completeListeners() {
     if (inContainer()) {
       listenAtAdvertisedPorts();

@@ -75,6 +75,7 @@ public final class EnvironmentSettings {
     readSettings();
     readClusterId();
     container.completeListeners();
+    container.findClusterFile();
     StraySettings.drop(given);
     SecretsFolder.read(environment, given);
     JaasOption.read(environment, given);

@@ -13,7 +13,7 @@ import org.pcollections.PSet;
  * Decides by the first of these rules that applies:
  *
  * <ol>
- *   <li>Super users and mirrors may do everything.
+ *   <li>Super users, mirrors and cluster files may do everything.
  *   <li>Nobody else may do anything before {@link #use} was called.
  *   <li>An ACL denies it.
  *   <li>An ACL allows it, or an operation that implies it.
@@ -51,7 +51,7 @@ public final class AclAuthorizer implements Authorizer {
   @Override
   public boolean may(
       Principal principal, InetAddress host, Operation operation, ResourceType type, String name) {
-    if (superUsers.contains(principal) || principal.isMirror()) {
+    if (superUsers.contains(principal) || principal.isPartOfNode()) {
       return true;
     }
     AclIndex acls = current;
@@ -67,7 +67,7 @@ public final class AclAuthorizer implements Authorizer {
   @Override
   public boolean maySomewhere(
       Principal principal, InetAddress host, Operation operation, ResourceType type) {
-    if (superUsers.contains(principal) || principal.isMirror()) {
+    if (superUsers.contains(principal) || principal.isPartOfNode()) {
       return true;
     }
     AclIndex acls = current;

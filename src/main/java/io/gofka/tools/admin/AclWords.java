@@ -1,4 +1,4 @@
-package io.gofka.cli.access;
+package io.gofka.tools.admin;
 
 import static io.gofka.tools.admin.Acl.Operation.ALL;
 import static io.gofka.tools.admin.Acl.Operation.ALTER;
@@ -15,8 +15,6 @@ import static io.gofka.tools.admin.Acl.Operation.READ;
 import static io.gofka.tools.admin.Acl.Operation.TWO_PHASE_COMMIT;
 import static io.gofka.tools.admin.Acl.Operation.WRITE;
 
-import io.gofka.cli.access.AclResources.Resource;
-import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.Acl.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +23,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The words of the command {@code acls}, and the ACLs that they stand for. Mistakes are {@link
- * IllegalArgumentException}s.
+ * The words of the command {@code acls} and of cluster files, and the ACLs that they stand for.
+ * Mistakes are {@link IllegalArgumentException}s.
  */
-final class AclWords {
+public final class AclWords {
   private static final String PRODUCER = "producer";
   private static final String CONSUMER = "consumer";
 
@@ -68,21 +66,36 @@ final class AclWords {
           CONSUMER,
           Map.of(Acl.Type.TOPIC, List.of(READ, DESCRIBE), Acl.Type.GROUP, List.of(READ)));
 
+  /** One resource, or all whose names begin with {@code name}. */
+  public record Resource(Acl.Type type, String name, boolean isPrefix) {
+    public static final Resource CLUSTER = new Resource(Acl.Type.CLUSTER, "kafka-cluster", false);
+
+    /** {@code orders*} is a prefix; {@code *} alone is Kafka's name for all resources. */
+    public static Resource of(Acl.Type type, String text) {
+      boolean isPrefix = text.length() > 1 && text.endsWith(Acl.ALL);
+      return new Resource(type, isPrefix ? text.substring(0, text.length() - 1) : text, isPrefix);
+    }
+
+    public boolean isOf(Acl acl) {
+      return equals(new Resource(acl.type(), acl.name(), acl.isPrefix()));
+    }
+  }
+
   private AclWords() {}
 
   /** {@code ann} is {@code User:ann}. */
-  static String principal(String text) {
+  public static String principal(String text) {
     return text.contains(":") ? text : "User:" + text;
   }
 
-  static String word(Enum<?> constant) {
+  public static String word(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**
    * @param words operations, or roles that stand for several
    */
-  static List<Acl> acls(
+  public static List<Acl> acls(
       String principal, String host, boolean allows, List<String> words, List<Resource> resources) {
     if (resources.isEmpty()) {
       throw new IllegalArgumentException(
@@ -117,8 +130,13 @@ final class AclWords {
     return acls.stream().distinct().sorted(Acl.ORDER).toList();
   }
 
+  /** Whether Kafka ever asks about this operation on this type of resource. */
+  public static boolean applies(Operation operation, Acl.Type type) {
+    return OPERATIONS.get(type).contains(operation);
+  }
+
   /** Whether a consumer would lack the right to join any group. */
-  static boolean lacksGroup(List<String> words, List<Resource> resources) {
+  public static boolean lacksGroup(List<String> words, List<Resource> resources) {
     return words.contains(CONSUMER)
         && resources.stream().noneMatch(it -> it.type() == Acl.Type.GROUP);
   }
@@ -134,12 +152,12 @@ final class AclWords {
   }
 
   /** Also in Kafka's spelling, such as DescribeConfigs. */
-  private static boolean names(String word, Operation operation) {
+  public static boolean names(String word, Operation operation) {
     return word.replaceAll("[-_]", "").equalsIgnoreCase(operation.name().replace("_", ""));
   }
 
   /** Whether an ACL is one of those that the words stand for; no words stand for all. */
-  static boolean matches(List<String> words, Acl acl) {
+  public static boolean matches(List<String> words, Acl acl) {
     return words.isEmpty()
         || words.stream()
             .anyMatch(

@@ -1,0 +1,136 @@
+package io.gofka.cli.clusterfile;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
+import io.gofka.cli.PlanOptions;
+import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.cli.text.Printable;
+import io.gofka.client.connection.Login;
+import io.gofka.node.config.file.References;
+import io.gofka.tools.clusterfile.ClusterFileException;
+import io.gofka.tools.clusterfile.apply.Applier;
+import io.gofka.tools.clusterfile.format.ClusterFileReader;
+import io.gofka.tools.clusterfile.plan.Change;
+import io.gofka.tools.clusterfile.plan.ChangePlan;
+import io.gofka.tools.clusterfile.plan.PlanRules;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code gofka apply}. */
+@Command(
+    name = "apply",
+    description = {
+      ApplyCommand.SUMMARY,
+      "It shows its plan, and asks. After an interruption, run it again."
+    },
+    abbreviateSynopsis = true)
+public final class ApplyCommand implements Callable<Integer> {
+  public static final String SUMMARY = "Make a cluster match a cluster file.";
+
+  @Mixin private ClientConnection connection;
+  @Mixin private RegistryOptions registry;
+  @Mixin private PlanOptions confirmation;
+
+  @Parameters(paramLabel = "FILE", description = "The cluster file, in YAML.")
+  private Path file;
+
+  @Option(
+      names = "--delete",
+      description =
+          "Also delete the resources that the file owns and doesn't have, and remove the settings"
+              + " that it doesn't give its resources.")
+  private boolean delete;
+
+  @Option(
+      names = "--set-passwords",
+      description = "Also set the passwords of users that exist. Passwords can't be compared.")
+  private boolean setPasswords;
+
+  @Override
+  public Integer call() {
+    FileSession session = new FileSession(connection, registry);
+    return session.run(
+        () -> ClusterFileReader.read(file),
+        applier -> {
+          try {
+            return apply(applier);
+          } catch (ClusterFileException problems) {
+            if (!connection.json()) {
+              connection.out().println(PlanOptions.UNCHANGED);
+              connection.out().flush();
+            }
+            return session.refuse(problems);
+          }
+        });
+  }
+
+  private int apply(Applier applier) throws InterruptedException {
+    var rules = new PlanRules(delete, setPasswords, connection.security().login().map(Login::user));
+    ChangePlan plan = applier.plan(rules);
+    var references = new References(System.getenv(), new ArrayList<>(), new ArrayList<>());
+    Applier.Checked checked = applier.check(plan, references::value);
+    if (plan.changes().isEmpty()) {
+      if (!connection.json()) {
+        PlanReport.print(plan, file.toString(), connection.out());
+      }
+      return report(
+          plan, 0, plan.hasDrift() ? PlanOptions.UNCHANGED : "The cluster matches " + file + ".");
+    }
+    if (!confirmation.confirms(connection, out -> show(plan, out))) {
+      return report(plan, 0, PlanOptions.UNCHANGED);
+    }
+    if (confirmation.asks()) {
+      applier.requireCurrent(plan, rules);
+    }
+    List<Change> done = new ArrayList<>();
+    try {
+      applier.apply(checked, done::add);
+    } catch (RuntimeException failure) {
+      String failed = Printable.of(plan.changes().get(done.size()).resource());
+      report(
+          plan,
+          done.size(),
+          "Done: %s of %s; stopped at %s. Run the command again for the rest."
+              .formatted(done.size(), plan.changes().size(), failed));
+      throw failure;
+    }
+    ChangePlan rest = applier.awaitMatch(rules, connection.timeout());
+    report(plan, done.size(), "Done.");
+    return rest.changes().isEmpty() && rest.gaps().isEmpty()
+        ? 0
+        : connection.fail(unconfirmed(rest));
+  }
+
+  private void show(ChangePlan plan, PrintWriter out) {
+    PlanReport.print(plan, file.toString(), out);
+    out.println(PlanReport.count(plan.changes()));
+  }
+
+  private int report(ChangePlan plan, int done, String sentence) {
+    connection.print(sentence, PlanReport.json(plan).put("done", done));
+    connection.out().flush();
+    return 0;
+  }
+
+  private static CommandError unconfirmed(ChangePlan rest) {
+    return rest.changes().isEmpty()
+        ? new CommandError(
+            FileSession.INCOMPLETE,
+            PlanReport.lines(rest.gaps())
+                + "\nThe cluster has accepted all changes, but the result can't be checked.")
+        : new CommandError(
+            "STILL_DIFFERENT",
+            rest.changes().stream()
+                    .map(it -> Printable.of(it.summary()))
+                    .collect(Collectors.joining("\n"))
+                + "\nThe cluster has accepted all changes, but still differs. Does something else change it?");
+  }
+}

@@ -1,0 +1,134 @@
+package io.gofka.cli.clusterfile;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
+import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.tools.clusterfile.ClusterFile;
+import io.gofka.tools.clusterfile.ClusterState;
+import io.gofka.tools.clusterfile.Kind;
+import io.gofka.tools.clusterfile.Ownership;
+import io.gofka.tools.clusterfile.format.ClusterFileWriter;
+import io.gofka.tools.clusterfile.plan.Export;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code gofka export}. */
+@Command(
+    name = "export",
+    description = {
+      ExportCommand.SUMMARY,
+      "The file has topics, group settings, users, ACLs, quotas and schemas, but neither records nor"
+          + " passwords."
+    },
+    abbreviateSynopsis = true)
+public final class ExportCommand implements Callable<Integer> {
+  public static final String SUMMARY = "Write a cluster file that describes a cluster.";
+
+  @Mixin private ClientConnection connection;
+  @Mixin private RegistryOptions registry;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "Replace this file if the export succeeds. Default: the standard output.")
+  private Path output;
+
+  @Option(
+      names = "--only",
+      paramLabel = "KIND[=PATTERN]",
+      description =
+          "Export only topics, groups, users, acls, quotas or schemas, such as 'topics=shop.*'. May"
+              + " be repeated.")
+  private List<String> only = List.of();
+
+  @Option(
+      names = "--owns",
+      description = "Let the file own what is exported, so that resources added later are drift.")
+  private boolean owns;
+
+  @Override
+  public Integer call() {
+    Ownership selection =
+        only.isEmpty() ? Ownership.EVERYTHING : connection.checked(this::selection);
+    return new FileSession(connection, registry)
+        .run(() -> ClusterFile.owning(selection), applier -> write(applier.state(), selection));
+  }
+
+  private Ownership selection() {
+    Map<Kind, List<String>> patterns = new EnumMap<>(Kind.class);
+    for (String text : only) {
+      String[] parts = text.split("=", 2);
+      Kind kind =
+          Arrays.stream(Kind.values())
+              .filter(it -> it.section().equals(parts[0]))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "--only takes one of "
+                              + String.join(", ", Kind.sections())
+                              + "; not '"
+                              + parts[0]
+                              + "'"));
+      patterns
+          .computeIfAbsent(kind, key -> new ArrayList<>())
+          .add(Ownership.pattern(kind, parts.length == 2 ? parts[1] : "*"));
+    }
+    return new Ownership(patterns);
+  }
+
+  private int write(ClusterState state, Ownership selection) {
+    if (!state.gaps().isEmpty()) {
+      return connection.fail(
+          new CommandError(
+              FileSession.INCOMPLETE,
+              PlanReport.lines(state.gaps())
+                  + "\nNothing is exported, because the file would be incomplete. --only exports a part."));
+    }
+    ClusterFile file = Export.of(state, selection, owns ? selection : Ownership.NOTHING);
+    String text =
+        connection.json()
+            ? ClusterFileWriter.json(file).encodePrettily() + "\n"
+            : ClusterFileWriter.yaml(file);
+    if (output == null) {
+      connection.out().print(text);
+      connection.out().flush();
+      return 0;
+    }
+    try {
+      replace(output, text);
+      return 0;
+    } catch (IOException unwritable) {
+      return connection.fail(
+          new CommandError("NOT_WRITTEN", output + " can't be written: " + unwritable));
+    }
+  }
+
+  /** A full disk leaves the earlier file as it is. Links, pipes and devices are written through. */
+  private static void replace(Path file, String text) throws IOException {
+    if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      Files.writeString(file, text);
+      return;
+    }
+    Path part =
+        file.resolveSibling(file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
+    try {
+      Files.writeString(part, text);
+      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+}

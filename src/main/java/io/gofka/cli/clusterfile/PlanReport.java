@@ -1,0 +1,80 @@
+package io.gofka.cli.clusterfile;
+
+import io.gofka.cli.text.Printable;
+import io.gofka.common.Counts;
+import io.gofka.tools.clusterfile.ClusterState.Gap;
+import io.gofka.tools.clusterfile.plan.Change;
+import io.gofka.tools.clusterfile.plan.ChangePlan;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Prints a plan, for people and for programs. */
+final class PlanReport {
+  private PlanReport() {}
+
+  static void print(ChangePlan plan, String file, PrintWriter out) {
+    print(plan.changes(), out);
+    if (!plan.withheld().isEmpty()) {
+      out.println("Not in the file; only 'gofka apply --delete' removes:");
+      print(plan.withheld(), out);
+    }
+    plan.conflicts().forEach(conflict -> out.println("! " + Printable.of(conflict.in(file))));
+  }
+
+  private static void print(List<Change> changes, PrintWriter out) {
+    for (Change change : changes) {
+      String sign =
+          switch (change.action()) {
+            case CREATE -> "+ ";
+            case ALTER -> "~ ";
+            case DELETE -> "- ";
+          };
+      out.println(sign + Printable.of(change.resource()));
+      change.details().forEach(detail -> out.println("    " + Printable.of(detail)));
+      change.risks().forEach(risk -> out.println("    WARNING: " + risk));
+    }
+  }
+
+  /** {@code 3 changes, 1 with a warning.} */
+  static String count(List<Change> changes) {
+    long risky = changes.stream().filter(change -> !change.risks().isEmpty()).count();
+    return Counts.of(changes.size(), "change")
+        + (risky == 0 ? "." : ", " + risky + " with a warning.");
+  }
+
+  static String lines(List<Gap> gaps) {
+    return gaps.stream()
+        .map(gap -> Printable.of(gap.message()))
+        .distinct()
+        .collect(Collectors.joining("\n"));
+  }
+
+  static JsonObject json(ChangePlan plan) {
+    JsonArray conflicts = new JsonArray();
+    plan.conflicts()
+        .forEach(it -> conflicts.add(JsonObject.of("line", it.line(), "message", it.message())));
+    return new JsonObject()
+        .put("changes", json(plan.changes()))
+        .put("withheld", json(plan.withheld()))
+        .put("conflicts", conflicts)
+        .put("unknown", new JsonArray(plan.gaps().stream().map(Gap::message).toList()));
+  }
+
+  private static JsonArray json(List<Change> changes) {
+    JsonArray all = new JsonArray();
+    for (Change change : changes) {
+      all.add(
+          new JsonObject()
+              .put("action", change.action().name().toLowerCase(Locale.ROOT))
+              .put("kind", change.kind().section())
+              .put("name", change.name())
+              .put("details", new JsonArray(change.details()))
+              .put("warnings", new JsonArray(change.risks())));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands {@code export}, {@code diff} and {@code apply}. */
+package io.gofka.cli.clusterfile;

@@ -1,0 +1,61 @@
+package io.gofka.tools.admin;
+
+import io.gofka.client.ConfigResource;
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.admin.AdminParts;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.Cluster;
+import io.gofka.client.value.NamedResource;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.ListConfigResourcesRequest;
+import io.gofka.protocol.message.ListConfigResourcesResponse;
+import io.smallrye.mutiny.Uni;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** Operations on settings that {@link io.gofka.client.Admin} lacks. */
+public final class SettingsAdmin {
+  private static final int WITH_RESOURCE_TYPES = 1;
+
+  private final AdminParts parts;
+  private final Cluster cluster;
+
+  SettingsAdmin(AdminParts parts) {
+    this.parts = parts;
+    this.cluster = parts.calls().cluster();
+  }
+
+  /** Sets and removes settings in one request, so that all changes take effect together. */
+  public Uni<Void> alter(ConfigResource of, Map<String, String> set, Collection<String> removed) {
+    return cluster.loop().uni(() -> parts.settings().alter(of, set, removed));
+  }
+
+  /** Fails as {@link #alter} would, and changes nothing. */
+  public Uni<Void> validate(
+      ConfigResource of, Map<String, String> set, Collection<String> removed) {
+    return cluster.loop().uni(() -> parts.settings().validate(of, set, removed));
+  }
+
+  /** The groups that have settings of their own, also those without members (KIP-1142). */
+  public Uni<List<String>> configuredGroups() {
+    var call =
+        new Call<>(
+            ApiKey.LIST_CONFIG_RESOURCES, SettingsAdmin::groups, ListConfigResourcesResponse.class);
+    return cluster.loop().uni(() -> cluster.ask(call).map(SettingsAdmin::names));
+  }
+
+  private static ListConfigResourcesRequest groups(int version) {
+    if (version < WITH_RESOURCE_TYPES) {
+      throw new ClientException(
+          ClientException.Kind.UNSUPPORTED, "listing the groups with settings needs Kafka 4.1");
+    }
+    return new ListConfigResourcesRequest().resourceTypes(List.of(NamedResource.Kind.GROUP.code()));
+  }
+
+  private static List<String> names(ListConfigResourcesResponse answer) {
+    AdminCalls.check(answer.errorCode(), "the groups with settings can't be listed", null);
+    return answer.configResources().stream().map(each -> each.resourceName()).toList();
+  }
+}

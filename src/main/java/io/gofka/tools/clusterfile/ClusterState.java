@@ -1,0 +1,79 @@
+package io.gofka.tools.clusterfile;
+
+import io.gofka.common.Scram;
+import io.gofka.schema.Schema;
+import io.gofka.schema.Version;
+import io.gofka.tools.admin.Acl;
+import io.gofka.tools.admin.Quota;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
+
+/**
+ * What a cluster has of the resources that a file names or owns. A resource that is missing here
+ * doesn't exist, unless a {@link Gap} covers it.
+ *
+ * @param groups the settings that each group has of its own
+ * @param users the iterations of each credential
+ * @param acls empty if the cluster has no authorizer
+ * @param quotas by the text of their entities
+ * @param registry the settings of the whole schema registry
+ */
+public record ClusterState(
+    SortedMap<String, Topic> topics,
+    SortedMap<String, SortedMap<String, String>> groups,
+    SortedMap<String, Map<Scram, Integer>> users,
+    Optional<List<Acl>> acls,
+    SortedMap<String, Quota> quotas,
+    SortedMap<String, String> registry,
+    SortedMap<String, Subject> schemas,
+    List<Gap> gaps) {
+
+  /**
+   * @param replicas the fewest that a partition has, without those that a reassignment is adding
+   * @param own the settings that are set for this topic
+   * @param effective all settings, with the defaults
+   */
+  public record Topic(
+      UUID id,
+      int partitions,
+      int replicas,
+      SortedMap<String, String> own,
+      Map<String, String> effective) {}
+
+  /**
+   * @param settings those that are set for this subject
+   * @param versions in ascending order, with those that are deleted softly
+   * @param matches the version that the registry finds for each of the file's schemas that it has
+   */
+  public record Subject(
+      SortedMap<String, String> settings, List<Version> versions, Map<Schema, Version> matches) {
+    public List<Version> live() {
+      return versions.stream().filter(version -> !version.deleted()).toList();
+    }
+  }
+
+  /**
+   * Something that could not be read.
+   *
+   * @param name of a resource, or a pattern whose list is incomplete; empty for the whole kind
+   */
+  public record Gap(Kind kind, Optional<String> name, String reason) {
+    public String message() {
+      return name.map(it -> kind.noun() + " " + it).orElse(kind.section())
+          + " can't be read: "
+          + reason;
+    }
+  }
+
+  public boolean knows(Kind kind) {
+    return gaps.stream().noneMatch(gap -> gap.kind() == kind && gap.name().isEmpty());
+  }
+
+  public boolean knows(Kind kind, String name) {
+    return gaps.stream()
+        .noneMatch(gap -> gap.kind() == kind && gap.name().map(name::equals).orElse(true));
+  }
+}

@@ -1,0 +1,60 @@
+package io.gofka.tools.clusterfile;
+
+import java.util.Collection;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Topics and settings that brokers, applications or other tools create by themselves. */
+public final class ManagedElsewhere {
+  public static final String SCHEMAS_TOPIC = "_schemas";
+
+  private static final Set<String> BROKER_TOPICS =
+      Set.of(
+          "__consumer_offsets",
+          "__transaction_state",
+          "__share_group_state",
+          "__cluster_metadata",
+          "__remote_log_metadata",
+          SCHEMAS_TOPIC);
+
+  private static final Pattern STREAMS_TOPIC =
+      Pattern.compile(".*[.-](changelog|repartition|subscription-(registration|response)-topic)");
+
+  /** Ordinary topics may have these endings, too. */
+  private static final Pattern GOFKA_STREAMS_TOPIC =
+      Pattern.compile(".*[.-](requests|answers|subscriptions|(right)?fillstate|queries|streams)");
+
+  /** Each application of Gofka Streams has a topic of its name with this ending. */
+  private static final String APPLICATION_TOPIC = ".streams";
+
+  private ManagedElsewhere() {}
+
+  /** A file can neither declare nor own such a topic. */
+  public static boolean isBrokerTopic(String topic) {
+    return BROKER_TOPICS.contains(topic);
+  }
+
+  /**
+   * Whether a topic may be internal to a tool or to a Streams application. No prefix owns it.
+   *
+   * @param topics the other topics of the cluster
+   */
+  public static boolean isApplicationTopic(String topic, Collection<String> topics) {
+    if (topic.startsWith("__") || STREAMS_TOPIC.matcher(topic).matches()) {
+      return true;
+    }
+    if (GOFKA_STREAMS_TOPIC.matcher(topic).matches()) {
+      for (int dot = topic.indexOf('.'); dot >= 0; dot = topic.indexOf('.', dot + 1)) {
+        if (topics.contains(topic.substring(0, dot) + APPLICATION_TOPIC)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** A reassignment sets these settings for as long as it runs. */
+  public static boolean isThrottle(String setting) {
+    return setting.endsWith(".replication.throttled.replicas");
+  }
+}

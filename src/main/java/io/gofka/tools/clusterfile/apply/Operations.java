@@ -1,0 +1,200 @@
+package io.gofka.tools.clusterfile.apply;
+
+import static io.gofka.tools.clusterfile.apply.Answers.await;
+import static io.gofka.tools.schema.Subjects.orEmpty;
+
+import io.gofka.client.ConfigResource;
+import io.gofka.client.GofkaException;
+import io.gofka.client.Plan;
+import io.gofka.client.connection.TopicLayout;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Scram;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Registry;
+import io.gofka.tools.admin.Acl;
+import io.gofka.tools.admin.Tools;
+import io.gofka.tools.clusterfile.ClusterFile.Numbers;
+import io.gofka.tools.clusterfile.ClusterFile.User;
+import io.gofka.tools.clusterfile.Kind;
+import io.gofka.tools.clusterfile.RegistrySettings;
+import io.gofka.tools.clusterfile.plan.Change;
+import io.gofka.tools.clusterfile.plan.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Sends the requests of changes. A change that another run has made already is no failure. */
+final class Operations {
+  /** Kafka's controller takes at most 10,000 records for one request. */
+  private static final int ACLS_PER_REQUEST = 5_000;
+
+  private final Tools tools;
+  private final Supplier<Registry> registry;
+  private final Map<String, String> passwords;
+
+  Operations(Tools tools, Supplier<Registry> registry, Map<String, String> passwords) {
+    this.tools = tools;
+    this.registry = registry;
+    this.passwords = passwords;
+  }
+
+  static ConfigResource resource(Change change) {
+    return change.kind() == Kind.TOPICS
+        ? ConfigResource.topic(change.name())
+        : ConfigResource.group(change.name());
+  }
+
+  /**
+   * ACLs share a request, so that an ACL that allows doesn't hold before the ACL that limits it.
+   */
+  void perform(List<Change> changes, Consumer<Change> onDone) {
+    int from = 0;
+    while (from < changes.size()) {
+      Change first = changes.get(from);
+      int to = from + 1;
+      while (first.kind() == Kind.ACLS
+          && to < Math.min(changes.size(), from + ACLS_PER_REQUEST)
+          && changes.get(to).operation().getClass() == first.operation().getClass()) {
+        to++;
+      }
+      List<Change> batch = changes.subList(from, to);
+      switch (first.kind()) {
+        case ACLS -> acls(batch);
+        case SCHEMAS -> schemas(first.name(), first.operation());
+        case TOPICS, GROUPS -> topicOrGroup(first);
+        case USERS, QUOTAS -> userOrQuota(first.name(), first.operation());
+      }
+      batch.forEach(onDone);
+      from = to;
+    }
+  }
+
+  private void acls(List<Change> batch) {
+    List<Acl> created = new ArrayList<>();
+    List<Acl> deleted = new ArrayList<>();
+    for (Change change : batch) {
+      if (change.operation() instanceof Operation.CreateAcl create) {
+        created.add(create.acl());
+      } else {
+        deleted.add(((Operation.DeleteAcl) change.operation()).acl());
+      }
+    }
+    await(created.isEmpty() ? tools.acls().delete(deleted) : tools.acls().create(created));
+  }
+
+  private void topicOrGroup(Change change) {
+    Operation operation = change.operation();
+    if (operation instanceof Operation.CreateTopic create) {
+      await(tools.topics().create(create.topic()));
+    } else if (operation instanceof Operation.AddPartitions add) {
+      await(tools.admin().ensurePartitions(change.name(), add.count()));
+    } else if (operation instanceof Operation.AlterSettings alter) {
+      await(tools.settings().alter(resource(change), alter.set(), alter.removed()));
+    } else {
+      UUID id = ((Operation.DeleteTopic) operation).id();
+      tolerate(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, () -> deleteTopic(change.name(), id));
+    }
+  }
+
+  /** The deletion is by id, so it is planned first, and then the id is compared. */
+  private void deleteTopic(String name, UUID id) {
+    Plan deletion = await(tools.admin().planDeleteTopic(name));
+    TopicLayout now = await(tools.topicChecks().lookUp(List.of(name))).topics().get(name);
+    if (now != null && now.id().equals(id)) {
+      await(deletion.apply());
+    }
+  }
+
+  private void userOrQuota(String name, Operation operation) {
+    if (operation instanceof Operation.SetPassword set) {
+      User user = set.user();
+      await(
+          tools
+              .users()
+              .setPassword(name, passwords.get(name), user.iterations(), user.mechanisms()));
+    } else if (operation instanceof Operation.RemovePasswords remove) {
+      for (Scram mechanism : remove.mechanisms()) {
+        tolerate(ErrorCode.RESOURCE_NOT_FOUND, () -> await(tools.users().remove(name, mechanism)));
+      }
+    } else {
+      var quota = (Operation.AlterQuota) operation;
+      if (!quota.set().limits().isEmpty()) {
+        await(tools.quotas().set(quota.set()));
+      }
+      if (!quota.removed().isEmpty()) {
+        await(tools.quotas().remove(quota.set().entity(), quota.removed()));
+      }
+    }
+  }
+
+  private static void tolerate(ErrorCode done, Runnable request) {
+    try {
+      request.run();
+    } catch (GofkaException failure) {
+      if (!Answers.has(failure, done)) {
+        throw failure;
+      }
+    }
+  }
+
+  private void schemas(String subject, Operation operation) {
+    Registry schemas = registry.get();
+    if (operation instanceof Operation.SetConfig config) {
+      if (config.replaces()) {
+        await(orEmpty(schemas.deleteConfig(config.subject())));
+      }
+      if (!config.settings().isEmpty()) {
+        await(schemas.setConfig(config.subject(), RegistrySettings.config(config.settings())));
+      }
+    } else if (operation instanceof Operation.SetMode mode) {
+      setMode(mode.subject(), mode.mode());
+    } else if (operation instanceof Operation.RegisterSchema register) {
+      await(
+          schemas.register(
+              subject,
+              register.version().schema(),
+              false,
+              OptionalInt.empty(),
+              OptionalInt.empty()));
+    } else if (operation instanceof Operation.ImportSchema imported) {
+      importSchema(subject, imported);
+    } else if (operation instanceof Operation.DeleteVersion version) {
+      await(orEmpty(schemas.deleteVersion(subject, version.number(), false)));
+    } else {
+      await(orEmpty(schemas.deleteSubject(subject, false)));
+    }
+  }
+
+  /** In the mode IMPORT, producers can't register schemas, so a refusal ends the mode, too. */
+  private void importSchema(String subject, Operation.ImportSchema step) {
+    Numbers numbers = step.version().numbers().orElseThrow();
+    setMode(Optional.of(subject), Optional.of(Mode.IMPORT));
+    try {
+      await(
+          registry
+              .get()
+              .register(
+                  subject,
+                  step.version().schema(),
+                  false,
+                  OptionalInt.of(numbers.id()),
+                  OptionalInt.of(numbers.version())));
+    } finally {
+      setMode(Optional.of(subject), step.modeAfter());
+    }
+  }
+
+  /** Only IMPORT is forced: a forced READWRITE would take another registry's topic over. */
+  private void setMode(Optional<String> subject, Optional<Mode> mode) {
+    if (mode.isPresent()) {
+      await(registry.get().setMode(subject, mode.get(), mode.get() == Mode.IMPORT));
+    } else {
+      await(orEmpty(registry.get().deleteMode(subject)));
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.gofka.tools.clusterfile.apply;
+
+import static io.gofka.tools.clusterfile.apply.Answers.await;
+
+import io.gofka.client.GofkaException;
+import io.gofka.common.ErrorCode;
+import io.gofka.schema.Registry;
+import io.gofka.tools.admin.Tools;
+import io.gofka.tools.clusterfile.Problem;
+import io.gofka.tools.clusterfile.Settings;
+import io.gofka.tools.clusterfile.plan.Change;
+import io.gofka.tools.clusterfile.plan.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Asks the cluster whether it would accept each change, and reads the passwords that are needed.
+ */
+final class PlanChecks {
+  private final Tools tools;
+  private final Supplier<Registry> registry;
+  private final UnaryOperator<String> references;
+  private final List<Problem> problems = new ArrayList<>();
+  private final Map<String, String> passwords = new HashMap<>();
+  private SchemaChecks schemas;
+
+  PlanChecks(Tools tools, Supplier<Registry> registry, UnaryOperator<String> references) {
+    this.tools = tools;
+    this.registry = registry;
+    this.references = references;
+  }
+
+  List<Problem> problems() {
+    return problems;
+  }
+
+  /** By user. */
+  Map<String, String> passwords() {
+    return passwords;
+  }
+
+  void check(Change change) {
+    Operation operation = change.operation();
+    if (operation instanceof Operation.CreateTopic create) {
+      ask(create.declared(), "", () -> await(tools.topicChecks().validateCreation(create.topic())));
+    } else if (operation instanceof Operation.AddPartitions add) {
+      ask(change, () -> checkPartitions(change.name(), add.count()));
+    } else if (operation instanceof Operation.AlterSettings alter) {
+      ask(
+          alter.declared(),
+          "",
+          () ->
+              await(
+                  tools
+                      .settings()
+                      .validate(Operations.resource(change), alter.set(), alter.removed())));
+    } else if (operation instanceof Operation.AlterQuota alter && !alter.set().limits().isEmpty()) {
+      ask(
+          alter.declared(),
+          change.resource() + ": ",
+          () -> await(tools.quotas().validate(alter.set())));
+    } else if (operation instanceof Operation.SetPassword set) {
+      readPassword(change, set.user().passwordReference());
+    } else if (operation instanceof Operation.SetConfig config) {
+      schemas().onConfigured(config.subject());
+    } else if (operation instanceof Operation.RegisterSchema register) {
+      ask(change, () -> schemas().check(change.name(), register));
+    } else if (operation instanceof Operation.ImportSchema imported) {
+      ask(change, () -> schemas().check(change.name(), imported));
+    }
+  }
+
+  /** Another run may have added the partitions since the plan was made. */
+  private void checkPartitions(String topic, int count) {
+    try {
+      await(tools.topicChecks().validatePartitions(topic, count));
+    } catch (GofkaException refused) {
+      var layout = await(tools.topicChecks().lookUp(List.of(topic))).topics().get(topic);
+      if (!Answers.has(refused, ErrorCode.INVALID_PARTITIONS)
+          || layout == null
+          || layout.partitions().size() != count) {
+        throw refused;
+      }
+    }
+  }
+
+  private SchemaChecks schemas() {
+    if (schemas == null) {
+      schemas = new SchemaChecks(registry.get());
+    }
+    return schemas;
+  }
+
+  private void ask(Change change, Runnable question) {
+    Answers.tolerateRefusal(question, reason -> problems.add(new Problem(change.line(), reason)));
+  }
+
+  private void ask(Settings declared, String prefix, Runnable question) {
+    Answers.tolerateRefusal(
+        question, reason -> problems.add(new Problem(declared.lineFor(reason), prefix + reason)));
+  }
+
+  private void readPassword(Change change, String reference) {
+    String reason = "it is empty";
+    try {
+      String password = references.apply(reference);
+      if (!password.isEmpty()) {
+        passwords.put(change.name(), password);
+        return;
+      }
+    } catch (IllegalArgumentException unresolved) {
+      reason = unresolved.getMessage();
+    }
+    problems.add(
+        new Problem(
+            change.line(), "the password of " + change.resource() + " can't be used: " + reason));
+  }
+}

@@ -1,0 +1,188 @@
+package io.gofka.tools.clusterfile.plan;
+
+import static io.gofka.tools.clusterfile.Problem.NO_LINE;
+import static io.gofka.tools.clusterfile.plan.Change.Action.ALTER;
+import static io.gofka.tools.clusterfile.plan.Change.Action.CREATE;
+import static io.gofka.tools.clusterfile.plan.Change.Action.DELETE;
+
+import io.gofka.common.Scram;
+import io.gofka.tools.admin.Acl;
+import io.gofka.tools.admin.AclWords;
+import io.gofka.tools.admin.Quota;
+import io.gofka.tools.clusterfile.ClusterFile;
+import io.gofka.tools.clusterfile.ClusterFile.Limits;
+import io.gofka.tools.clusterfile.ClusterState;
+import io.gofka.tools.clusterfile.Kind;
+import io.gofka.tools.clusterfile.Settings;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The part of the {@link Planner} for quotas, users and ACLs. */
+final class AccessPlanner {
+  private final ClusterFile file;
+  private final ClusterState state;
+  private final PlanRules rules;
+  private final Steps steps;
+
+  AccessPlanner(ClusterFile file, ClusterState state, PlanRules rules, Steps steps) {
+    this.file = file;
+    this.state = state;
+    this.rules = rules;
+    this.steps = steps;
+  }
+
+  void plan() {
+    if (state.knows(Kind.QUOTAS)) {
+      file.quotas().forEach(this::quota);
+      state.quotas().forEach(this::maybeDeleteQuota);
+    }
+    if (state.knows(Kind.USERS)) {
+      file.users().forEach(this::user);
+      state.users().forEach(this::maybeRemovePasswords);
+    }
+    if (state.knows(Kind.ACLS)) {
+      acls();
+    }
+  }
+
+  /** The limits of a quota as settings. */
+  static SortedMap<String, String> limits(Quota quota) {
+    SortedMap<String, String> limits = new TreeMap<>();
+    quota
+        .limits()
+        .forEach(
+            (name, value) ->
+                limits.put(name, BigDecimal.valueOf(value).stripTrailingZeros().toPlainString()));
+    return limits;
+  }
+
+  private void quota(String name, Limits wanted) {
+    Map<String, String> own =
+        state.quotas().containsKey(name) ? limits(state.quotas().get(name)) : Map.of();
+    Change.Action action =
+        own.isEmpty() ? CREATE : wanted.limits().values().isEmpty() ? DELETE : ALTER;
+    SettingsDifference.between(wanted.limits().values(), own)
+        .addTo(
+            steps,
+            part -> {
+              Quota set = new Quota(wanted.entity(), new TreeMap<>());
+              part.set().forEach((limit, value) -> set.limits().put(limit, Double.valueOf(value)));
+              var operation = new Operation.AlterQuota(set, part.removed(), wanted.limits());
+              return new Change(
+                  action,
+                  Kind.QUOTAS,
+                  name,
+                  wanted.limits().line(),
+                  operation,
+                  part.details(own, own));
+            });
+  }
+
+  private void maybeDeleteQuota(String name, Quota actual) {
+    if (!file.quotas().containsKey(name) && file.owns().covers(Kind.QUOTAS, name)) {
+      quota(name, new Limits(actual.entity(), Settings.NONE));
+    }
+  }
+
+  /** No broker tells a password, so only mechanisms and iterations are compared. */
+  private void user(String name, ClusterFile.User wanted) {
+    Map<Scram, Integer> actual = state.users().getOrDefault(name, Map.of());
+    boolean lacking =
+        wanted.mechanisms().stream()
+            .anyMatch(it -> actual.getOrDefault(it, 0) < wanted.iterations());
+    if (lacking || rules.setsAllPasswords()) {
+      steps.add(
+          new Change(
+              actual.isEmpty() ? CREATE : ALTER,
+              Kind.USERS,
+              name,
+              wanted.line(),
+              new Operation.SetPassword(wanted),
+              List.of("sets the password for " + names(wanted.mechanisms()))));
+    }
+  }
+
+  private void maybeRemovePasswords(String name, Map<Scram, Integer> actual) {
+    ClusterFile.User wanted = file.users().get(name);
+    Set<Scram> removed = new TreeSet<>(actual.keySet());
+    if (wanted != null) {
+      removed.removeAll(wanted.mechanisms());
+    }
+    if (removed.isEmpty() || (wanted == null && !file.owns().covers(Kind.USERS, name))) {
+      return;
+    }
+    int line = wanted == null ? NO_LINE : wanted.line();
+    if (rules.deletes() && rules.login().filter(name::equals).isPresent()) {
+      steps.conflict(
+          line,
+          "user %s would lose a password while logged in. Add the user to the file, or log in as another user"
+              .formatted(name));
+      return;
+    }
+    steps.delete(
+        new Change(
+            wanted == null ? DELETE : ALTER,
+            Kind.USERS,
+            name,
+            line,
+            new Operation.RemovePasswords(removed),
+            List.of("removes the password for " + names(removed))));
+  }
+
+  private static String names(Set<Scram> mechanisms) {
+    return mechanisms.stream().map(Scram::mechanism).sorted().collect(Collectors.joining(" and "));
+  }
+
+  private void acls() {
+    if (state.acls().isEmpty()) {
+      if (!file.acls().isEmpty()) {
+        steps.conflict(
+            Collections.min(file.acls().values()),
+            "the cluster can't have ACLs, because its nodes have no authorizer.class.name");
+      }
+      return;
+    }
+    Set<Acl> actual = new HashSet<>(state.acls().get());
+    file.acls()
+        .forEach(
+            (acl, line) -> {
+              if (!actual.contains(acl)) {
+                steps.add(
+                    new Change(
+                        CREATE,
+                        Kind.ACLS,
+                        text(acl),
+                        line,
+                        new Operation.CreateAcl(acl),
+                        List.of()));
+              }
+            });
+    for (Acl acl : state.acls().get()) {
+      if (!file.acls().containsKey(acl) && file.owns().covers(Kind.ACLS, acl.principal())) {
+        steps.delete(
+            new Change(
+                DELETE, Kind.ACLS, text(acl), NO_LINE, new Operation.DeleteAcl(acl), List.of()));
+      }
+    }
+  }
+
+  /** {@code User:shop allow write on topic orders*}. */
+  private static String text(Acl acl) {
+    return "%s %s %s on %s%s%s"
+        .formatted(
+            acl.principal(),
+            acl.allows() ? "allow" : "deny",
+            AclWords.word(acl.operation()),
+            AclWords.word(acl.type()),
+            acl.type() == Acl.Type.CLUSTER ? "" : " " + acl.name() + (acl.isPrefix() ? "*" : ""),
+            acl.host().equals(Acl.ALL) ? "" : " from " + acl.host());
+  }
+}

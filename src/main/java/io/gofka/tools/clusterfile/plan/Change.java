@@ -1,0 +1,48 @@
+package io.gofka.tools.clusterfile.plan;
+
+import io.gofka.tools.clusterfile.Kind;
+import java.util.List;
+
+/**
+ * One step of a plan.
+ *
+ * @param name of the resource; empty for the whole schema registry
+ * @param line of the resource in the file
+ * @param details for people, such as {@code retention.ms: 7d -> 1d}
+ * @param risks how the step can delete or reorder records
+ */
+public record Change(
+    Action action,
+    Kind kind,
+    String name,
+    int line,
+    Operation operation,
+    List<String> details,
+    List<String> risks) {
+  public enum Action {
+    CREATE,
+    ALTER,
+    DELETE
+  }
+
+  public Change {
+    details = List.copyOf(details);
+    risks = List.copyOf(risks);
+  }
+
+  /** A step without a risk. */
+  Change(
+      Action action, Kind kind, String name, int line, Operation operation, List<String> details) {
+    this(action, kind, name, line, operation, details, List.of());
+  }
+
+  /** {@code topic orders}. */
+  public String resource() {
+    return name.isEmpty() ? "schema registry" : kind.noun() + " " + name;
+  }
+
+  /** {@code topic orders: retention.ms: 7d -> 1d}. */
+  public String summary() {
+    return resource() + (details.isEmpty() ? "" : ": " + String.join(", ", details));
+  }
+}

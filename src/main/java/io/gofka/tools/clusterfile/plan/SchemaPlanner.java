@@ -1,0 +1,291 @@
+package io.gofka.tools.clusterfile.plan;
+
+import static io.gofka.tools.clusterfile.Problem.NO_LINE;
+import static io.gofka.tools.clusterfile.plan.Change.Action.ALTER;
+import static io.gofka.tools.clusterfile.plan.Change.Action.CREATE;
+import static io.gofka.tools.clusterfile.plan.Change.Action.DELETE;
+
+import io.gofka.common.Counts;
+import io.gofka.schema.Compatibility;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Reference;
+import io.gofka.schema.Schema;
+import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.Version;
+import io.gofka.tools.clusterfile.ClusterFile;
+import io.gofka.tools.clusterfile.ClusterFile.Numbers;
+import io.gofka.tools.clusterfile.ClusterFile.SchemaVersion;
+import io.gofka.tools.clusterfile.ClusterState;
+import io.gofka.tools.clusterfile.Kind;
+import io.gofka.tools.clusterfile.RegistrySettings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The part of the {@link Planner} for schemas. A subject must have each of the file's versions, and
+ * the last of them must be its latest. It may have earlier versions that the file doesn't list.
+ */
+final class SchemaPlanner {
+  private static final ClusterState.Subject ABSENT =
+      new ClusterState.Subject(new TreeMap<>(), List.of(), Map.of());
+
+  /**
+   * A version to add.
+   *
+   * @param previous the version that is added to the same subject before it
+   */
+  private record Addition(
+      Change change, SchemaVersion version, Optional<SubjectVersion> previous) {}
+
+  private final ClusterFile file;
+  private final ClusterState state;
+  private final Steps steps;
+  private final Map<SubjectVersion, Addition> additions = new LinkedHashMap<>();
+  private final Set<SubjectVersion> visited = new HashSet<>();
+
+  SchemaPlanner(ClusterFile file, ClusterState state, Steps steps) {
+    this.file = file;
+    this.state = state;
+    this.steps = steps;
+  }
+
+  void plan() {
+    Map<String, String> registry =
+        new RegistryPlanner(steps, Optional.empty(), file.registry(), state.registry()).plan();
+    file.schemas()
+        .forEach(
+            (name, wanted) -> {
+              if (state.knows(Kind.SCHEMAS, name)) {
+                subject(name, wanted, registry);
+              }
+            });
+    // Imports first, so that the registry gives none of their ids to another schema.
+    additions.keySet().stream()
+        .sorted(Comparator.comparing(key -> additions.get(key).version().numbers().isEmpty()))
+        .forEach(key -> add(key, new HashSet<>()));
+    Set<String> deleted = new HashSet<>();
+    state.schemas().keySet().forEach(name -> maybeDelete(name, deleted));
+  }
+
+  private void subject(String name, ClusterFile.Subject wanted, Map<String, String> registry) {
+    ClusterState.Subject actual = state.schemas().getOrDefault(name, ABSENT);
+    var settings =
+        new RegistryPlanner(steps, Optional.of(name), wanted.settings(), actual.settings());
+    if (wanted.versions().stream().anyMatch(version -> version.numbers().isPresent())) {
+      settings.endImport();
+    }
+    Map<String, String> own = settings.plan();
+    Map<String, String> effective = new HashMap<>(registry);
+    effective.putAll(own);
+    if (RegistrySettings.mode(registry).equals(Optional.of(Mode.READONLY_OVERRIDE))) {
+      effective.put(RegistrySettings.MODE, Mode.READONLY_OVERRIDE.name());
+    }
+    new Versions(name, actual, RegistrySettings.mode(own), effective).plan(wanted.versions());
+  }
+
+  /** Plans the versions of one subject. */
+  private final class Versions {
+    private final String subject;
+    private final ClusterState.Subject actual;
+    private final Optional<Mode> ownMode;
+    private final Map<String, String> effective;
+    private final List<Schema> history = new ArrayList<>();
+    private Optional<SubjectVersion> previous = Optional.empty();
+    private int highest;
+
+    Versions(
+        String subject,
+        ClusterState.Subject actual,
+        Optional<Mode> ownMode,
+        Map<String, String> effective) {
+      this.subject = subject;
+      this.actual = actual;
+      this.ownMode = ownMode;
+      this.effective = effective;
+      actual.live().forEach(version -> history.add(version.schema()));
+      highest = actual.versions().stream().mapToInt(Version::version).max().orElse(0);
+    }
+
+    void plan(List<SchemaVersion> wanted) {
+      int last = 0;
+      for (SchemaVersion version : wanted) {
+        int number = version.numbers().isPresent() ? numbered(version) : unnumbered(version);
+        if (number < last) {
+          steps.conflict(
+              version.line(),
+              "this schema is version %s of %s, but the schema before it in the file would be version %s. List the versions in the registry's order"
+                  .formatted(number, subject, last));
+        }
+        last = Math.max(last, number);
+      }
+      for (Version later : actual.live()) {
+        if (!wanted.isEmpty() && later.version() > last) {
+          steps.delete(
+              new Change(
+                  ALTER,
+                  Kind.SCHEMAS,
+                  subject,
+                  wanted.get(wanted.size() - 1).line(),
+                  new Operation.DeleteVersion(later.version()),
+                  List.of(
+                      "deletes version " + later.version() + ", which is newer than the file's")));
+        }
+      }
+    }
+
+    private int unnumbered(SchemaVersion version) {
+      Version match = actual.matches().get(version.schema());
+      if (match != null) {
+        return match.version();
+      }
+      Compatibility level =
+          effective.containsKey(RegistrySettings.COMPATIBILITY_GROUP)
+              ? Compatibility.NONE // Only the registry knows which versions count.
+              : RegistrySettings.config(effective).compatibility().orElse(Compatibility.BACKWARD);
+      List<Schema> earlier =
+          history.subList(
+              level.isTransitive() ? 0 : Math.max(0, history.size() - 1), history.size());
+      int number = highest + 1;
+      var operation = new Operation.RegisterSchema(version, number, level, List.copyOf(earlier));
+      addVersion(version, number, operation, "");
+      return number;
+    }
+
+    private int numbered(SchemaVersion version) {
+      Numbers numbers = version.numbers().orElseThrow();
+      Optional<Version> match = Optional.ofNullable(actual.matches().get(version.schema()));
+      Optional<Version> there =
+          actual.versions().stream().filter(it -> it.version() == numbers.version()).findFirst();
+      Optional<Version> live = there.filter(it -> !it.deleted());
+      if (match.isPresent() && match.get().id() != numbers.id() && !isExactly(live, version)) {
+        refuseNumbers(version, "this schema has the id " + match.get().id() + " in " + subject);
+      } else if (there.filter(it -> it.id() != numbers.id()).isPresent()
+          || (live.isPresent() && match.isEmpty())) {
+        refuseNumbers(
+            version, "version " + numbers.version() + " of " + subject + " is another schema");
+      } else if (live.isEmpty()) {
+        var operation = new Operation.ImportSchema(version, ownMode);
+        addVersion(version, numbers.version(), operation, " with the id " + numbers.id());
+      }
+      return numbers.version();
+    }
+
+    /** An import can give one schema several ids, of which a search finds only one. */
+    private boolean isExactly(Optional<Version> live, SchemaVersion version) {
+      return live.filter(it -> it.schema().withoutStoredGuid().equals(version.schema()))
+          .isPresent();
+    }
+
+    private void refuseNumbers(SchemaVersion version, String fact) {
+      steps.conflict(
+          version.line(), fact + ". Remove id and version, so that the registry chooses them");
+    }
+
+    private void addVersion(SchemaVersion version, int number, Operation operation, String id) {
+      Mode mode = RegistrySettings.mode(effective).orElse(Mode.READWRITE);
+      if (RegistryPlanner.isReadOnly(mode)
+          || (mode == Mode.IMPORT && version.numbers().isEmpty())) {
+        steps.conflict(
+            version.line(),
+            "subject %s takes no new version in the mode %s. Set the mode READWRITE"
+                .formatted(subject, mode));
+        return;
+      }
+      var change =
+          new Change(
+              history.isEmpty() ? CREATE : ALTER,
+              Kind.SCHEMAS,
+              subject,
+              version.line(),
+              operation,
+              List.of("adds version " + number + id + " (" + version.schema().type() + ")"));
+      SubjectVersion key = new SubjectVersion(subject, number);
+      additions.put(key, new Addition(change, version, previous));
+      previous = Optional.of(key);
+      history.add(version.schema());
+      highest = Math.max(highest, number);
+    }
+  }
+
+  /** Adds a version to the plan after the versions that it needs. */
+  private void add(SubjectVersion key, Set<SubjectVersion> path) {
+    Addition addition = additions.get(key);
+    if (path.contains(key)) {
+      steps.conflict(
+          addition.version().line(), "this schema refers to itself through its references");
+    }
+    if (!visited.add(key)) {
+      return;
+    }
+    path.add(key);
+    addition.previous().ifPresent(previous -> add(previous, path));
+    for (Reference reference : addition.version().schema().references()) {
+      SubjectVersion target = new SubjectVersion(reference.subject(), reference.version());
+      if (additions.containsKey(target)) {
+        add(target, path);
+      } else if (state.knows(Kind.SCHEMAS, target.subject()) && !exists(target)) {
+        steps.conflict(
+            addition.version().line(),
+            "this schema refers to version %s of %s, which neither the file nor the registry has"
+                .formatted(target.version(), target.subject()));
+      }
+    }
+    path.remove(key);
+    steps.add(addition.change());
+  }
+
+  private boolean exists(SubjectVersion target) {
+    return state.schemas().getOrDefault(target.subject(), ABSENT).live().stream()
+        .anyMatch(version -> version.version() == target.version());
+  }
+
+  /** A registry deletes no schema that another schema refers to, so the referrers go first. */
+  private void maybeDelete(String name, Set<String> seen) {
+    List<Version> live = state.schemas().get(name).live();
+    if (live.isEmpty() || !isUnwanted(name) || !seen.add(name)) {
+      return;
+    }
+    for (var other : state.schemas().entrySet()) {
+      if (other.getValue().live().stream().anyMatch(it -> refersTo(it.schema(), name))) {
+        maybeDelete(other.getKey(), seen);
+      }
+    }
+    Optional<SchemaVersion> referrer =
+        file.schemas().values().stream()
+            .flatMap(subject -> subject.versions().stream())
+            .filter(version -> refersTo(version.schema(), name))
+            .findFirst();
+    if (referrer.isPresent() && steps.deletes()) {
+      steps.conflict(
+          referrer.get().line(),
+          "this schema refers to "
+              + name
+              + ", which the file owns and doesn't have. Add that subject");
+      return;
+    }
+    steps.delete(
+        new Change(
+            DELETE,
+            Kind.SCHEMAS,
+            name,
+            NO_LINE,
+            new Operation.DeleteSubject(),
+            List.of(Counts.of(live.size(), "version"))));
+  }
+
+  private boolean isUnwanted(String subject) {
+    return !file.schemas().containsKey(subject) && file.owns().covers(Kind.SCHEMAS, subject);
+  }
+
+  private static boolean refersTo(Schema schema, String subject) {
+    return schema.references().stream().anyMatch(it -> it.subject().equals(subject));
+  }
+}

@@ -148,9 +148,7 @@ public final class ClusterFileWriter {
                 first.allows() ? "allow" : "deny", all(acls, acl -> AclWords.word(acl.operation())))
             .put(
                 AccessSections.key(first.type()),
-                first.type() == Acl.Type.CLUSTER
-                    ? Boolean.TRUE
-                    : exact ? first.name() : shortName(first));
+                first.type() == Acl.Type.CLUSTER ? true : exact ? first.name() : shortName(first));
     if (exact) {
       json.put("pattern", first.isPrefix() ? "prefixed" : "literal");
     }

@@ -49,7 +49,9 @@ final class SchemaPlanner {
   private final ClusterState state;
   private final Steps steps;
   private final Map<SubjectVersion, Addition> additions = new LinkedHashMap<>();
-  private final Set<SubjectVersion> visited = new HashSet<>();
+
+  /** Whether each addition that has been looked at is in the plan. */
+  private final Map<SubjectVersion, Boolean> added = new HashMap<>();
 
   SchemaPlanner(ClusterFile file, ClusterState state, Steps steps) {
     this.file = file;
@@ -100,6 +102,7 @@ final class SchemaPlanner {
     private final List<Schema> history = new ArrayList<>();
     private Optional<SubjectVersion> previous = Optional.empty();
     private int highest;
+    private boolean refused;
 
     Versions(
         String subject,
@@ -119,12 +122,16 @@ final class SchemaPlanner {
       for (SchemaVersion version : wanted) {
         int number = version.numbers().isPresent() ? numbered(version) : unnumbered(version);
         if (number < last) {
-          steps.conflict(
+          refuse(
               version.line(),
               "this schema is version %s of %s, but the schema before it in the file would be version %s. List the versions in the registry's order"
                   .formatted(number, subject, last));
         }
         last = Math.max(last, number);
+      }
+      if (refused) {
+        additions.keySet().removeIf(key -> key.subject().equals(subject));
+        return;
       }
       for (Version later : actual.live()) {
         if (!wanted.isEmpty() && later.version() > last) {
@@ -184,16 +191,21 @@ final class SchemaPlanner {
           .isPresent();
     }
 
+    /** A subject with a conflict keeps its versions as they are. */
+    private void refuse(int line, String message) {
+      refused = true;
+      steps.conflict(line, message);
+    }
+
     private void refuseNumbers(SchemaVersion version, String fact) {
-      steps.conflict(
-          version.line(), fact + ". Remove id and version, so that the registry chooses them");
+      refuse(version.line(), fact + ". Remove id and version, so that the registry chooses them");
     }
 
     private void addVersion(SchemaVersion version, int number, Operation operation, String id) {
       Mode mode = RegistrySettings.mode(effective).orElse(Mode.READWRITE);
       if (RegistryPlanner.isReadOnly(mode)
           || (mode == Mode.IMPORT && version.numbers().isEmpty())) {
-        steps.conflict(
+        refuse(
             version.line(),
             "subject %s takes no new version in the mode %s. Set the mode READWRITE"
                 .formatted(subject, mode));
@@ -215,31 +227,38 @@ final class SchemaPlanner {
     }
   }
 
-  /** Adds a version to the plan after the versions that it needs. */
-  private void add(SubjectVersion key, Set<SubjectVersion> path) {
+  /** Adds a version to the plan after the versions that it needs, unless one of them is missing. */
+  private boolean add(SubjectVersion key, Set<SubjectVersion> path) {
+    if (added.containsKey(key)) {
+      return added.get(key);
+    }
     Addition addition = additions.get(key);
-    if (path.contains(key)) {
-      steps.conflict(
-          addition.version().line(), "this schema refers to itself through its references");
+    int line = addition.version().line();
+    if (!path.add(key)) {
+      steps.conflict(line, "this schema refers to itself through its references");
+      return false;
     }
-    if (!visited.add(key)) {
-      return;
-    }
-    path.add(key);
-    addition.previous().ifPresent(previous -> add(previous, path));
+    boolean possible = addition.previous().isEmpty() || add(addition.previous().get(), path);
     for (Reference reference : addition.version().schema().references()) {
       SubjectVersion target = new SubjectVersion(reference.subject(), reference.version());
       if (additions.containsKey(target)) {
-        add(target, path);
-      } else if (state.knows(Kind.SCHEMAS, target.subject()) && !exists(target)) {
-        steps.conflict(
-            addition.version().line(),
-            "this schema refers to version %s of %s, which neither the file nor the registry has"
-                .formatted(target.version(), target.subject()));
+        possible &= add(target, path);
+      } else if (!exists(target)) {
+        possible = false;
+        if (state.knows(Kind.SCHEMAS, target.subject())) {
+          steps.conflict(
+              line,
+              "this schema refers to version %s of %s, which the registry neither has nor gets from the file"
+                  .formatted(target.version(), target.subject()));
+        }
       }
     }
     path.remove(key);
-    steps.add(addition.change());
+    added.put(key, possible);
+    if (possible) {
+      steps.add(addition.change());
+    }
+    return possible;
   }
 
   private boolean exists(SubjectVersion target) {

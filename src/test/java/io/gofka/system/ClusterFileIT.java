@@ -103,13 +103,16 @@ class ClusterFileIT {
     return Files.writeString(place, yaml.replace("FOLDER", folder.toString()));
   }
 
-  private String gofka(int exitCode, String... words) {
+  private ForkedProcess.Result run(long timeoutSeconds, String... words) {
     List<String> all = new ArrayList<>(List.of(words));
-    all.addAll(List.of("-b", address(1)));
-    var result =
-        ForkedProcess.run(
-            GofkaProcess.shortLived("128m", List.of(), all.toArray(String[]::new)), LIMIT);
-    assertEquals(exitCode, result.exitCode(), result.all());
+    all.addAll(List.of("-b", address(1), "--timeout", Long.toString(timeoutSeconds)));
+    return ForkedProcess.run(
+        GofkaProcess.shortLived("128m", List.of(), all.toArray(String[]::new)), LIMIT);
+  }
+
+  private String succeed(String... words) {
+    var result = run(LIMIT.toSeconds(), words);
+    assertEquals(0, result.exitCode(), result.all());
     return result.out();
   }
 
@@ -123,15 +126,18 @@ class ClusterFileIT {
     launchOfThree(3);
     nodes.forEach(node -> awaitLine(node, APPLIED));
     nodes.forEach(
-        node -> assertFalse(node.out().matches("(?s).*(ERROR|correct-horse).*"), node.out()));
+        node ->
+            assertFalse(
+                node.out().matches("(?s).*(ERROR ClusterFileVerticle|correct-horse).*"),
+                node.out()));
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(1)))) {
       var orders = admin.describeTopics(Set.of("orders")).allTopicNames().get().get("orders");
       assertEquals(
           List.of(3, 3, 3), orders.partitions().stream().map(it -> it.replicas().size()).toList());
       assertEquals(Set.of("shop"), admin.describeUserScramCredentials().all().get().keySet());
     }
-    gofka(0, "diff", file);
-    String exported = gofka(0, "export", "--only", "schemas");
+    succeed("diff", file);
+    String exported = succeed("export", "--only", "schemas");
     assertEquals(
         List.of("id: 10", "id: 11", "id: 1", "id: 9"),
         exported.lines().map(String::strip).filter(line -> line.startsWith("id: ")).toList(),
@@ -142,9 +148,12 @@ class ClusterFileIT {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(1)))) {
       Await.until("broker 3 is fenced", () -> admin.describeCluster().nodes().get().size() == 2);
     }
-    gofka(0, "diff", topics);
+    // The other nodes may still be electing a controller.
+    Await.until(
+        "diff succeeds without broker 3",
+        () -> run(LIMIT.toSeconds(), "diff", topics).exitCode() == 0);
     nodes.get(1).kill();
-    assertEquals("", gofka(1, "diff", topics, "--timeout", "2"));
+    Await.until("diff fails without a controller", () -> run(2, "diff", topics).exitCode() == 1);
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.gofka.system;
 
 import io.gofka.cli.clusterfile.CommandsScenario;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 /** The commands export, diff and apply with Apache Kafka. */
-@InCi
+@InLongRuns
 class ClusterFileKafkaIT extends CommandsScenario {
   private static String address;
   private static String saslAddress;

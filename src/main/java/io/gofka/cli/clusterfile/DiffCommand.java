@@ -43,7 +43,7 @@ public final class DiffCommand implements Callable<Integer> {
     boolean complete = plan.gaps().isEmpty();
     if (connection.json()) {
       // An incomplete view without a known difference is neither drift nor a match.
-      Boolean drift = complete || plan.hasDrift() ? plan.hasDrift() : null;
+      Boolean drift = (complete || plan.hasDrift()) ? plan.hasDrift() : null;
       connection.out().println(PlanReport.json(plan).put("drift", drift).encodePrettily());
     } else if (complete && !plan.hasDrift()) {
       connection.out().println("The cluster matches " + file + ".");

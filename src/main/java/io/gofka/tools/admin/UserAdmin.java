@@ -64,9 +64,10 @@ public final class UserAdmin {
     return cluster.loop().uniWithCause(() -> delete(user));
   }
 
+  /** An empty list stands for all users. With null, Kafka fails to send a refusal. */
   private Future<SortedMap<String, Map<Scram, Integer>>> describe() {
     return cluster
-        .ask(Call.of(new DescribeUserScramCredentialsRequest().users(null)))
+        .ask(Call.of(new DescribeUserScramCredentialsRequest().users(List.of())))
         .map(UserAdmin::users);
   }
 

@@ -4,6 +4,7 @@ import static io.gofka.tools.clusterfile.apply.Answers.await;
 
 import io.gofka.client.connection.Call;
 import io.gofka.common.ErrorCode;
+import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.tools.admin.Tools;
@@ -15,6 +16,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * when its copy has all that the controller has decided.
  */
 final class Freshness {
+  /** Among authorized operations, the bit of each operation is its code. */
+  private static final int DESCRIBE = 1 << 8;
+
   private Freshness() {}
 
   /**
@@ -25,8 +29,15 @@ final class Freshness {
     await(tools.connect());
     AtomicBoolean cutOff = new AtomicBoolean();
     Answers.tolerateRefusal(
-        () -> cutOff.set(isFailure(await(tools.askOnce(question())))), reason -> {});
+        () -> cutOff.set(mayDescribeCluster(tools) && isFailure(await(tools.askOnce(question())))),
+        reason -> {});
     return cutOff.get();
+  }
+
+  /** Kafka's controller logs an error for each DescribeQuorum that it denies. */
+  private static boolean mayDescribeCluster(Tools tools) {
+    var request = new DescribeClusterRequest().includeClusterAuthorizedOperations(true);
+    return (await(tools.askOnce(Call.of(request))).clusterAuthorizedOperations() & DESCRIBE) != 0;
   }
 
   private static boolean isFailure(DescribeQuorumResponse answer) {

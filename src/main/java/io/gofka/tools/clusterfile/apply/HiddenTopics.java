@@ -9,7 +9,6 @@ import io.gofka.tools.admin.Tools;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -29,7 +28,7 @@ final class HiddenTopics {
    * @param names further names to try
    */
   static Optional<String> find(Tools tools, List<Acl> acls, String prefix, List<String> names) {
-    SortedMap<String, String> probes = new TreeMap<>();
+    Map<String, String> probes = new TreeMap<>();
     probes.put(probe(prefix), prefix + Acl.ALL);
     names.forEach(name -> probes.put(name, name));
     for (Acl acl : acls) {

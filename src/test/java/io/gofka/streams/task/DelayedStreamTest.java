@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** A stream that joins its own aggregate. */
@@ -324,7 +325,7 @@ class DelayedStreamTest {
   }
 
   private static Object mixed(String item) {
-    return item.equals("X") ? new StringBuilder(item) : item;
+    return item.equals("X") ? new AtomicReference<>(item) : item;
   }
 
   private OwnedTask joinOwnCount(KeyedStream<String, ?> computed) {

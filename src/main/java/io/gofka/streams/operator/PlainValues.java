@@ -12,6 +12,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -84,15 +85,15 @@ public final class PlainValues<V> implements Codec<V> {
       Set.of(
           ArrayList.class, HashSet.class, LinkedHashSet.class, HashMap.class, LinkedHashMap.class);
 
-  private final ClassLoader loader;
+  private final List<ClassLoader> loaders;
   private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
 
   /**
-   * @param loader finds the classes of values that were stored before a restart
+   * @param loaders find the classes of stored values; the first loader that knows a name counts
    */
-  public PlainValues(ClassLoader loader) {
-    this.loader = loader;
+  public PlainValues(List<ClassLoader> loaders) {
+    this.loaders = loaders;
   }
 
   private static <T> Map.Entry<String, Function<String, Object>> parser(
@@ -107,7 +108,9 @@ public final class PlainValues<V> implements Codec<V> {
   public byte[] encode(V value) {
     try {
       byte[] bytes = bytesOf(value);
-      if (!Arrays.equals(bytes, bytesOf(valueOf(bytes)))) {
+      Object restored = valueOf(bytes);
+      if (!Arrays.equals(bytes, bytesOf(restored))
+          && !contentOf(value).equals(contentOf(restored))) {
         throw new NotPlainException(
             "a constructor changes the components of " + value.getClass().getName());
       }
@@ -130,6 +133,41 @@ public final class PlainValues<V> implements Codec<V> {
               .formatted(failure),
           failure);
     }
+  }
+
+  /**
+   * Equal for plain values that differ only in the order of their sets and maps, which {@code
+   * Set.copyOf} changes. A record's own {@code equals} may leave components out.
+   */
+  private Object contentOf(Object value) throws ReflectiveOperationException {
+    if (value instanceof byte[] bytes) {
+      return ByteBuffer.wrap(bytes);
+    }
+    if (value instanceof Optional<?> optional) {
+      return Optional.ofNullable(contentOf(optional.orElse(null)));
+    }
+    if (value instanceof Record) {
+      List<Object> content = new ArrayList<>(List.of(value.getClass()));
+      for (Field component : shapeOf(value.getClass()).components()) {
+        content.add(contentOf(component.get(value)));
+      }
+      return content;
+    }
+    if (value instanceof Collection<?> items) {
+      Collection<Object> content = items instanceof Set ? new HashSet<>() : new ArrayList<>();
+      for (Object item : items) {
+        content.add(contentOf(item));
+      }
+      return content;
+    }
+    if (value instanceof Map<?, ?> map) {
+      Map<Object, Object> content = new HashMap<>();
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        content.put(contentOf(entry.getKey()), contentOf(entry.getValue()));
+      }
+      return content;
+    }
+    return value;
   }
 
   private byte[] bytesOf(Object value) throws IOException, ReflectiveOperationException {
@@ -192,8 +230,11 @@ public final class PlainValues<V> implements Codec<V> {
             && !Modifier.isPublic(type.getModifiers()));
   }
 
-  private void writeClass(DataOutputStream out, String kind, Class<?> type) throws IOException {
-    classes.putIfAbsent(type.getName(), type);
+  private void writeClass(DataOutputStream out, String kind, Class<?> type)
+      throws IOException, ClassNotFoundException {
+    if (classOf(type.getName()) != type) {
+      throw new NotPlainException("two class loaders have a class " + type.getName());
+    }
     out.writeUTF(kind);
     out.writeUTF(type.getName());
   }
@@ -296,7 +337,20 @@ public final class PlainValues<V> implements Codec<V> {
 
   private Class<?> classOf(String name) throws ClassNotFoundException {
     Class<?> known = classes.get(name);
-    return known == null ? Class.forName(name, /* initialize= */ false, loader) : known;
+    if (known != null) {
+      return known;
+    }
+    var unknown = new ClassNotFoundException(name);
+    for (ClassLoader loader : loaders) {
+      try {
+        Class<?> type = Class.forName(name, /* initialize= */ false, loader);
+        classes.put(name, type);
+        return type;
+      } catch (ClassNotFoundException notInLoader) {
+        unknown.addSuppressed(notInLoader);
+      }
+    }
+    throw unknown;
   }
 
   /** Has the fields, because an accessor may return something else than the component. */

@@ -115,7 +115,7 @@ final class DelayedStream<K, V> extends DelayedLane {
 
   @Override
   Step choose() {
-    if (stage.calls != null && stage.calls.isFull()) {
+    if (stage.isFull()) {
       return null;
     }
     ByteBuffer in = firstContent();

@@ -220,19 +220,20 @@ final class JoinOrder {
 
   /** See {@link DelayedStream#isOverdue}. */
   boolean hasOverdueRecords() {
-    return firstOverdue() != null;
+    return firstOverdue(stage -> true) != null;
   }
 
-  /** {@code null} without an overdue record, and while its operator is full. */
-  Step nextOverdue() {
-    Lane overdue = firstOverdue();
+  /** {@code null} without an overdue record whose operator may run and is not full. */
+  Step nextOverdue(Predicate<Stage> mayRun) {
+    Lane overdue = firstOverdue(stage -> mayRun.test(stage) && !stage.isFull());
     return overdue == null ? null : overdue.choose();
   }
 
-  private Lane firstOverdue() {
+  private Lane firstOverdue(Predicate<Stage> mayRun) {
     for (int i = 0; i < delayedStreams.size(); i++) {
-      if (delayedStreams.get(i).isOverdue()) {
-        return delayedStreams.get(i);
+      DelayedStream<?, ?> lane = delayedStreams.get(i);
+      if (lane.isOverdue() && mayRun.test(lane.stage)) {
+        return lane;
       }
     }
     return null;

@@ -254,6 +254,11 @@ final class Stage implements OperatorContext {
     return waits ? null : due;
   }
 
+  /** Whether it is a {@code mapAsync} that takes no more records. */
+  boolean isFull() {
+    return calls != null && calls.isFull();
+  }
+
   boolean hasExpiries() {
     return !expiries.isEmpty();
   }

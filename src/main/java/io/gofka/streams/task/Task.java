@@ -214,7 +214,8 @@ public final class Task {
   /** What is due comes first, then answers, then input; and of each, what is furthest down. */
   private Step nextStep(Mode mode) {
     Step rest = unfinished.next();
-    if (rest != null && mode == Mode.ALL && !isBlocked(rest.stage())) {
+    boolean hasOverdue = joins.hasOverdueRecords();
+    if (rest != null && mode == Mode.ALL && !hasOverdue && !isBlocked(rest.stage())) {
       return rest;
     }
     while (true) {
@@ -231,8 +232,8 @@ public final class Task {
           due = isBlocked(stage) || awaitingCalls.get(stage.node.id()) ? null : own;
         }
       }
-      Step overdue = joins.nextOverdue();
-      if (overdue != null && !isBlocked(overdue.stage()) && !isAtOrBehind(due, overdue.stage())) {
+      Step overdue = hasOverdue ? nextOverdue(mode) : null;
+      if (overdue != null && !isAtOrBehind(due, overdue.stage())) {
         return overdue;
       }
       Step step = due == null ? nextAnswer() : due;
@@ -248,6 +249,17 @@ public final class Task {
         return next;
       }
     }
+  }
+
+  /** A task that drains releases only the overdue records that hold back the results of calls. */
+  private Step nextOverdue(Mode mode) {
+    return joins.nextOverdue(
+        stage -> !isBlocked(stage) && (mode == Mode.ALL || getsResultsOfOpenCalls(stage)));
+  }
+
+  private boolean getsResultsOfOpenCalls(Stage stage) {
+    return calling.stream()
+        .anyMatch(caller -> !caller.calls.isEmpty() && caller.reaches.get(stage.node.id()));
   }
 
   private static boolean isAtOrBehind(Step step, Stage stage) {

@@ -111,7 +111,8 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
         .map(value -> new StreamCodecs<>(keyCodec, value, input))
         .orElseGet(
             () ->
-                new StreamCodecs<>(keyCodec, new PlainValues<>(app.classLoader), Optional.empty()));
+                new StreamCodecs<>(
+                    keyCodec, new PlainValues<>(app.classLoaders), Optional.empty()));
   }
 
   /** The stream behind a node that passes these values on. */

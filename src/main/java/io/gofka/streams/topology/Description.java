@@ -43,10 +43,8 @@ public final class Description implements Streams {
   /** The codecs that the program has chosen for stored values. An input's codec may only read. */
   final Set<Codec<?>> storingCodecs = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Finds the program's classes. The threads of tasks may have another class loader. */
-  final ClassLoader classLoader =
-      Objects.requireNonNullElse(
-          Thread.currentThread().getContextClassLoader(), Description.class.getClassLoader());
+  /** They find the program's classes. The threads of tasks may have another class loader. */
+  final List<ClassLoader> classLoaders = classLoadersOfCaller();
 
   private final String name;
   private final BiFunction<Description, Gofka, InstanceBuilder> instances;
@@ -74,6 +72,18 @@ public final class Description implements Streams {
     this.name = name;
     this.instances = instances;
     TopicNames.check(InternalTopics.queries(name));
+  }
+
+  /** With {@code java Program.java}, only the calling classes have the program's class loader. */
+  private static List<ClassLoader> classLoadersOfCaller() {
+    ClassLoader own = Description.class.getClassLoader();
+    List<ClassLoader> loaders = new ArrayList<>();
+    StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .forEach(frame -> loaders.add(frame.getDeclaringClass().getClassLoader()));
+    loaders.removeIf(loader -> loader == own);
+    loaders.add(Thread.currentThread().getContextClassLoader());
+    loaders.add(own);
+    return loaders.stream().filter(Objects::nonNull).distinct().toList();
   }
 
   public static Description of(Streams app) {

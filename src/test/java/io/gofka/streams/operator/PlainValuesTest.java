@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +52,17 @@ class PlainValuesTest {
     }
   }
 
+  private record Copied(Set<String> tags, Map<String, Integer> counts) {
+    Copied {
+      tags = Set.copyOf(tags);
+      counts = Map.copyOf(counts);
+    }
+  }
+
   private static final class Bean {}
 
   private static PlainValues<Object> afterRestart() {
-    return new PlainValues<>(PlainValuesTest.class.getClassLoader());
+    return new PlainValues<>(List.of(PlainValuesTest.class.getClassLoader()));
   }
 
   private static Object restored(Object value) {
@@ -89,6 +97,26 @@ class PlainValuesTest {
   void bytesAndTheOrderOfASetAreKept() {
     assertArrayEquals(new byte[] {0, -1}, (byte[]) restored(new byte[] {0, -1}));
     assertEquals("[3, 1, 2]", restored(new LinkedHashSet<>(List.of(3, 1, 2))).toString());
+  }
+
+  /** A copy may have another order, above all where keys have equal hashes, as these have. */
+  @Test
+  void recordThatCopiesItsSetsAndMapsIsPlain() {
+    List<String> keys = List.of("AaAa", "AaBB", "BBAa", "BBBB", "a", "b", "c", "d", "e", "f", "g");
+    for (int size = 0; size <= keys.size(); size++) {
+      Map<String, Integer> counts = new LinkedHashMap<>();
+      keys.subList(0, size).forEach(key -> counts.put(key, counts.size()));
+      var value = new Copied(counts.keySet(), counts);
+
+      assertEquals(value, restored(value));
+    }
+  }
+
+  @Test
+  void classThatARestartWouldNotFindIsRefused() {
+    var values = new PlainValues<>(List.of(ClassLoader.getPlatformClassLoader()));
+
+    assertThrows(PlainValues.NotPlainException.class, () -> values.encode(new Line("a", 1)));
   }
 
   @Test

@@ -22,13 +22,19 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
 import io.smallrye.mutiny.Uni;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A stream that joins its own aggregate. */
 class DelayedStreamTest {
@@ -257,7 +263,8 @@ class DelayedStreamTest {
 
     String warnings = owner.take(TaskEffect.Warning.class).toString();
     assertTrue(warnings.contains("java.lang.StringBuilder is not a plain value"), warnings);
-    assertTrue(warnings.contains("add .withCodec(…) between map and leftJoin n"), warnings);
+    assertTrue(
+        warnings.contains("add .withCodec(…) between map and leftJoin moved-count"), warnings);
     assertEquals(list("k=a@5"), owner.output());
   }
 
@@ -323,15 +330,139 @@ class DelayedStreamTest {
     assertEquals(list("k=a k=X"), owner.output().stream().map(each -> each.split("@")[0]).toList());
   }
 
+  @Test
+  void fillGoesOnAfterARowWhoseResultIsNotPlain() {
+    var owner = new OwnedTask(withJoinOfTables("old"));
+    owner.task.setMayDefer(false);
+    owner.fetch("app.moved.repartition");
+    owner.fetch("left", "j=a@5", "k=X@5", "l=b@5");
+    owner.fetch("right", "j=r@5", "k=r@5", "l=r@5");
+    owner.runAndCommit();
+    owner.existingInternalTopics.add("app.added.fillstate");
+    owner.upgradeTo(withJoinOfTables("added"));
+
+    assertFalse(owner.run(100, Task.Mode.ALL));
+    assertEquals(list("j=a@5 k=X@5 l=b@5"), owner.output());
+  }
+
+  private static Streams withJoinOfTables(String name) {
+    Streams version = Streams.named("app");
+    var joined =
+        version
+            .table(Topic.ofStrings("left"))
+            .join(name, version.table(Topic.ofStrings("right")), (left, right) -> left, TEXT);
+    withOwnCount(joined.changes().map(change -> mixed(change.after())), "moved")
+        .to(Topic.ofStrings("out"));
+    return version;
+  }
+
+  @Test
+  void batchCanEndBetweenOverdueRecordsThatMakeCalls() {
+    withOwnCount(app.stream(Topic.ofStrings("in")).map(DelayedStreamTest::mixed), "moved")
+        .mapAsync(1, Uni.createFrom()::item)
+        .to(Topic.ofStrings("out"));
+    var owner = new OwnedTask(app);
+    owner.fetch("app.moved.repartition");
+    owner.fetch("in", "k=a@1", "k=b@2", "k=c@3", "k=d@4", "k=e@5", "k=f@6", "k=X@7");
+    owner.run();
+    owner.runWithCalls(Task.Mode.DRAIN);
+    assertEquals(list("k=a@1 k=b@2 k=c@3 k=d@4"), OwnedTask.output(owner.commit(owner.seal())));
+
+    owner.openAgain();
+    owner.fetch("app.moved.repartition");
+    owner.fetch("in", "k=X@7");
+    owner.runWithCalls(Task.Mode.ALL);
+    assertEquals(list("k=e@5 k=f@6 k=X@7"), owner.output());
+  }
+
+  @Test
+  void callWhoseResultIsNotPlainEndsBeforeASeal() {
+    var results =
+        app.stream(Topic.ofStrings("in")).mapAsync(1, item -> Uni.createFrom().item(mixed(item)));
+    OwnedTask owner = joinOwnCount(results);
+    owner.fetch("in", "k=a@5", "k=b@6");
+    owner.runWithCalls(Task.Mode.ALL);
+    owner.fetch("in", "k=X@7");
+    owner.run();
+    owner.take(TaskEffect.Call.class).forEach(owner::answer);
+
+    assertFalse(owner.run(100, Task.Mode.DRAIN));
+    assertEquals(list("k=a@5 k=b@6 k=X@7"), OwnedTask.output(owner.seal()));
+  }
+
+  @Test
+  void overdueRecordsGoOnWhileTheCallsOfAnotherOverdueBranchAreFull() {
+    var first = app.stream(Topic.ofStrings("in")).map(DelayedStreamTest::mixed);
+    var second = app.stream(Topic.ofStrings("other")).map(DelayedStreamTest::mixed);
+    withOwnCount(first, "moved")
+        .merge(withOwnCount(second, "shifted").mapAsync(1, Uni.createFrom()::item))
+        .to(Topic.ofStrings("out"));
+    var owner = new OwnedTask(app);
+    owner.fetch("app.moved.repartition");
+    owner.fetch("app.shifted.repartition");
+    owner.fetch("other", "j=c@1", "j=d@2", "j=e@3", "j=f@4", "j=g@5");
+    owner.fetch("in", "k=a@6");
+    owner.run();
+    owner.fetch("other", "j=X@8");
+    owner.run();
+    owner.fetch("in", "k=X@7");
+
+    assertFalse(owner.run(100, Task.Mode.ALL));
+    owner.runWithCalls(Task.Mode.ALL);
+    assertEquals(list("k=a@6 k=X@7 j=c@1 j=d@2 j=e@3 j=f@4 j=g@5 j=X@8"), owner.output());
+  }
+
+  /** As with {@code java Program.java}, the thread's class loader doesn't know the program. */
+  @Test
+  void javaRecordOfAProgramWithItsOwnClassLoaderWaitsAcrossARestart(@TempDir Path folder)
+      throws Exception {
+    Path source = folder.resolve("Program.java");
+    Files.writeString(
+        source,
+        """
+        import io.gofka.client.Topic;
+        import io.gofka.streams.*;
+
+        public class Program {
+          record Order(String item) {
+            public String toString() { return item; }
+          }
+
+          public static Streams app = Streams.named("app");
+          public static KeyedStream<String, ?> orders =
+              app.stream(Topic.ofStrings("in")).map(Order::new);
+        }
+        """);
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", source.toString()));
+    try (var loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+      Class<?> program = loader.loadClass("Program");
+      @SuppressWarnings("unchecked") // The source above declares the type.
+      var orders = (KeyedStream<String, ?>) program.getField("orders").get(null);
+      withOwnCount(orders, "moved").to(Topic.ofStrings("out"));
+      var owner = new OwnedTask((Streams) program.getField("app").get(null));
+      owner.fetch("app.moved.repartition");
+      owner.fetch("in", "k=a@5");
+
+      assertEquals(list("k=a@5"), outputAfterWaiting(owner));
+    }
+  }
+
+  private static KeyedStream<String, String> withOwnCount(
+      KeyedStream<String, ?> computed, String repartition) {
+    var moved = computed.map(value -> "").withCodec(TEXT).repartition(repartition);
+    var counts = moved.aggregate(repartition + "-count", Aggregate.count());
+    return computed.leftJoin(counts, (value, count) -> value.toString());
+  }
+
   private static Object mixed(String item) {
     return item.equals("X") ? new StringBuilder(item) : item;
   }
 
   private OwnedTask joinOwnCount(KeyedStream<String, ?> computed) {
-    var moved = computed.map(value -> "").withCodec(TEXT).repartition("moved");
-    computed
-        .leftJoin(moved.aggregate("n", Aggregate.count()), (value, count) -> value.toString())
-        .to(Topic.ofStrings("out"));
+    withOwnCount(computed, "moved").to(Topic.ofStrings("out"));
     var owner = new OwnedTask(app);
     owner.fetch("app.moved.repartition");
     return owner;

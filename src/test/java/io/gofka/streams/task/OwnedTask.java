@@ -33,6 +33,7 @@ final class OwnedTask {
 
   final HeapStore store = new HeapStore();
   final Set<String> unknownTopics = new HashSet<>();
+  final Set<String> existingInternalTopics = new HashSet<>();
   private TaskSetup setup;
   private final TaskId id;
   private final Map<TopicPartition, InputOffset> committed = new HashMap<>();
@@ -58,6 +59,7 @@ final class OwnedTask {
   private TaskSetup setupOf(Topology topology, int partitions) {
     Map<String, Integer> existing = new HashMap<>();
     topology.userTopics().forEach(topic -> existing.put(topic, partitions));
+    existingInternalTopics.forEach(topic -> existing.put(topic, partitions));
     return new TaskSetup(
         new Layout(topology, existing),
         store,

@@ -5,7 +5,9 @@ import io.gofka.cli.text.Sentences;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
+import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.HostPort;
 import io.gofka.tools.admin.Tools;
@@ -17,9 +19,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ParameterException;
 
-/** Gives a command a client, and says in a sentence why it has failed. */
+/**
+ * Gives a command a client, and says in a sentence why it has failed.
+ *
+ * <p>The client ends an operation at a {@link Fault}, such as a partition without a leader. A
+ * command that can do without the missing part asks for a {@link Partial} answer with {@link
+ * #awaitKnown}, and its output gets a warning.
+ */
 public final class ClientConnection extends ConnectionOptions {
   private static final int CONNECT_TIMEOUT_MS = 5_000;
+
+  /** Of the command's client, once it has a client. */
+  private volatile Tools tools;
 
   /** What a command does with a client or its tools. It may wait. */
   @FunctionalInterface
@@ -79,9 +90,8 @@ public final class ClientConnection extends ConnectionOptions {
   /** The same for a command with one question. It fails at once if no node accepts a connection. */
   public <T> int ask(Function<Tools, Uni<T>> question, Consumer<T> onAnswer) {
     return administer(
-        tools -> {
-          onAnswer.accept(
-              tools.connect().chain(() -> question.apply(tools)).await().indefinitely());
+        own -> {
+          onAnswer.accept(own.connect().chain(() -> question.apply(own)).await().indefinitely());
           return 0;
         });
   }
@@ -96,7 +106,11 @@ public final class ClientConnection extends ConnectionOptions {
 
   private int run(ClientBuilder client, Map<String, ?> properties, Task<Gofka> task) {
     try (Gofka kafka = client.properties(properties).connect()) {
-      return task.run(kafka);
+      tools = Tools.of(kafka);
+      tools.watchForFaults(timeout());
+      int exitCode = task.run(kafka);
+      printWarnings();
+      return exitCode;
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       return ServerRunner.FAILURE;
@@ -116,9 +130,23 @@ public final class ClientConnection extends ConnectionOptions {
             () -> mistake(option + " takes " + PositionText.FORMS + "; not '" + text + "'"));
   }
 
-  /** Waits for an answer as long as the user wants. */
+  /**
+   * Waits for an answer as long as the user wants. A timeout names what the client has waited for.
+   */
   public <T> T await(Uni<T> answer) {
-    return answer.await().atMost(timeout());
+    try {
+      return answer.await().atMost(timeout());
+    } catch (TimeoutException late) {
+      if (tools == null) {
+        throw late;
+      }
+      return tools.<T>timedOut(timeout()).await().indefinitely();
+    }
+  }
+
+  /** Waits for what the cluster can tell now; see {@link #known}. */
+  public <T> T awaitKnown(Uni<Partial<T>> answer) {
+    return known(await(answer));
   }
 
   /** What users and programs are told of a failure. */

@@ -5,11 +5,13 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.Failures;
+import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.schema.RegistryException;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.Optional;
 
 /**
  * The error of a failed command, printed to the standard error; the standard output contains only
@@ -27,6 +29,16 @@ public record CommandError(String code, String message) {
 
   /** The code and the sentence for a failure of the client. */
   public static CommandError of(Throwable thrown) {
+    Optional<Fault> fault = Fault.of(thrown);
+    if (fault.isPresent()) {
+      CommandError error = of(fault.get());
+      boolean isMaybeDone =
+          Failures.toUser(thrown) instanceof GofkaException.Unavailable failure
+              && failure.outcomeUnknown();
+      return isMaybeDone
+          ? new CommandError(error.code, error.message + " The request may have been carried out.")
+          : error;
+    }
     Throwable cause = Failures.original(thrown);
     if (cause instanceof RegistryException refusal) {
       return ofRegistry(refusal);
@@ -44,11 +56,19 @@ public record CommandError(String code, String message) {
         : new CommandError("BUG", "Bug in Gofka: " + cause);
   }
 
+  public static CommandError of(Fault fault) {
+    String text = fault.message();
+    return new CommandError(
+        fault.code().toString(), Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".");
+  }
+
   private static CommandError ofRegistry(RegistryException refusal) {
     String remedy =
         switch (refusal.code()) {
           case RegistryException.UNREACHABLE ->
-              " Check that the registry runs, or give its URL with --registry.";
+              refusal.getMessage().startsWith("The topic _schemas")
+                  ? " 'gofka topics _schemas' shows its leader and replicas."
+                  : " Check that the registry runs, or give its URL with --registry.";
           case RegistryException.NOT_LOGGED_IN, 40101 ->
               " Give --registry-user, or --registry-login to send it the cluster's login, which"
                   + " needs HTTPS unless it is on this machine.";
@@ -94,12 +114,11 @@ public record CommandError(String code, String message) {
   }
 
   public void print(PrintWriter errors, boolean json) {
-    errors.println(json ? json().encode() : message);
+    errors.println(json ? new JsonObject().put("error", json()).encode() : message);
     errors.flush();
   }
 
-  private JsonObject json() {
-    return new JsonObject()
-        .put("error", new JsonObject().put("code", code).put("message", message));
+  JsonObject json() {
+    return new JsonObject().put("code", code).put("message", message);
   }
 }

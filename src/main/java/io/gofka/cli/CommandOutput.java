@@ -1,9 +1,14 @@
 package io.gofka.cli;
 
+import io.gofka.client.admin.Partial;
+import io.gofka.client.connection.Fault;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,6 +28,9 @@ public class CommandOutput {
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
+
+  /** Why parts of the result are unknown. */
+  private final Set<Fault> faults = new CopyOnWriteArraySet<>();
 
   /** Whether the output is for a program. */
   public final boolean json() {
@@ -67,7 +75,53 @@ public class CommandOutput {
 
   /** Prints a result, for people or for programs. */
   public final void print(String sentence, JsonObject forPrograms) {
-    out().println(json() ? forPrograms.encodePrettily() : sentence);
+    out().println(json() ? marked(forPrograms).encodePrettily() : sentence);
+  }
+
+  /** The known part of an answer. The command's output says why the rest is unknown. */
+  public final <T> T known(Partial<T> answer) {
+    answer.faults().forEach(this::note);
+    return answer.value();
+  }
+
+  /** Lets the command's output say why something is unknown. From any thread. */
+  public final void note(Fault fault) {
+    faults.add(fault);
+  }
+
+  /**
+   * Notes the fault that has caused a failure. Returns false if the failure has another cause.
+   *
+   * @param consequence for the result, such as {@code groups may be missing}
+   */
+  public final boolean noted(Throwable failure, String consequence) {
+    Optional<Fault> fault = Fault.of(failure);
+    fault.ifPresent(known -> note(known.causing(consequence)));
+    return fault.isPresent();
+  }
+
+  /** Whether no fault has been noted. */
+  public final boolean isComplete() {
+    return faults.isEmpty();
+  }
+
+  /** Adds the field {@code unknown} to a result that isn't complete. */
+  public final JsonObject marked(JsonObject result) {
+    return isComplete()
+        ? result
+        : result.put(
+            "unknown",
+            new JsonArray(faults.stream().map(it -> CommandError.of(it).json()).toList()));
+  }
+
+  /** Tells people why parts of the result are unknown; each fault only once. */
+  public final void printWarnings() {
+    if (!json()) {
+      out().flush();
+      faults.forEach(fault -> err().println("Warning: " + CommandError.of(fault).message()));
+      faults.clear();
+      err().flush();
+    }
   }
 
   /** A mistake in the command line that Picocli can't see. */
@@ -81,6 +135,7 @@ public class CommandOutput {
    * @return its exit code
    */
   public final int fail(CommandError error) {
+    printWarnings();
     error.print(spec.commandLine().getErr(), json());
     return ServerRunner.FAILURE;
   }

@@ -31,7 +31,8 @@ public class ConnectionOptions extends CommandOutput {
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description = "How long to wait for the cluster's answer. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How long to wait for the cluster's answer. A broker, controller or bucket counts as missing after a sixth of this time, or 5 s if that is longer. Default: ${DEFAULT-VALUE}.")
   private int ownTimeoutSeconds;
 
   @ArgGroup(validate = false, heading = LoginOptions.HEADING)

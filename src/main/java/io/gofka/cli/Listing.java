@@ -16,16 +16,22 @@ import java.util.stream.Stream;
  * @param json makes one element of it
  */
 public record Listing<T>(String kind, List<T> items, Function<T, JsonObject> json) {
-  /** Prints one name a line, each name once. */
+  /**
+   * Prints one name a line, each name once. Only the exit code tells a script that names may be
+   * missing.
+   */
   public int printNames(CommandOutput options, Function<T, Stream<String>> names) {
-    return print(
-        options, (all, out) -> all.stream().flatMap(names).distinct().forEach(out::println));
+    int exitCode = options.isComplete() || options.json() ? 0 : ServerRunner.FAILURE;
+    print(options, (all, out) -> all.stream().flatMap(names).distinct().forEach(out::println));
+    return exitCode;
   }
 
   /** Prints a table, or a sentence in place of an empty one. */
   public int printTable(
       CommandOutput options, BiConsumer<List<T>, PrintWriter> table, String whenEmpty) {
-    return print(options, items.isEmpty() ? (none, out) -> out.println(whenEmpty) : table);
+    String sentence =
+        options.isComplete() ? whenEmpty : "The brokers that answer know no " + kind + ".";
+    return print(options, items.isEmpty() ? (none, out) -> out.println(sentence) : table);
   }
 
   /** Prints the details of each, with empty lines between them. */
@@ -45,7 +51,7 @@ public record Listing<T>(String kind, List<T> items, Function<T, JsonObject> jso
   public int print(CommandOutput options, BiConsumer<List<T>, PrintWriter> text) {
     if (options.json()) {
       JsonArray all = new JsonArray(items.stream().map(json).toList());
-      options.out().println(new JsonObject().put(kind, all).encodePrettily());
+      options.out().println(options.marked(new JsonObject().put(kind, all)).encodePrettily());
     } else {
       text.accept(items, options.out());
     }

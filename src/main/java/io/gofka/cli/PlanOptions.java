@@ -75,6 +75,7 @@ public final class PlanOptions {
     if (!connection.json()) {
       connection.nameProfile();
       show.accept(connection.out());
+      connection.printWarnings();
       connection.out().flush();
     }
     return !dryRun && (yes || asked(connection, "add --yes"));

@@ -12,10 +12,12 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,10 @@ final class ClientsShell {
 
   /** Longer than a client waits for any request, such as that to join a group. */
   private static final long RELAY_TIMEOUT_MS = 330_000;
+
+  /** As {@code --timeout} of the command line, it decides when a broker counts as missing. */
+  private static final Duration FAULT_TIMEOUT =
+      Duration.ofMillis(Long.getLong("gofka.dashboard.timeout.ms", 30_000));
 
   private final Context loop;
   private final ClusterShell cluster;
@@ -64,6 +70,7 @@ final class ClientsShell {
               .security(ClientSecurity.through(relay(caller)))
               .properties(caller.isLoggedIn() ? RELAYED : Map.of())
               .connect();
+      Tools.of(client).watchForFaults(FAULT_TIMEOUT);
     }
     byCaller.put(caller.id(), client);
     if (byCaller.size() > MAX_CLIENTS) {

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** What all commands have in common, those below others included. */
-class HelpTextsTest {
+public class HelpTextsTest {
   private static final int TERMINAL_WIDTH = 80;
 
   /** These ask no cluster. */
   private static final Set<String> LOCAL =
       Set.of("gofka", "server", "version", "help", "completion", "certs", "demo", "chaos");
 
-  static List<CommandLine> commands() {
+  public static List<CommandLine> commands() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     ServerRunner runner =
         new ServerRunner(

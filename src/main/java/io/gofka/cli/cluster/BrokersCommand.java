@@ -53,7 +53,10 @@ public final class BrokersCommand implements Callable<Integer> {
       throw connection.mistake("--wait takes a number of seconds");
     }
     return waitSeconds == 0
-        ? connection.ask(BrokersCommand::lines, this::show)
+        ? ClusterCommand.showNodes(
+            connection,
+            (tools, cluster) ->
+                show(linesOf(cluster, tools.partitions().list().await().indefinitely())))
         : connection.administer(this::awaitInSync);
   }
 

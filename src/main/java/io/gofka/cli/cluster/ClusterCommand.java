@@ -1,6 +1,7 @@
 package io.gofka.cli.cluster;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Uuids;
@@ -9,6 +10,7 @@ import io.gofka.tools.admin.ClusterDescription.Broker;
 import io.gofka.tools.admin.ClusterDescription.Controller;
 import io.gofka.tools.admin.ClusterDescription.ControllerRole;
 import io.gofka.tools.admin.ClusterDescription.Node;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,14 +53,36 @@ public final class ClusterCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
-    return connection.ask(
-        tools -> tools.nodes().describe(),
-        cluster -> {
+    return showNodes(
+        connection,
+        (tools, cluster) -> {
           if (connection.json()) {
-            out.println(json(cluster).encodePrettily());
+            out.println(connection.marked(json(cluster)).encodePrettily());
           } else {
             print(cluster, out);
           }
+        });
+  }
+
+  /**
+   * Without a controller, shows what a broker knows, and fails: scripts use the exit code as a
+   * check.
+   */
+  static int showNodes(ClientConnection connection, BiConsumer<Tools, ClusterDescription> show) {
+    return connection.administer(
+        tools -> {
+          var found = tools.connect().chain(tools.nodes()::describeAsKnown).await().indefinitely();
+          show.accept(tools, connection.json() ? connection.known(found) : found.value());
+          connection.out().flush();
+          return found.faults().stream()
+              .findFirst()
+              .map(
+                  fault ->
+                      connection.fail(
+                          CommandError.of(
+                              fault.causing(
+                                  "the controllers are missing, and the brokers' states may be outdated"))))
+              .orElse(0);
         });
   }
 
@@ -65,8 +90,10 @@ public final class ClusterCommand implements Callable<Integer> {
     var quorum = cluster.quorum();
     out.println("Cluster        " + cluster.clusterId());
     String leader = quorum.leaderId().isPresent() ? "node " + quorum.leaderId().getAsInt() : "none";
-    out.println("Controller     " + leader + " in term " + quorum.term());
-    out.println("Metadata log   committed up to offset " + quorum.highWatermark());
+    boolean isKnown = !quorum.equals(ClusterDescription.Quorum.UNKNOWN);
+    out.println("Controller     " + (isKnown ? leader + " in term " + quorum.term() : "?"));
+    out.println(
+        "Metadata log   " + (isKnown ? "committed up to offset " + quorum.highWatermark() : "?"));
     out.println();
     TextTable table =
         new TextTable(
@@ -88,7 +115,7 @@ public final class ClusterCommand implements Callable<Integer> {
           String.join(",", roles(node)),
           address(node),
           node.broker().map(broker -> broker.fenced() ? "fenced" : "active").orElse(UNKNOWN),
-          controller.map(ClusterCommand::state).orElse(UNKNOWN),
+          controller.map(ClusterCommand::state).orElse(isKnown ? UNKNOWN : "?"),
           number(controller.map(Controller::logEndOffset), ""),
           number(controller.map(Controller::lag), ""),
           number(controller.map(Controller::lastFetchAgoMs), " ms ago"),
@@ -177,13 +204,14 @@ public final class ClusterCommand implements Callable<Integer> {
       nodes.add(object);
     }
     var quorum = cluster.quorum();
+    boolean isKnown = !quorum.equals(ClusterDescription.Quorum.UNKNOWN);
     return new JsonObject()
         .put("clusterId", cluster.clusterId())
         .put(
             "leaderId",
             quorum.leaderId().isPresent() ? Integer.valueOf(quorum.leaderId().getAsInt()) : null)
-        .put("term", quorum.term())
-        .put("highWatermark", quorum.highWatermark())
+        .put("term", isKnown ? Integer.valueOf(quorum.term()) : null)
+        .put("highWatermark", isKnown ? Long.valueOf(quorum.highWatermark()) : null)
         .put("nodes", nodes);
   }
 

@@ -6,6 +6,7 @@ import io.gofka.cli.CtrlC;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.ServerRunner;
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -36,7 +37,12 @@ public final class GoalRunner {
   GoalRunner(ClientConnection connection, Tools tools, Goal goal) {
     this.connection = connection;
     this.tools = tools;
-    this.proposal = goal.propose(Survey.of(tools, goal).await().indefinitely());
+    Survey survey = Survey.of(tools, goal).await().indefinitely();
+    for (Fault silent :
+        tools.silentBrokers(survey.brokers().keySet()).await().indefinitely().values()) {
+      connection.note(silent.causing("the plan may lack sizes, and moves may not finish"));
+    }
+    this.proposal = goal.propose(survey);
     this.report = new BalanceReport(goal, proposal);
   }
 
@@ -66,7 +72,7 @@ public final class GoalRunner {
 
   int show() {
     if (connection.json()) {
-      connection.out().println(report.json().encodePrettily());
+      connection.out().println(connection.marked(report.json()).encodePrettily());
     } else {
       print();
     }
@@ -75,6 +81,7 @@ public final class GoalRunner {
 
   void print() {
     report.print(connection.out());
+    connection.printWarnings();
     connection.out().flush();
   }
 

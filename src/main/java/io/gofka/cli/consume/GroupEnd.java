@@ -3,13 +3,11 @@ package io.gofka.cli.consume;
 import io.gofka.cli.ClientConnection;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
-import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.Tools;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -50,21 +48,19 @@ final class GroupEnd {
   }
 
   boolean isReached() {
-    for (PartitionLag lag : committed()) {
-      advance(
-          new TopicPartition(lag.partition().topic(), lag.partition().partition()),
-          lag.committedOffset());
-    }
+    committed()
+        .forEach(
+            (each, offset) -> advance(new TopicPartition(each.topic(), each.partition()), offset));
     next.entrySet().removeIf(partition -> isEmpty(partition.getKey(), partition.getValue()));
     return next.isEmpty();
   }
 
   /** A new group has no offsets, and may not even be known yet. */
-  private List<PartitionLag> committed() {
+  private Map<io.gofka.client.TopicPartition, Long> committed() {
     try {
-      return connection.await(Tools.of(kafka).groups().measuredLag(group)).lag().partitions();
+      return connection.await(Tools.of(kafka).groups().committedOffsets(group));
     } catch (GofkaException.Refused noSuchGroup) {
-      return List.of();
+      return Map.of();
     }
   }
 

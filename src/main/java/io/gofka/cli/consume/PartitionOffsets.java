@@ -5,6 +5,7 @@ import io.gofka.cli.CommandError;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetLookup;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
  */
 record PartitionOffsets(
     OffsetRanges ranges, Map<TopicPartition, Long> heldBack, List<CommandError> problems) {
-  private static final int MAX_NAMED = 10;
 
   /** A partition that is new, or changes its leader, has none for a moment. */
   private static final Duration ELECTION_WAIT = Duration.ofSeconds(1);
@@ -73,21 +73,38 @@ record PartitionOffsets(
               cause ->
                   cause instanceof TimeoutException || cause instanceof GofkaException.Unavailable)
           .recoverWithUni(
-              cluster
-                  .loop()
-                  .uni(
-                      () ->
-                          Future.succeededFuture(
-                              without(List.of(problem(cluster, leader, partitions, byTime))))));
+              cause ->
+                  cluster
+                      .loop()
+                      .uni(
+                          () ->
+                              Future.succeededFuture(
+                                  without(
+                                      List.of(
+                                          Fault.of(cause)
+                                              .filter(
+                                                  fault ->
+                                                      fault.code() == ErrorCode.KAFKA_STORAGE_ERROR)
+                                              .map(CommandError::of)
+                                              .orElseGet(
+                                                  () ->
+                                                      problem(
+                                                          cluster,
+                                                          leader,
+                                                          partitions,
+                                                          byTime)))))));
     }
 
     /** The end of all records is asked for first, so that a new record doesn't seem held back. */
     private Future<PartitionOffsets> ask(
         Cluster cluster, List<TopicPartition> partitions, Place from, Place to) {
-      var connections = cluster.connections();
-      var visible = new OffsetLookup(cluster, readCommitted, Optional.of(connections));
+      var connections = cluster.adminConnections();
+      var visible =
+          new OffsetLookup(cluster, readCommitted, Optional.of(connections)).failingAtFaults();
       var written =
-          new OffsetLookup(cluster, false, Optional.of(connections)).findEnd(partitions, to);
+          new OffsetLookup(cluster, false, Optional.of(connections))
+              .failingAtFaults()
+              .findEnd(partitions, to);
       var ends = written.compose(known -> visible.findEnd(partitions, to));
       return ends.compose(known -> visible.find(partitions, from))
           .map(
@@ -141,13 +158,6 @@ record PartitionOffsets(
   }
 
   static String names(Collection<TopicPartition> partitions) {
-    return partitions.stream()
-            .sorted()
-            .limit(MAX_NAMED)
-            .map(TopicPartition::toString)
-            .collect(Collectors.joining(", "))
-        + (partitions.size() > MAX_NAMED
-            ? " and " + (partitions.size() - MAX_NAMED) + " more"
-            : "");
+    return Fault.names(partitions);
   }
 }

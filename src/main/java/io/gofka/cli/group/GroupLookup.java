@@ -4,10 +4,10 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.ProgramFile;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
-import io.gofka.client.GroupDescription;
 import io.gofka.client.GroupDetails;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.SimilarName;
+import io.gofka.tools.admin.Tools;
 import java.util.List;
 import java.util.Set;
 
@@ -36,7 +36,9 @@ final class GroupLookup {
         throw failure;
       }
       List<String> names =
-          connection.await(kafka.admin().groups()).stream().map(GroupDescription::name).toList();
+          connection.await(Tools.of(kafka).groups().list()).value().stream()
+              .map(GroupDetails::name)
+              .toList();
       throw new GofkaException.Refused(
           "There is no group '"
               + name

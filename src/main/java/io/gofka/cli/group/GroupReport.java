@@ -14,7 +14,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,9 +28,6 @@ import java.util.Optional;
 record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject> history) {
   private static final String NONE = "-";
   private static final String UNKNOWN = "?";
-
-  private static final Comparator<TopicPartition> BY_PARTITION =
-      Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition);
 
   static void printList(List<GroupDetails> groups, PrintWriter out) {
     TextTable table = new TextTable("GROUP", "STATE", "MEMBERS", "TYPE").numbers("MEMBERS");
@@ -49,8 +45,8 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
           report.group.name(),
           state(report.group),
           members(report.group),
-          report.knowsOffsets() ? Counts.text(report.lag().records()) : NONE,
-          age(report.lag().records(), report.time()),
+          report.knowsOffsets() ? number(report.records()) : NONE,
+          age(report.records(), report.time()),
           type(report.group));
     }
     table.print(out);
@@ -62,10 +58,26 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
     return measured.lag();
   }
 
-  /** Empty if that of a partition is unknown. */
-  private Optional<Duration> time() {
-    return Optional.of(lag().time()).filter(any -> measured.withoutAge().isEmpty());
+  /** Empty if the lag of a partition is unknown. */
+  private Optional<Long> records() {
+    return Optional.of(lag().records()).filter(any -> measured.unmeasured().isEmpty());
   }
+
+  /** Empty if the age in a partition is unknown. */
+  private Optional<Duration> time() {
+    return records().map(any -> lag().time()).filter(any -> measured.withoutAge().isEmpty());
+  }
+
+  /**
+   * One partition; what is unknown is empty.
+   *
+   * @param records that the group is behind
+   */
+  private record Row(
+      TopicPartition partition,
+      long committedOffset,
+      Optional<Long> records,
+      Optional<Duration> time) {}
 
   private Optional<Duration> time(PartitionLag partition) {
     return Optional.of(partition.time())
@@ -103,8 +115,12 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
             type -> out.println("Warning: " + type + " groups are switched off in this cluster."));
   }
 
-  private static String age(long records, Optional<Duration> time) {
-    return records == 0 ? NONE : time.map(Ages::text).orElse(UNKNOWN);
+  private static String number(Optional<Long> records) {
+    return records.map(Counts::text).orElse(UNKNOWN);
+  }
+
+  private static String age(Optional<Long> records, Optional<Duration> time) {
+    return records.equals(Optional.of(0L)) ? NONE : time.map(Ages::text).orElse(UNKNOWN);
   }
 
   void print(PrintWriter out) {
@@ -121,7 +137,7 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
     printSwitchedOff(List.of(group), out);
     printWithoutAge(List.of(this), out);
     history.flatMap(HistoryReport::unowned).ifPresent(out::println);
-    if (!lag().partitions().isEmpty()) {
+    if (!measured.committedOffsets().isEmpty()) {
       out.println();
       printLag(out);
     }
@@ -134,6 +150,11 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
   private String progress() {
     if (!knowsOffsets()) {
       return "offsets unknown";
+    }
+    if (records().isEmpty()) {
+      return lag().records() == 0
+          ? "lag unknown"
+          : "at least " + Counts.of(lag().records(), "record") + " behind";
     }
     if (lag().records() > 0) {
       String age = time().map(Ages::text).orElse("age unknown");
@@ -164,23 +185,33 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
         new TextTable("TOPIC", "PARTITION", offset, "BEHIND", "AGE", "MEMBER")
             .numbers("PARTITION", offset, "BEHIND", "AGE");
     Map<TopicPartition, List<String>> owners = owners();
-    for (PartitionLag partition : sorted()) {
+    for (Row partition : rows()) {
       List<String> ids = owners.getOrDefault(partition.partition(), List.of(NONE));
       table.add(
           partition.partition().topic(),
           partition.partition().partition(),
           Counts.text(partition.committedOffset()),
-          Counts.text(partition.records()),
-          age(partition.records(), time(partition)),
+          number(partition.records()),
+          age(partition.records(), partition.time()),
           ids.get(0) + (ids.size() > 1 ? " and " + (ids.size() - 1) + " more" : ""));
     }
     table.print(out);
   }
 
-  private List<PartitionLag> sorted() {
-    return lag().partitions().stream()
-        .sorted(Comparator.comparing(PartitionLag::partition, BY_PARTITION))
-        .toList();
+  private List<Row> rows() {
+    Map<TopicPartition, PartitionLag> known = new HashMap<>();
+    lag().partitions().forEach(each -> known.put(each.partition(), each));
+    List<Row> rows = new ArrayList<>();
+    measured
+        .committedOffsets()
+        .forEach(
+            (partition, offset) -> {
+              Optional<PartitionLag> lag = Optional.ofNullable(known.get(partition));
+              rows.add(
+                  new Row(
+                      partition, offset, lag.map(PartitionLag::records), lag.flatMap(this::time)));
+            });
+    return rows;
   }
 
   /** Member ids; a partition of a share group can have several. */
@@ -207,20 +238,20 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
   JsonObject jsonDetailed() {
     JsonArray partitions = new JsonArray();
     Map<TopicPartition, List<String>> owners = owners();
-    for (PartitionLag partition : sorted()) {
+    for (Row partition : rows()) {
       List<String> ids = owners.getOrDefault(partition.partition(), List.of());
       partitions.add(
           new JsonObject()
               .put("topic", partition.partition().topic())
               .put("partition", partition.partition().partition())
               .put("committedOffset", partition.committedOffset())
-              .put("lagRecords", partition.records())
-              .put("lagMs", time(partition).map(Duration::toMillis).orElse(null))
+              .put("lagRecords", partition.records().orElse(null))
+              .put("lagMs", partition.time().map(Duration::toMillis).orElse(null))
               .put("member", ids.isEmpty() ? null : ids.get(0)));
     }
     JsonObject json =
         json(group, true)
-            .put("lagRecords", lag().records())
+            .put("lagRecords", records().orElse(null))
             .put("lagMs", time().map(Duration::toMillis).orElse(null))
             .put("partitions", partitions);
     history.ifPresent(known -> json.put("unowned", known.getJsonObject("unowned")));

@@ -69,7 +69,7 @@ public final class GroupsCommand implements Callable<Integer> {
             if (withLag) {
               return printWithLag(connection, kafka);
             }
-            List<GroupDetails> groups = connection.await(kafka.admin().groupDetails());
+            List<GroupDetails> groups = connection.awaitKnown(Tools.of(kafka).groups().list());
             var listing = new Listing<>("groups", groups, group -> GroupReport.json(group, false));
             return onlyNames
                 ? listing.printNames(connection, group -> Stream.of(group.name()))
@@ -80,7 +80,7 @@ public final class GroupsCommand implements Callable<Integer> {
 
     private static int printWithLag(ClientConnection connection, Gofka kafka) {
       List<GroupReport> reports =
-          connection.await(Tools.of(kafka).groups().listWithLag()).stream()
+          connection.awaitKnown(Tools.of(kafka).groups().listWithLag()).stream()
               .map(each -> new GroupReport(each.group(), each.measured(), Optional.empty()))
               .toList();
       return new Listing<>("groups", reports, GroupReport::jsonDetailed)
@@ -97,7 +97,7 @@ public final class GroupsCommand implements Callable<Integer> {
             groups.add(
                 new GroupReport(
                     GroupLookup.find(connection, kafka, name, commands),
-                    connection.await(Tools.of(kafka).groups().measuredLag(name)),
+                    connection.awaitKnown(Tools.of(kafka).groups().measuredLag(name)),
                     connection.await(Tools.of(kafka).groups().history(name))));
           }
           return new Listing<>("groups", groups, GroupReport::jsonDetailed)

@@ -102,9 +102,7 @@ final class ResetGroup implements Callable<Integer> {
   private List<ResetTarget> shifted(Tools tools, long records) {
     List<ResetTarget> targets =
         ResetTarget.shifted(
-            connection.await(tools.groups().measuredLag(group)).lag().partitions(),
-            this::isChosen,
-            records);
+            connection.await(tools.groups().committedOffsets(group)), this::isChosen, records);
     if (targets.isEmpty()) {
       throw connection.mistake(
           "Group '%s' has no committed offsets to shift; set them first, as with --to earliest"

@@ -3,11 +3,16 @@ package io.gofka.cli.mirror;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
+import io.gofka.client.GofkaException;
+import io.gofka.client.connection.Fault;
+import io.gofka.common.TopicPartition;
 import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
 import io.gofka.tools.admin.Tools;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,5 +82,26 @@ public final class MirrorCommand implements Callable<Integer> {
 
   static DescribedMirror find(Tools tools, String name) {
     return tools.connect().chain(() -> tools.mirrors().describe(name)).await().indefinitely();
+  }
+
+  /**
+   * Why partitions of these topics can't be used in this cluster. Empty also if the user may not
+   * ask.
+   */
+  static List<Fault> missingLeaders(Tools tools, List<DescribedMirrorTopic> topics) {
+    List<TopicPartition> all =
+        topics.stream()
+            .flatMap(
+                topic ->
+                    IntStream.range(0, topic.partitionCount())
+                        .mapToObj(index -> new TopicPartition(topic.name(), index)))
+            .toList();
+    return tools
+        .topics()
+        .missingLeaders(all)
+        .onFailure(GofkaException.class)
+        .recoverWithItem(List.of())
+        .await()
+        .indefinitely();
   }
 }

@@ -7,6 +7,7 @@ import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.schema.SchemaWarnings;
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Printable;
+import io.gofka.client.connection.Fault;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -107,8 +108,17 @@ final class PromoteMirror implements Callable<Integer> {
     if (namesOf(open).containsValue(TopicImage.SCHEMAS)) {
       printSchemaWarnings();
     }
+    if (!options.isDryRun()) {
+      tools.requireController().await().indefinitely();
+    }
     if (!force) {
-      return promoteWithoutLoss(ending);
+      // Without its leader, nobody can tell whether a partition is copied.
+      var unreported =
+          open.stream().filter(it -> it.partitions().size() < it.partitionCount()).toList();
+      Optional<Fault> fault = MirrorCommand.missingLeaders(tools, unreported).stream().findFirst();
+      return fault.isPresent()
+          ? connection.fail(CommandError.of(fault.get().causing("nothing is promoted")))
+          : promoteWithoutLoss(ending);
     }
     printLeftOut();
     if (!options.confirms(connection, out -> printLoss(open, out))) {

@@ -5,6 +5,7 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.text.Printable;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
+import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -32,6 +33,7 @@ final class VerifyMirror implements Callable<Integer> {
   private static final long MAX_COPY_WAIT_MS = 10_000;
   private static final String EQUAL = "equal";
   private static final String PROMOTED = "promoted";
+  private static final String UNREADABLE = "unreadable";
 
   private record Result(String topic, String word, String message) {}
 
@@ -86,12 +88,19 @@ final class VerifyMirror implements Callable<Integer> {
       return new Result(
           topic.name(), PROMOTED, topic.name() + ": not compared, because it is promoted.");
     }
+    List<Fault> faults = MirrorCommand.missingLeaders(tools, List.of(topic));
+    if (!faults.isEmpty()) {
+      return new Result(
+          topic.name(),
+          UNREADABLE,
+          topic.name() + ": can't be read here: " + faults.get(0).message() + ".");
+    }
     long startMs = Clock.SYSTEM.nowMs();
     boolean isUnsure = topic.unsure() && topic.state() == State.COPYING.code();
     boolean isWhole = isUnsure && verifier.awaitCopy(topic.name(), MAX_COPY_WAIT_MS);
     Verification found = verifier.verify(topic.name());
     if (!found.isEqual()) {
-      String word = found instanceof Verification.Unreadable ? "unreadable" : "different";
+      String word = found instanceof Verification.Unreadable ? UNREADABLE : "different";
       return new Result(topic.name(), word, found.sentence());
     }
     if (!isUnsure) {

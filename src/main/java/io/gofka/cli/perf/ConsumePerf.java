@@ -2,6 +2,7 @@ package io.gofka.cli.perf;
 
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
@@ -38,7 +39,10 @@ final class ConsumePerf implements Callable<Integer> {
   @Override
   public Integer call() {
     Position start = options.connection().position("--from", from);
-    return options.measure(Map.of(), (kafka, measurement) -> read(kafka, start, measurement));
+    return options.measure(
+        Map.of(),
+        PerfOptions.Partitions.ALL,
+        (kafka, measurement) -> read(kafka, start, measurement));
   }
 
   private void read(Gofka kafka, Position start, Measurement measurement) {
@@ -50,12 +54,23 @@ final class ConsumePerf implements Callable<Integer> {
     Topic<byte[], byte[]> topic = Topic.of(options.topic(), Codec.bytes(), Codec.bytes());
     Multi<KafkaRecord<byte[], byte[]>> all = kafka.read(topic, start, Position.latest());
     (records == null ? all : all.select().first(records))
+        .ifNoItem()
+        .after(options.connection().timeout())
+        .failWith(this::late)
         .onItem()
         .invoke(record -> measurement.add(bytes(record)))
         .onItem()
         .ignoreAsUni()
         .await()
         .indefinitely();
+  }
+
+  private GofkaException late() {
+    return new GofkaException.Unavailable(
+        "No record of %s within %s s. Old records of a tiered topic need the bucket: see 'gofka tiered'."
+            .formatted(options.topic(), options.connection().timeout().toSeconds()),
+        null,
+        true);
   }
 
   private static int bytes(KafkaRecord<byte[], byte[]> record) {

@@ -60,7 +60,7 @@ final class LatencyPerf implements Callable<Integer> {
           .connection()
           .mistake("--size takes " + MIN_BYTES + " to " + MAX_BYTES + " bytes");
     }
-    return options.measure(Map.of("linger.ms", "0"), this::exchange);
+    return options.measure(Map.of("linger.ms", "0"), PerfOptions.Partitions.ALL, this::exchange);
   }
 
   private void exchange(Gofka kafka, Measurement measurement) throws InterruptedException {

@@ -5,8 +5,12 @@ import io.gofka.cli.CtrlC;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.topic.TopicLookup;
 import io.gofka.client.Gofka;
+import io.gofka.client.connection.Fault;
+import io.gofka.common.ErrorCode;
+import io.gofka.tools.admin.Tools;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,6 +22,14 @@ import picocli.CommandLine.Spec;
 
 /** What all measurements have in common: options, progress, and the result at the end. */
 final class PerfOptions {
+  /** The partitions that a load needs. */
+  enum Partitions {
+    ALL,
+
+    /** Records without a key avoid partitions that have no leader. */
+    ONLINE
+  }
+
   /** Something to measure. */
   @FunctionalInterface
   interface Load {
@@ -49,13 +61,13 @@ final class PerfOptions {
 
   /** Measures until the load is done or Ctrl-C is pressed, and prints the result. */
   @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
-  int measure(Map<String, String> ownProperties, Load load) {
+  int measure(Map<String, String> ownProperties, Partitions needed, Load load) {
     Map<String, String> all = new TreeMap<>(ownProperties);
     all.putAll(properties);
     return connection.use(
         all,
         kafka -> {
-          TopicLookup.find(connection, kafka, topic);
+          requireLeaders(kafka, needed);
           Measurement measurement = new Measurement();
           AtomicBoolean printed = new AtomicBoolean();
           try (CtrlC unused = new CtrlC(() -> print(measurement, printed))) {
@@ -64,6 +76,19 @@ final class PerfOptions {
           print(measurement, printed);
           return measurement.result().failures() == 0 ? 0 : ServerRunner.FAILURE;
         });
+  }
+
+  private void requireLeaders(Gofka kafka, Partitions needed) {
+    var found = List.of(TopicLookup.find(connection, kafka, topic));
+    var ranges = connection.await(Tools.of(kafka).topics().ranges(found));
+    for (Fault fault : ranges.faults()) {
+      if (needed == Partitions.ALL
+          || fault.code() != ErrorCode.LEADER_NOT_AVAILABLE
+          || ranges.value().ends().isEmpty()) {
+        throw fault.failure();
+      }
+      connection.note(fault);
+    }
   }
 
   @SuppressWarnings("try") // The progress isn't called here.
@@ -84,7 +109,7 @@ final class PerfOptions {
     PerfResult result = measurement.result();
     PrintWriter out = spec.commandLine().getOut();
     if (connection.json()) {
-      out.println(result.json().encodePrettily());
+      out.println(connection.marked(result.json()).encodePrettily());
     } else {
       out.println(result.throughput());
       if (result.latencies().getTotalCount() > 0) {

@@ -60,7 +60,7 @@ final class ProducePerf implements Callable<Integer> {
     if (size < 1 || size > MAX_RECORD_BYTES) {
       throw options.connection().mistake("--size takes 1 to " + MAX_RECORD_BYTES + " bytes");
     }
-    return options.measure(compression.property(), this::send);
+    return options.measure(compression.property(), PerfOptions.Partitions.ONLINE, this::send);
   }
 
   private void send(Gofka kafka, Measurement measurement) throws InterruptedException {

@@ -142,6 +142,7 @@ public final class ProduceCommand implements Callable<Integer> {
     Consumer<String> warnings = why -> report.warn(reader.place(), why);
     LineSchemas found = schemas.find(connection, Tools.of(kafka), topic, warnings);
     LineFormat format = all.applyTo(format(found, warnings), connection, existing);
+    all.checkLeaders(connection, Tools.of(kafka), existing);
     skipsBlankLines = !whole && (found.encodes("key") || found.encodes("value"));
     warnOfIdleOptions(report);
     if (file == null && !connection.json() && StandardStreams.isTyped()) {

@@ -5,6 +5,10 @@ import io.gofka.cli.text.Sentences;
 import io.gofka.client.Header;
 import io.gofka.client.NewRecord;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.TopicDescription.Partition;
+import io.gofka.client.connection.Fault;
+import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.Tools;
 import io.gofka.tools.inspect.TimeText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -12,6 +16,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** The options that apply to every record that is sent. */
@@ -44,6 +49,40 @@ final class RecordOptions {
       record = time.isPresent() ? record.timestamp(time.get()) : record;
       return partition == null ? record : record.partition(partition);
     };
+  }
+
+  /**
+   * Fails if no partition that the records may go to has a leader that answers, and warns of other
+   * missing leaders. Asks only leaders that seem to be missing.
+   */
+  void checkLeaders(ClientConnection connection, Tools tools, TopicDescription topic) {
+    List<Partition> chosen =
+        topic.partitions().stream()
+            .filter(each -> partition == null || partition == each.number())
+            .toList();
+    Set<Integer> silent =
+        connection
+            .await(
+                tools.silentBrokers(
+                    chosen.stream()
+                        .flatMap(each -> each.leader().stream().boxed())
+                        .distinct()
+                        .toList()))
+            .keySet();
+    List<TopicPartition> suspects =
+        chosen.stream()
+            .filter(each -> each.leader().isEmpty() || silent.contains(each.leader().getAsInt()))
+            .map(each -> new TopicPartition(topic.name(), each.number()))
+            .toList();
+    if (suspects.isEmpty()) {
+      return;
+    }
+    List<Fault> faults = connection.await(tools.topics().missingLeaders(suspects));
+    if (faults.stream().mapToInt(fault -> fault.partitions().size()).sum() == chosen.size()) {
+      throw faults.get(0).failure();
+    }
+    faults.forEach(fault -> connection.note(fault.causing("some records may not be sent")));
+    connection.printWarnings();
   }
 
   /** Whether a record can have this time. */

@@ -66,7 +66,7 @@ public final class StreamsCommand implements Callable<Integer> {
           kafka -> {
             Applications applications = new Applications(kafka);
             List<Summary> all =
-                connection.await(applications.all()).stream()
+                readable(connection, applications).stream()
                     .map(app -> summary(connection, applications, app))
                     .toList();
             var listing = new Listing<>("applications", all, SummaryJson::brief);
@@ -99,10 +99,24 @@ public final class StreamsCommand implements Callable<Integer> {
         });
   }
 
+  private static List<Application> readable(
+      ClientConnection connection, Applications applications) {
+    return connection.await(
+        applications.all(
+            (name, failure) -> connection.noted(failure, "application " + name + " is left out")));
+  }
+
+  /** Without the group's coordinator, only the reports tell which instances run. */
   private static Summary summary(
       ClientConnection connection, Applications applications, Application app) {
-    return Summary.of(
-        app, connection.await(applications.members(app.name())), Clock.SYSTEM.timestampMs());
+    String consequence = "stopped instances of " + app.name() + " may count as running";
+    int members =
+        connection.await(
+            applications
+                .members(app.name())
+                .onFailure(failure -> connection.noted(failure, consequence))
+                .recoverWithItem(Integer.MAX_VALUE));
+    return Summary.of(app, members, Clock.SYSTEM.timestampMs());
   }
 
   /**
@@ -115,7 +129,7 @@ public final class StreamsCommand implements Callable<Integer> {
         .orElseThrow(
             () -> {
               List<String> all =
-                  connection.await(applications.all()).stream().map(Application::name).toList();
+                  readable(connection, applications).stream().map(Application::name).toList();
               return new GofkaException.Refused(
                   "There is no application '"
                       + name

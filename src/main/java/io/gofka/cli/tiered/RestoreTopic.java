@@ -85,7 +85,12 @@ final class RestoreTopic implements Callable<Integer> {
             version -> withHistory(request, version),
             RestoreTopicResponse.class,
             timeoutMs);
-    return connection.ask(tools -> tools.askOnce(call), this::print);
+    return connection.ask(
+        tools ->
+            source.isEmpty()
+                ? tools.askOnce(call)
+                : tools.requireController().chain(() -> tools.askOnce(call)),
+        this::print);
   }
 
   private RestoreTopicRequest withHistory(RestoreTopicRequest request, int version) {

@@ -32,6 +32,9 @@ final class TierReport {
     "IN THE BUCKET", "ON THE LEADERS", "TO UPLOAD", "OLDEST WAITING"
   };
 
+  /** The figures of a topic none of whose leaders answers. */
+  private static final String[] UNKNOWN = {"?", "?", "?", "?"};
+
   private final DescribeTiersResponse latest;
   private final String bucket;
 
@@ -110,7 +113,8 @@ final class TierReport {
     } else {
       TextTable table = new TextTable(row(FIGURES, "TOPIC")).numbers(FIGURES);
       for (DescribedTierTopic it : latest.topics()) {
-        table.add((Object[]) row(figures(joined(it).sum()), it.name()));
+        table.add(
+            (Object[]) row(led(it).isEmpty() ? UNKNOWN : figures(joined(it).sum()), it.name()));
       }
       table.print(out);
     }
@@ -215,9 +219,13 @@ final class TierReport {
                   .put("uploadedEndOffset", it.uploadedEndOffset()));
     }
     var json = new JsonObject().put("name", topic.name()).put("folder", topic.folder());
-    return TieredTopic.withSizes(json, joined(topic).sum())
-        .put("bucketBytes", joined(topic).sum().knownBucketBytes().orElse(null))
-        .put("borrowedFolders", unknownFolders(topic) > 0 ? null : borrowed(topic))
+    TieredTopic.withSizes(json, joined(topic).sum())
+        .put("bucketBytes", joined(topic).sum().knownBucketBytes().orElse(null));
+    if (led(topic).isEmpty()) {
+      List.of("bucketBytes", "localBytes", "waitingBytes", "oldestWaitingMs")
+          .forEach(json::putNull);
+    }
+    return json.put("borrowedFolders", unknownFolders(topic) > 0 ? null : borrowed(topic))
         .put("partitions", all);
   }
 

@@ -3,8 +3,9 @@ package io.gofka.cli.tiered;
 import io.gofka.cli.text.Ages;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Plan;
-import io.gofka.client.Position;
 import io.gofka.client.Setting;
+import io.gofka.client.admin.Partial;
+import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.Counts;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
@@ -24,6 +25,7 @@ import java.util.Optional;
  */
 public record TieredDeletion(Plan deletion, String outlook) implements Plan {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+  private static final long UNKNOWN = -1;
 
   /**
    * The unchanged plan unless the brokers promise a restore. Apache Kafka and release 0.2.0 don't,
@@ -66,12 +68,20 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
             answers ->
                 tools
                     .admin()
-                    .offsets(topic, Position.latest())
-                    .map(ends -> outlook(topic, answers, ends)));
+                    .topic(topic)
+                    .chain(found -> tools.topics().ranges(List.of(found)))
+                    .map(ranges -> outlook(topic, answers, endOffsets(ranges))));
+  }
+
+  private static Map<Integer, Long> endOffsets(Partial<OffsetRanges> ranges) {
+    Map<Integer, Long> ends = new HashMap<>();
+    ranges.value().ends().forEach((partition, end) -> ends.put(partition.partition(), end));
+    ranges.unknownPartitions().forEach(partition -> ends.put(partition.partition(), UNKNOWN));
+    return ends;
   }
 
   /**
-   * @param endOffsets by partition
+   * @param endOffsets by partition; -1 if unknown
    */
   static Optional<String> outlook(
       String topic, List<DescribeTiersResponse> answers, Map<Integer, Long> endOffsets) {
@@ -89,7 +99,7 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
     String restore =
         "Its uploaded records can be restored for %s with `gofka tiered restore %s`. "
             .formatted(Ages.text(Duration.ofMillis(delayMs)), topic);
-    if (!led.keySet().equals(endOffsets.keySet())) {
+    if (!led.keySet().equals(endOffsets.keySet()) || endOffsets.containsValue(UNKNOWN)) {
       return Optional.of(
           restore
               + "All other records are lost; they can't be counted, because a leader doesn't answer");

@@ -15,29 +15,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Shows topics and their partitions. */
 final class TopicReport {
-  private static final String UNKNOWN = "-";
+  private static final String UNKNOWN = "?";
+
+  /** Users who may not describe the cluster never get a size. */
+  private static final String NO_SIZE = "-";
 
   /**
-   * A topic with the offsets of its partitions, by their numbers.
+   * A topic with the offsets of its partitions, by their numbers. Unknown offsets are missing.
    *
    * @param first of the oldest record
    * @param end of the next record
    */
   record Detailed(TopicDescription topic, Map<Integer, Long> first, Map<Integer, Long> end) {
-    private long records(Partition partition) {
-      return endOf(partition) - firstOf(partition);
+    private Optional<Long> records(Partition partition) {
+      return endOf(partition).flatMap(to -> firstOf(partition).map(from -> to - from));
     }
 
-    private long firstOf(Partition partition) {
-      return first.getOrDefault(partition.number(), 0L);
+    private Optional<Long> firstOf(Partition partition) {
+      return Optional.ofNullable(first.get(partition.number()));
     }
 
-    private long endOf(Partition partition) {
-      return end.getOrDefault(partition.number(), firstOf(partition));
+    private Optional<Long> endOf(Partition partition) {
+      return Optional.ofNullable(end.get(partition.number()));
+    }
+
+    private String total() {
+      List<Long> known = topic.partitions().stream().flatMap(it -> records(it).stream()).toList();
+      long sum = known.stream().mapToLong(Long::longValue).sum();
+      if (known.size() == topic.partitions().size()) {
+        return Counts.of(sum, "record");
+      }
+      return sum == 0 ? "an unknown number of records" : "at least " + Counts.of(sum, "record");
     }
   }
 
@@ -45,11 +58,13 @@ final class TopicReport {
 
   /**
    * @param records of each partition for which that is known
+   * @param unreached the partitions that couldn't be asked
    * @param moving the replicas that reassignments are adding
    */
   static void printList(
       List<TopicDescription> topics,
       Map<TopicPartition, Long> records,
+      Set<TopicPartition> unreached,
       Map<TopicPartition, List<Integer>> moving,
       PrintWriter out) {
     TextTable table =
@@ -60,24 +75,24 @@ final class TopicReport {
           topic.name(),
           Counts.text(topic.partitions().size()),
           replicas(topic),
-          totalRecords(topic, records).map(Counts::text).orElse(UNKNOWN),
-          size(totalBytes(topic)),
-          state(topic, moving));
+          number(totalRecords(topic, records)),
+          size(totalBytes(topic), totalRecords(topic, records)),
+          state(topic, unreached, moving));
     }
     table.print(out);
   }
 
   static void print(Detailed detailed, PrintWriter out) {
     TopicDescription topic = detailed.topic();
-    long records = topic.partitions().stream().mapToLong(detailed::records).sum();
+
     OptionalLong bytes = totalBytes(topic);
     out.println(
         "%s: %s, %s%s"
             .formatted(
                 topic.name(),
                 Counts.of(topic.partitions().size(), "partition"),
-                Counts.of(records, "record"),
-                bytes.isPresent() ? ", " + size(bytes) : ""));
+                detailed.total(),
+                bytes.isPresent() ? ", " + Bytes.text(bytes.getAsLong()) : ""));
     out.println();
     TextTable table =
         new TextTable(
@@ -96,19 +111,29 @@ final class TopicReport {
           partition.leader().isPresent() ? partition.leader().getAsInt() : "none",
           ids(partition.replicas()),
           ids(partition.inSync()),
-          Counts.text(detailed.firstOf(partition)),
-          Counts.text(detailed.endOf(partition)),
-          Counts.text(detailed.records(partition)),
-          size(partition.sizeBytes()));
+          number(detailed.firstOf(partition)),
+          number(detailed.endOf(partition)),
+          number(detailed.records(partition)),
+          size(partition.sizeBytes(), detailed.records(partition)));
     }
     table.print(out);
   }
 
   /** What is wrong with a topic, the worst first. */
-  private static String state(TopicDescription topic, Map<TopicPartition, List<Integer>> moving) {
+  private static String state(
+      TopicDescription topic,
+      Set<TopicPartition> unreached,
+      Map<TopicPartition, List<Integer>> moving) {
     long leaderless = count(topic, moving, PartitionHealth.LEADERLESS);
     if (leaderless > 0) {
       return Counts.of(leaderless, "partition") + " without leader";
+    }
+    long silent =
+        topic.partitions().stream()
+            .filter(it -> unreached.contains(new TopicPartition(topic.name(), it.number())))
+            .count();
+    if (silent > 0) {
+      return Counts.of(silent, "partition") + " without an answer";
     }
     long behind = count(topic, moving, PartitionHealth.BEHIND);
     return behind > 0 ? Counts.of(behind, "partition") + " with replicas out of sync" : "ok";
@@ -158,8 +183,15 @@ final class TopicReport {
         : OptionalLong.empty();
   }
 
-  private static String size(OptionalLong bytes) {
-    return bytes.isPresent() ? Bytes.text(bytes.getAsLong()) : UNKNOWN;
+  private static String number(Optional<Long> value) {
+    return value.map(Counts::text).orElse(UNKNOWN);
+  }
+
+  private static String size(OptionalLong bytes, Optional<Long> records) {
+    if (bytes.isPresent()) {
+      return Bytes.text(bytes.getAsLong());
+    }
+    return records.isPresent() ? NO_SIZE : UNKNOWN;
   }
 
   private static String ids(Collection<Integer> ids) {
@@ -174,8 +206,8 @@ final class TopicReport {
     for (int i = 0; i < partitions.size(); i++) {
       json.getJsonArray("partitions")
           .getJsonObject(i)
-          .put("firstOffset", detailed.firstOf(partitions.get(i)))
-          .put("endOffset", detailed.endOf(partitions.get(i)));
+          .put("firstOffset", detailed.firstOf(partitions.get(i)).orElse(null))
+          .put("endOffset", detailed.endOf(partitions.get(i)).orElse(null));
     }
     return json;
   }

@@ -6,18 +6,20 @@ import io.gofka.cli.Listing;
 import io.gofka.cli.ProgramFile;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
-import io.gofka.client.Position;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.admin.Partial;
+import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.PartitionHealth;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.TimeoutException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +46,8 @@ public final class TopicsCommand implements Callable<Integer> {
   public static final String SUMMARY = "List and describe topics; create and delete them.";
 
   private static final Duration MOVES_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration RECORDS_TIMEOUT = Duration.ofSeconds(5);
+  private static final Partial<OffsetRanges> NO_RANGES =
+      new Partial<>(new OffsetRanges(Map.of(), Map.of()), List.of());
 
   @Mixin private ClientConnection connection;
   @Mixin private ListOptions list;
@@ -81,14 +84,17 @@ public final class TopicsCommand implements Callable<Integer> {
                 connection.await(kafka.admin().topics()).stream()
                     .filter(topic -> internal || !topic.internal())
                     .toList();
-            Map<TopicPartition, Long> records =
-                onlyNames && !connection.json() ? Map.of() : records(kafka, topics);
+            Partial<OffsetRanges> ranges =
+                onlyNames && !connection.json() ? NO_RANGES : ranges(connection, kafka, topics);
+            Map<TopicPartition, Long> records = records(connection.known(ranges));
             var listing = new Listing<>("topics", topics, it -> TopicReport.json(it, records));
             return onlyNames
                 ? listing.printNames(connection, topic -> Stream.of(topic.name()))
                 : listing.printTable(
                     connection,
-                    (all, out) -> TopicReport.printList(all, records, moving(kafka, all), out),
+                    (all, out) ->
+                        TopicReport.printList(
+                            all, records, ranges.unknownPartitions(), moving(kafka, all), out),
                     "There are no topics yet. Create one: "
                         + ProgramFile.command()
                         + " topics create NAME");
@@ -96,18 +102,19 @@ public final class TopicsCommand implements Callable<Integer> {
     }
   }
 
-  /** Of the partitions that have a leader. The list is printed without them if one is silent. */
-  private static Map<TopicPartition, Long> records(Gofka kafka, List<TopicDescription> topics) {
-    List<TopicPartition> led = new ArrayList<>();
-    for (TopicDescription topic : topics) {
-      topic.partitions().stream()
-          .filter(partition -> partition.leader().isPresent())
-          .forEach(partition -> led.add(new TopicPartition(topic.name(), partition.number())));
-    }
+  private static Map<TopicPartition, Long> records(OffsetRanges ranges) {
+    Map<TopicPartition, Long> counts = new HashMap<>(ranges.ends());
+    counts.replaceAll((partition, end) -> Math.max(0, end - ranges.starts().get(partition)));
+    return counts;
+  }
+
+  /** The list is printed without offsets when the user may not ask, or a leader is slow. */
+  private static Partial<OffsetRanges> ranges(
+      ClientConnection connection, Gofka kafka, List<TopicDescription> topics) {
     try {
-      return Tools.of(kafka).topics().recordCounts(led).await().atMost(RECORDS_TIMEOUT);
-    } catch (GofkaException | TimeoutException untold) {
-      return Map.of();
+      return connection.await(Tools.of(kafka).topics().ranges(topics));
+    } catch (GofkaException untold) {
+      return NO_RANGES;
     }
   }
 
@@ -141,10 +148,14 @@ public final class TopicsCommand implements Callable<Integer> {
 
   private static TopicReport.Detailed detailed(
       ClientConnection connection, Gofka kafka, String name, Set<String> commands) {
-    return new TopicReport.Detailed(
-        TopicLookup.find(connection, kafka, name, commands),
-        connection.await(kafka.admin().offsets(name, Position.earliest())),
-        connection.await(kafka.admin().offsets(name, Position.latest())));
+    TopicDescription topic = TopicLookup.find(connection, kafka, name, commands);
+    OffsetRanges ranges = connection.awaitKnown(Tools.of(kafka).topics().ranges(List.of(topic)));
+    return new TopicReport.Detailed(topic, byNumber(ranges.starts()), byNumber(ranges.ends()));
+  }
+
+  private static Map<Integer, Long> byNumber(Map<TopicPartition, Long> offsets) {
+    return offsets.keySet().stream()
+        .collect(Collectors.toMap(TopicPartition::partition, offsets::get));
   }
 
   /** {@code gofka topics list}, also for topics that are called like a command. */

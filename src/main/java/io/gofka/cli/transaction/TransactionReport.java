@@ -3,11 +3,11 @@ package io.gofka.cli.transaction;
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
-import io.gofka.client.GroupLag;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.OpenTransaction.Partition;
 import io.gofka.client.OpenTransaction.State;
 import io.gofka.common.Counts;
+import io.gofka.common.TopicPartition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -15,39 +15,57 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * An open transaction, for people and for programs.
  *
  * @param readers all groups
+ * @param unknown the partitions that couldn't be asked
  */
-record TransactionReport(OpenTransaction open, List<Reader> readers) {
+record TransactionReport(OpenTransaction open, List<Reader> readers, Set<TopicPartition> unknown) {
   private static final String NONE = "-";
+  private static final String UNKNOWN = "?";
 
   /** A group and its offsets. */
-  record Reader(String group, GroupLag lag) {
+  record Reader(String group, Map<io.gofka.client.TopicPartition, Long> offsets) {
     /** Whether it reads the partition and has not passed the transaction's first record. */
     boolean isBefore(Partition part) {
-      return lag.partitions().stream()
-          .anyMatch(
-              each ->
-                  each.partition().equals(part.partition())
-                      && each.committedOffset() <= part.firstOffset().orElse(-1));
+      return offsets.getOrDefault(part.partition(), Long.MAX_VALUE)
+          <= part.firstOffset().orElse(-1);
     }
   }
 
-  static void printList(List<OpenTransaction> all, PrintWriter out) {
+  private boolean isKnown(Partition part) {
+    return !unknown.contains(
+        new TopicPartition(part.partition().topic(), part.partition().partition()));
+  }
+
+  private Optional<Long> heldBack(Partition part) {
+    return isKnown(part) ? Optional.of(part.heldBack()) : Optional.empty();
+  }
+
+  private Optional<Long> heldBack() {
+    return open.partitions().stream().allMatch(this::isKnown)
+        ? Optional.of(open.heldBack())
+        : Optional.empty();
+  }
+
+  static void printList(List<TransactionReport> all, PrintWriter out) {
     TextTable table =
         new TextTable("TRANSACTION", "PRODUCER ID", "STATE", "OPEN FOR", "PARTITIONS", "HOLDS BACK")
             .numbers("PRODUCER ID", "OPEN FOR", "PARTITIONS", "HOLDS BACK");
-    for (OpenTransaction open : all) {
+    for (TransactionReport report : all) {
+      OpenTransaction open = report.open;
       table.add(
           open.transactionalId().orElse(NONE),
           open.producerId(),
           words(open),
           open.began().isPresent() ? Ages.text(open.age()) : NONE,
           Counts.text(open.partitions().size()),
-          Counts.text(open.heldBack()));
+          report.heldBack().map(Counts::text).orElse(UNKNOWN));
     }
     table.print(out);
   }
@@ -66,7 +84,9 @@ record TransactionReport(OpenTransaction open, List<Reader> readers) {
             + ": "
             + words(open)
             + ", holds back "
-            + Counts.of(open.heldBack(), "record"));
+            + heldBack()
+                .map(count -> Counts.of(count, "record"))
+                .orElse("an unknown number of records"));
     out.println(
         "Producer id " + open.producerId() + ", epoch " + open.producerEpoch() + ". " + outlook());
     out.println();
@@ -75,12 +95,13 @@ record TransactionReport(OpenTransaction open, List<Reader> readers) {
             .numbers("PARTITION", "FIRST OFFSET", "HOLDS BACK");
     for (Partition part : open.partitions()) {
       List<String> groups = groupsBefore(part);
+      String missing = isKnown(part) ? NONE : UNKNOWN;
       table.add(
           part.partition().topic(),
           part.partition().partition(),
-          part.firstOffset().isPresent() ? part.firstOffset().getAsLong() : NONE,
-          Counts.text(part.heldBack()),
-          groups.isEmpty() ? NONE : String.join(", ", groups));
+          part.firstOffset().isPresent() ? part.firstOffset().getAsLong() : missing,
+          heldBack(part).map(Counts::text).orElse(UNKNOWN),
+          groups.isEmpty() ? missing : String.join(", ", groups));
     }
     table.print(out);
   }
@@ -107,17 +128,17 @@ record TransactionReport(OpenTransaction open, List<Reader> readers) {
   }
 
   JsonObject jsonDetailed() {
-    JsonObject json = json(open);
+    JsonObject json = json();
     List<Partition> parts = open.partitions();
     for (int i = 0; i < parts.size(); i++) {
       json.getJsonArray("partitions")
           .getJsonObject(i)
-          .put("groups", new JsonArray(groupsBefore(parts.get(i))));
+          .put("groups", isKnown(parts.get(i)) ? new JsonArray(groupsBefore(parts.get(i))) : null);
     }
     return json;
   }
 
-  static JsonObject json(OpenTransaction open) {
+  JsonObject json() {
     JsonArray partitions = new JsonArray();
     for (Partition part : open.partitions()) {
       partitions.add(
@@ -125,7 +146,7 @@ record TransactionReport(OpenTransaction open, List<Reader> readers) {
               .put("topic", part.partition().topic())
               .put("partition", part.partition().partition())
               .put("firstOffset", part.firstOffset().stream().boxed().findFirst().orElse(null))
-              .put("heldBack", part.heldBack())
+              .put("heldBack", heldBack(part).orElse(null))
               .put("lastWrite", part.lastWrite().map(Instant::toString).orElse(null)));
     }
     return new JsonObject()
@@ -136,7 +157,7 @@ record TransactionReport(OpenTransaction open, List<Reader> readers) {
         .put("hanging", open.isHanging())
         .put("ageMs", open.age().toMillis())
         .put("timeoutMs", open.timeout().map(Duration::toMillis).orElse(null))
-        .put("heldBack", open.heldBack())
+        .put("heldBack", heldBack().orElse(null))
         .put("partitions", partitions);
   }
 }

@@ -4,12 +4,13 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
-import io.gofka.client.Admin;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.Plan;
+import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.Tools;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,13 +53,16 @@ public final class TransactionsCommand implements Callable<Integer> {
     int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
-            List<OpenTransaction> open =
-                connection.await(kafka.admin().transactions()).stream()
+            var found = connection.await(Tools.of(kafka).transactions());
+            Set<TopicPartition> unknown = found.unknownPartitions();
+            List<TransactionReport> open =
+                connection.known(found).stream()
                     .filter(each -> each.isHanging() || !onlyHanging)
+                    .map(each -> new TransactionReport(each, List.of(), unknown))
                     .toList();
             var listing = new Listing<>("transactions", open, TransactionReport::json);
             return onlyNames
-                ? listing.printNames(connection, each -> each.transactionalId().stream())
+                ? listing.printNames(connection, each -> each.open().transactionalId().stream())
                 : listing.printTable(
                     connection,
                     TransactionReport::printList,
@@ -70,16 +74,18 @@ public final class TransactionsCommand implements Callable<Integer> {
   private static int describe(ClientConnection connection, TransactionChoice choice) {
     return connection.use(
         kafka -> {
-          Admin admin = kafka.admin();
-          List<OpenTransaction> chosen = choice.among(connection.await(admin.transactions()));
+          var found = connection.await(Tools.of(kafka).transactions());
+          Set<TopicPartition> unknown = found.unknownPartitions();
+          List<OpenTransaction> chosen = choice.among(connection.known(found));
           List<TransactionReport.Reader> readers =
-              connection.await(Tools.of(kafka).groups().listWithLag()).stream()
+              connection.awaitKnown(Tools.of(kafka).groups().listWithLag()).stream()
                   .map(
                       each ->
-                          new TransactionReport.Reader(each.group().name(), each.measured().lag()))
+                          new TransactionReport.Reader(
+                              each.group().name(), each.measured().committedOffsets()))
                   .toList();
           List<TransactionReport> reports =
-              chosen.stream().map(each -> new TransactionReport(each, readers)).toList();
+              chosen.stream().map(each -> new TransactionReport(each, readers, unknown)).toList();
           return new Listing<>("transactions", reports, TransactionReport::jsonDetailed)
               .printEach(connection, TransactionReport::print);
         });
@@ -136,7 +142,7 @@ public final class TransactionsCommand implements Callable<Integer> {
           kafka -> {
             List<Plan> plans = new ArrayList<>();
             for (OpenTransaction open :
-                choice.among(connection.await(kafka.admin().transactions()))) {
+                choice.among(connection.awaitKnown(Tools.of(kafka).transactions()))) {
               plans.add(connection.await(kafka.admin().planEndTransaction(open)));
             }
             return options.carryOut(connection, plans);

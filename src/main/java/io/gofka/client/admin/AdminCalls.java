@@ -5,21 +5,27 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.Remedy;
 import io.gofka.client.connection.TopicLayout;
+import io.gofka.client.fetch.OffsetLookup;
+import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.MetadataRequest;
 import io.gofka.protocol.message.MetadataResponse;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -41,7 +47,7 @@ public final class AdminCalls {
 
   AdminCalls(Cluster cluster) {
     this.cluster = cluster;
-    this.connections = cluster.connections();
+    this.connections = cluster.adminConnections();
   }
 
   public Cluster cluster() {
@@ -56,6 +62,33 @@ public final class AdminCalls {
   /** Sends a request once, to this node. */
   public <R extends ApiMessage> Future<R> send(int nodeId, Call<R> call) {
     return connections.send(nodeId, call);
+  }
+
+  /** Finds the offsets of all partitions, or fails. */
+  public OffsetLookup offsets(boolean readCommitted) {
+    return new OffsetLookup(cluster, readCommitted).failingAtFaults();
+  }
+
+  /**
+   * The first and the end offset of each partition that can be asked. The first offsets are asked
+   * for first: in the other order, a first offset could lie behind its end.
+   *
+   * @param skipped gets the faults of the other partitions
+   */
+  public Future<OffsetRanges> ranges(
+      Collection<TopicPartition> partitions, boolean readCommitted, Consumer<Fault> skipped) {
+    OffsetLookup lookup = new OffsetLookup(cluster, readCommitted).skipping(skipped);
+    return lookup
+        .earliest(partitions)
+        .compose(
+            starts ->
+                lookup
+                    .latest(starts.keySet())
+                    .map(
+                        ends -> {
+                          starts.keySet().retainAll(ends.keySet());
+                          return new OffsetRanges(starts, ends);
+                        }));
   }
 
   /** The brokers that are running. */

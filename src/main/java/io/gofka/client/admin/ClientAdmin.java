@@ -24,6 +24,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -210,6 +211,18 @@ public final class ClientAdmin implements Admin {
             Future.succeededFuture(
                 new PlannedAction(
                     loop, TransactionEnding.sentence(transaction), () -> ending.end(transaction))));
+  }
+
+  /** As {@link #transactions}, without what silent brokers and offline partitions would add. */
+  public Uni<Partial<List<OpenTransaction>>> reachableTransactions() {
+    return loop.uni(
+        () ->
+            Partial.of(
+                skipped ->
+                    new TransactionReader(
+                            new TransactionRequests(calls, Optional.of(skipped)),
+                            Clock.SYSTEM::timestampMs)
+                        .transactions()));
   }
 
   /** Ends requests without an answer. */

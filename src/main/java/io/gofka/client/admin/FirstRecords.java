@@ -75,7 +75,11 @@ final class FirstRecords implements FetchListener {
   }
 
   private Future<Found> run() {
-    long timer = cluster.loop().vertx().setTimer(MAX_MS, late -> answer.tryComplete(found));
+    long timer =
+        cluster
+            .loop()
+            .vertx()
+            .setTimer(cluster.faults().patienceMs(MAX_MS), late -> answer.tryComplete(found));
     open.forEach((partition, ranges) -> fetcher.seek(partition, ranges.element().from));
     return answer
         .future()

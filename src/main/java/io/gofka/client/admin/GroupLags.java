@@ -19,7 +19,7 @@ final class GroupLags {
   private GroupLags() {}
 
   /**
-   * What the group hasn't committed yet in each partition.
+   * What the group hasn't committed yet in each partition whose end is known.
    *
    * @param starts first offsets that the partitions still have
    * @param ends the last stable offsets
@@ -33,6 +33,9 @@ final class GroupLags {
     Map<TopicPartition, Range> ranges = new HashMap<>();
     committed.forEach(
         (partition, offset) -> {
+          if (!ends.containsKey(partition)) {
+            return;
+          }
           long start = starts.get(partition);
           long end = ends.get(partition);
           // Such an offset is of an earlier topic with the same name: nothing of this one is read.
@@ -80,6 +83,17 @@ final class GroupLags {
         .filter(each -> each.records() > 0 && !first.timesMs().containsKey(ranges.get(key(each))))
         .map(PartitionLag::partition)
         .collect(Collectors.toSet());
+  }
+
+  /** The committed offsets of the partitions without a range. */
+  static Map<io.gofka.client.TopicPartition, Long> unmeasured(
+      Map<TopicPartition, Long> committed, Map<TopicPartition, Range> ranges) {
+    return committed.keySet().stream()
+        .filter(each -> !ranges.containsKey(each))
+        .collect(
+            Collectors.toMap(
+                each -> new io.gofka.client.TopicPartition(each.topic(), each.partition()),
+                committed::get));
   }
 
   private static TopicPartition key(PartitionLag lag) {

@@ -4,6 +4,7 @@ import io.gofka.client.GroupDetails;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.Remedy;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -198,6 +200,34 @@ public final class GroupReader {
     return this.<GroupDetails>fromCoordinators(
             any -> true, (brokerId, found) -> Future.succeededFuture(found))
         .map(found -> found.stream().sorted(Comparator.comparing(GroupDetails::name)).toList());
+  }
+
+  /** The same without the groups whose coordinators are missing. */
+  public Future<List<GroupDetails>> reachableGroups(Consumer<Fault> skipped) {
+    return this.<GroupDetails>fromReachableCoordinators(
+            (brokerId, found) -> Future.succeededFuture(found), skipped)
+        .map(found -> found.stream().sorted(Comparator.comparing(GroupDetails::name)).toList());
+  }
+
+  /** As {@link #fromCoordinators}, and goes on after a {@link Fault}. */
+  <T> Future<List<T>> fromReachableCoordinators(
+      BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more, Consumer<Fault> skipped) {
+    Consumer<Fault> missing = fault -> skipped.accept(fault.causing("groups may be missing"));
+    return groups
+        .missingCoordinators()
+        .onSuccess(fault -> fault.ifPresent(missing))
+        .compose(
+            known ->
+                fromCoordinators(
+                    any -> true,
+                    more,
+                    (group, refusal) -> {
+                      throw refusal;
+                    },
+                    (brokerId, failure) -> {
+                      Fault.of(failure).ifPresent(missing);
+                      return Fault.of(failure).isPresent();
+                    }));
   }
 
   /**

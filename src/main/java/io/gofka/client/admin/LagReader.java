@@ -4,7 +4,7 @@ import io.gofka.client.GroupLag;
 import io.gofka.client.admin.FirstRecords.Found;
 import io.gofka.client.admin.FirstRecords.Range;
 import io.gofka.client.admin.ProgressReader.Listed;
-import io.gofka.client.fetch.OffsetLookup;
+import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -18,14 +18,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Finds out how far groups are behind, with some requests to each coordinator and leader. */
 public final class LagReader {
   private static final MeasuredLag NONE =
-      new MeasuredLag(new GroupLag(0, Duration.ZERO, List.of()), Set.of());
+      new MeasuredLag(new GroupLag(0, Duration.ZERO, List.of()), Set.of(), Map.of());
 
   private final AdminCalls calls;
   private final GroupReader groups;
@@ -39,35 +41,55 @@ public final class LagReader {
     this.times = new RecordTimes(calls.cluster());
   }
 
-  /** Waits a while for ages that can't be read. */
+  /** Waits a while for what can't be measured. */
   Future<GroupLag> lag(String group) {
-    return measured(group)
+    return measured(group, waitedFor -> {})
         .compose(
             first ->
-                first.withoutAge().isEmpty()
+                first.isComplete()
                     ? Future.succeededFuture(first.lag())
                     : calls.repeat(
-                        ApiKey.LIST_OFFSETS, () -> measured(group).map(MeasuredLag::complete)));
+                        ApiKey.LIST_OFFSETS,
+                        () -> measured(group, waitedFor -> {}).map(MeasuredLag::complete)));
   }
 
-  public Future<MeasuredLag> measured(String group) {
+  /**
+   * @param skipped gets the faults of the partitions that can't be measured
+   */
+  public Future<MeasuredLag> measured(String group, Consumer<Fault> skipped) {
     return offsets
         .of(group, false)
         .compose(
             progress ->
                 progress.offsets().isEmpty()
                     ? groups.group(group).map(NONE)
-                    : lags(List.of(progress)).map(lags -> lags.get(0)));
+                    : lags(List.of(progress), skipped).map(lags -> lags.get(0)));
   }
 
-  /** Of all groups, in the order of their names. */
-  public Future<List<GroupWithLag>> all() {
+  /** Needs no leaders. Fails if there is no such group. */
+  public Future<SortedMap<io.gofka.client.TopicPartition, Long>> committed(String group) {
+    return offsets
+        .of(group, false)
+        .compose(
+            progress ->
+                progress.offsets().isEmpty()
+                    ? groups.group(group).map(List.of(progress))
+                    : existing(List.of(progress)))
+        .map(
+            left ->
+                new MeasuredLag(
+                        NONE.lag(), Set.of(), GroupLags.unmeasured(left.get(0).offsets(), Map.of()))
+                    .committedOffsets());
+  }
+
+  /** Of all groups whose coordinators answer, in the order of their names. */
+  public Future<List<GroupWithLag>> all(Consumer<Fault> skipped) {
     return groups
-        .fromCoordinators(any -> true, offsets::of)
+        .<Listed>fromReachableCoordinators(offsets::of, skipped)
         .compose(
             found -> {
               found.sort(Comparator.comparing(each -> each.group().name()));
-              return lags(found.stream().map(Listed::progress).toList())
+              return lags(found.stream().map(Listed::progress).toList(), skipped)
                   .map(
                       lags ->
                           IntStream.range(0, found.size())
@@ -77,9 +99,9 @@ public final class LagReader {
   }
 
   /** In the same order. A partition is asked for once, however many groups read it. */
-  private Future<List<MeasuredLag>> lags(List<GroupProgress> progress) {
+  private Future<List<MeasuredLag>> lags(List<GroupProgress> progress, Consumer<Fault> skipped) {
     return calls.repeat( // A topic may be deleted meanwhile.
-        ApiKey.LIST_OFFSETS, () -> existing(progress).compose(this::measure));
+        ApiKey.LIST_OFFSETS, () -> existing(progress).compose(left -> measure(left, skipped)));
   }
 
   /** The broker keeps offsets of a deleted topic for a while. */
@@ -107,8 +129,8 @@ public final class LagReader {
                     : Future.failedFuture(cause));
   }
 
-  private Future<List<MeasuredLag>> measure(List<GroupProgress> progress) {
-    return ranges(progress)
+  private Future<List<MeasuredLag>> measure(List<GroupProgress> progress, Consumer<Fault> skipped) {
+    return ranges(progress, skipped)
         .compose(
             ranges ->
                 times
@@ -124,7 +146,11 @@ public final class LagReader {
       GroupProgress group = progress.get(i);
       GroupLag uncorrected = GroupLags.of(group.offsets(), ranges.get(i), first, nowMs);
       GroupLag lag = GroupLags.corrected(uncorrected, group.lags());
-      lags.add(new MeasuredLag(lag, GroupLags.withoutAge(lag, ranges.get(i), first)));
+      lags.add(
+          new MeasuredLag(
+              lag,
+              GroupLags.withoutAge(lag, ranges.get(i), first),
+              GroupLags.unmeasured(group.offsets(), ranges.get(i))));
     }
     return lags;
   }
@@ -133,20 +159,23 @@ public final class LagReader {
     return ranges.values().stream().filter(range -> range.from() < range.end()).toList();
   }
 
-  private Future<List<Map<TopicPartition, Range>>> ranges(List<GroupProgress> progress) {
+  private Future<List<Map<TopicPartition, Range>>> ranges(
+      List<GroupProgress> progress, Consumer<Fault> skipped) {
     Map<TopicPartition, Long> highest = new HashMap<>();
     progress.forEach(
         group -> group.offsets().forEach((each, offset) -> highest.merge(each, offset, Math::max)));
-    OffsetLookup stable = new OffsetLookup(calls.cluster(), true);
-    Set<TopicPartition> all = highest.keySet();
-    return Future.all(stable.earliest(all), stable.latest(all))
+    return calls
+        .ranges(highest.keySet(), true, skipped)
         .compose(
-            both -> {
-              Map<TopicPartition, Long> starts = both.resultAt(0);
-              Map<TopicPartition, Long> ends = both.resultAt(1);
+            known -> {
+              Map<TopicPartition, Long> starts = known.starts();
+              Map<TopicPartition, Long> ends = known.ends();
               List<TopicPartition> beyond =
-                  all.stream().filter(each -> highest.get(each) > ends.get(each)).toList();
-              return new OffsetLookup(calls.cluster(), false)
+                  ends.keySet().stream()
+                      .filter(each -> highest.get(each) > ends.get(each))
+                      .toList();
+              return calls
+                  .offsets(false)
                   .latest(beyond)
                   .map(
                       watermarks ->

@@ -27,7 +27,6 @@ public final class OffsetResets {
   private final ProgressReader progress;
   private final CommittedOffsets offsets;
   private final ShareOffsets shares;
-  private final OffsetLookup lookup;
 
   OffsetResets(
       AdminCalls calls,
@@ -40,12 +39,12 @@ public final class OffsetResets {
     this.progress = progress;
     this.offsets = offsets;
     this.shares = shares;
-    this.lookup = new OffsetLookup(calls.cluster(), true);
   }
 
   public Future<PlannedReset> plan(String group, ResetTarget target) {
     String topic = target.topic();
     Place place = Place.of(target.to());
+    OffsetLookup lookup = calls.offsets(true);
     return calls
         .topic(topic)
         .compose(

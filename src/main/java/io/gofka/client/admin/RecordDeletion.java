@@ -26,11 +26,9 @@ import java.util.TreeMap;
 /** Deletes the oldest records of topics, by a plan or at once. */
 public final class RecordDeletion {
   private final AdminCalls calls;
-  private final OffsetLookup lookup;
 
   RecordDeletion(AdminCalls calls) {
     this.calls = calls;
-    this.lookup = new OffsetLookup(calls.cluster(), true);
   }
 
   /**
@@ -38,6 +36,7 @@ public final class RecordDeletion {
    */
   public Future<Plan> plan(String topic, Set<Integer> partitions, Position before) {
     Place place = Place.of(before);
+    OffsetLookup lookup = calls.offsets(true);
     return calls
         .topic(topic)
         .compose(

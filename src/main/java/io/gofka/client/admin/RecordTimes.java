@@ -36,7 +36,7 @@ final class RecordTimes {
 
   RecordTimes(Cluster cluster) {
     this.cluster = cluster;
-    this.lookup = new OffsetLookup(cluster, true);
+    this.lookup = new OffsetLookup(cluster, true).skipping(leavesTheTimeUnknown -> {});
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.gofka.client.admin;
 
-import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.Position;
 import io.gofka.client.TopicPartition;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 
@@ -19,15 +19,15 @@ public record ResetTarget(String topic, OptionalInt partition, Position to) {
    * @param records how far from that offset; less than 0 goes back
    */
   public static List<ResetTarget> shifted(
-      List<PartitionLag> offsets, Predicate<TopicPartition> chosen, long records) {
-    return offsets.stream()
-        .filter(lag -> chosen.test(lag.partition()))
+      Map<TopicPartition, Long> offsets, Predicate<TopicPartition> chosen, long records) {
+    return offsets.keySet().stream()
+        .filter(chosen)
         .map(
-            lag ->
+            partition ->
                 new ResetTarget(
-                    lag.partition().topic(),
-                    OptionalInt.of(lag.partition().partition()),
-                    Position.offset(Math.max(0, lag.committedOffset() + records))))
+                    partition.topic(),
+                    OptionalInt.of(partition.partition()),
+                    Position.offset(Math.max(0, offsets.get(partition) + records))))
         .toList();
   }
 }

@@ -180,7 +180,10 @@ public final class ResourceSettings {
     return calls.repeat(
         ApiKey.INCREMENTAL_ALTER_CONFIGS,
         () ->
-            ask(resource, Call.of(request))
+            calls
+                .cluster()
+                .requireController()
+                .compose(passed -> ask(resource, Call.of(request)))
                 .map(
                     response -> {
                       var answer = AdminCalls.single(response.responses());

@@ -25,15 +25,21 @@ final class TopicAgreement {
     this.calls = calls;
   }
 
-  /** Waits until every partition has a leader, which knows that. */
-  Future<Void> onUse(String topic, int partitions) {
+  /**
+   * Waits until the topic has so many partitions, and each from {@code first} on has a leader,
+   * which knows that.
+   */
+  Future<Void> onUse(String topic, int first, int partitions) {
     return on(
         topic,
         "has partitions without a leader",
         answer ->
             answer.errorCode() == ErrorCode.NONE.code()
                 && answer.partitions().size() >= partitions
-                && answer.partitions().stream().allMatch(partition -> partition.leaderId() >= 0));
+                && answer.partitions().stream()
+                    .allMatch(
+                        partition ->
+                            partition.partitionIndex() < first || partition.leaderId() >= 0));
   }
 
   /** Waits until nobody shows the topic any more, or only another one with the same name. */

@@ -64,7 +64,8 @@ public final class TopicCreation {
                     ? Future.succeededFuture(true)
                     : create(wanted, THERE_NOW).map(created -> !created))
         .compose(
-            wasThere -> new TopicAgreement(calls).onUse(wanted.name(), 1).map(usable -> wasThere))
+            wasThere ->
+                new TopicAgreement(calls).onUse(wanted.name(), 0, 1).map(usable -> wasThere))
         .compose(wasThere -> wasThere ? logDifferences(wanted) : Future.succeededFuture());
   }
 
@@ -195,9 +196,9 @@ public final class TopicCreation {
         .compose(
             layout ->
                 layout.partitions().size() >= partitions
-                    ? Future.succeededFuture()
-                    : add(topic, partitions))
-        .compose(added -> new TopicAgreement(calls).onUse(topic, partitions))
+                    ? Future.succeededFuture(0)
+                    : add(topic, partitions).map(layout.partitions().size()))
+        .compose(firstNew -> new TopicAgreement(calls).onUse(topic, firstNew, partitions))
         .compose(usable -> calls.cluster().refresh(topic))
         .mapEmpty();
   }

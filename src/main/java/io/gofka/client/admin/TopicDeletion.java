@@ -2,9 +2,10 @@ package io.gofka.client.admin;
 
 import io.gofka.client.Plan;
 import io.gofka.client.connection.Call;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
-import io.gofka.client.fetch.OffsetLookup;
+import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
@@ -36,29 +37,41 @@ final class TopicDeletion {
     this.calls = calls;
   }
 
+  /** A partition that can't be asked is deleted too; only its records aren't counted. */
   Future<Plan> plan(String name) {
-    OffsetLookup lookup = new OffsetLookup(calls.cluster(), false);
     return calls
         .topic(name)
         .compose(
             topic -> {
               List<TopicPartition> all =
                   topic.partitions().stream().map(PartitionLayout::partition).toList();
-              return Future.all(lookup.earliest(all), lookup.latest(all))
+              return Partial.<OffsetRanges>of(skipped -> calls.ranges(all, false, skipped))
                   .map(
-                      offsets ->
+                      found ->
                           new PlannedAction(
                               calls.cluster().loop(),
-                              "deletes "
-                                  + name
-                                  + ": "
-                                  + Counts.of(all.size(), "partition")
-                                  + " with "
-                                  + Counts.of(
-                                      sum(offsets.resultAt(1)) - sum(offsets.resultAt(0)), "record")
-                                  + (name.equals("_schemas") ? LOST_SCHEMAS : ""),
+                              sentence(name, all, found.value()),
                               () -> delete(topic)));
             });
+  }
+
+  private static String sentence(String name, List<TopicPartition> all, OffsetRanges counted) {
+    List<TopicPartition> unknown =
+        all.stream().filter(each -> !counted.ends().containsKey(each)).toList();
+    String records = Counts.of(sum(counted.ends()) - sum(counted.starts()), "record");
+    if (!unknown.isEmpty()) {
+      records =
+          (counted.ends().isEmpty() ? "" : records + ", and ")
+              + "an unknown number of records in "
+              + Fault.names(unknown);
+    }
+    return "deletes "
+        + name
+        + ": "
+        + Counts.of(all.size(), "partition")
+        + " with "
+        + records
+        + (name.equals("_schemas") ? LOST_SCHEMAS : "");
   }
 
   private static long sum(Map<TopicPartition, Long> offsets) {

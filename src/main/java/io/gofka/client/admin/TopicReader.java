@@ -5,7 +5,6 @@ import io.gofka.client.TopicDescription;
 import io.gofka.client.TopicDescription.Partition;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
-import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
@@ -81,7 +80,8 @@ final class TopicReader {
         .topic(topic)
         .compose(
             layout ->
-                new OffsetLookup(calls.cluster(), true)
+                calls
+                    .offsets(true)
                     .find(
                         layout.partitions().stream().map(PartitionLayout::partition).toList(),
                         place))

@@ -6,9 +6,9 @@ import io.gofka.client.admin.TransactionCalls.InPartition;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
-import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
@@ -36,7 +36,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,6 +46,7 @@ import java.util.stream.Stream;
 final class TransactionRequests implements TransactionCalls {
   private static final String STATE_TOPIC = "__transaction_state";
   private static final byte TRANSACTION_COORDINATOR = 1;
+  private static final String UNEXAMINED = "some partitions weren't examined";
 
   /** Partitions in one request: each may answer with thousands of producers. */
   private static final int BATCH = 200;
@@ -56,9 +59,34 @@ final class TransactionRequests implements TransactionCalls {
           "PrepareEpochFence", State.ABORTING);
 
   private final AdminCalls calls;
+  private final Optional<Consumer<Fault>> skipped;
 
   TransactionRequests(AdminCalls calls) {
+    this(calls, Optional.empty());
+  }
+
+  /**
+   * @param skipped present to go on without the partitions and coordinators that can't be asked;
+   *     gets their faults
+   */
+  TransactionRequests(AdminCalls calls, Optional<Consumer<Fault>> skipped) {
     this.calls = calls;
+    this.skipped = skipped;
+  }
+
+  /**
+   * @param about words the fault of a silent broker
+   */
+  private <T> Future<List<T>> unlessSilent(Future<List<T>> answer, UnaryOperator<Fault> about) {
+    return answer.recover(
+        cause -> {
+          Optional<Fault> fault = Fault.of(cause);
+          if (fault.isEmpty() || skipped.isEmpty()) {
+            return Future.failedFuture(cause);
+          }
+          skipped.get().accept(about.apply(fault.get()));
+          return Future.succeededFuture(List.of());
+        });
   }
 
   // ---- partitions
@@ -102,6 +130,13 @@ final class TransactionRequests implements TransactionCalls {
             .filter(each -> !each.hasLeader())
             .map(PartitionLayout::partition)
             .toList();
+    List<PartitionLayout> offline =
+        partitions.stream()
+            .filter(each -> !each.hasLeader() && wanted.test(each.partition()))
+            .toList();
+    if (!offline.isEmpty()) {
+      skipped.ifPresent(faults -> faults.accept(Fault.noLeader(offline).causing(UNEXAMINED)));
+    }
     var leaders =
         byLeader(
             partitions.stream().filter(each -> each.hasLeader() && wanted.test(each.partition())));
@@ -127,7 +162,7 @@ final class TransactionRequests implements TransactionCalls {
               .map(response -> found.addAll(open(response)))
               .mapEmpty();
     }
-    return done.map(found);
+    return unlessSilent(done.map(found), fault -> fault.leading(partitions).causing(UNEXAMINED));
   }
 
   private static Call<DescribeProducersResponse> describeProducers(List<TopicPartition> batch) {
@@ -176,7 +211,10 @@ final class TransactionRequests implements TransactionCalls {
 
   @Override
   public Future<Map<TopicPartition, Long>> highWatermarks(Set<TopicPartition> partitions) {
-    return new OffsetLookup(calls.cluster(), false).latest(partitions);
+    return skipped
+        .map(calls.offsets(false)::skipping)
+        .orElseGet(() -> calls.offsets(false))
+        .latest(partitions);
   }
 
   @Override
@@ -232,7 +270,15 @@ final class TransactionRequests implements TransactionCalls {
                     .brokers()
                     .compose(
                         brokers ->
-                            all(brokers.stream().map(each -> listed(each.nodeId(), request)))))
+                            all(
+                                brokers.stream()
+                                    .map(
+                                        each ->
+                                            unlessSilent(
+                                                listed(each.nodeId(), request),
+                                                fault ->
+                                                    fault.causing(
+                                                        "transactions may be missing"))))))
         .recover(cause -> Future.failedFuture(explained(cause)));
   }
 

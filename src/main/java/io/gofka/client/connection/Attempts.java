@@ -16,7 +16,10 @@ public final class Attempts {
     if (cause instanceof ClientException failure) {
       isMaybeDone |= failure.kind() == Kind.DISCONNECTED || failure.kind() == Kind.TIMED_OUT;
       return isMaybeDone && failure.kind() == Kind.UNREACHABLE
-          ? new ClientException(Kind.DISCONNECTED, failure.getMessage())
+          ? failure
+              .fault()
+              .map(fault -> new ClientException(Kind.DISCONNECTED, fault))
+              .orElseGet(() -> new ClientException(Kind.DISCONNECTED, failure.getMessage()))
           : failure;
     }
     return isMaybeDone

@@ -1,6 +1,7 @@
 package io.gofka.client.connection;
 
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A request without an answer. Has no stack trace, because the cause is in the network or on the
@@ -44,13 +45,23 @@ public final class ClientException extends RuntimeException {
 
   private final Kind kind;
   private final boolean isAnswerTooLarge;
+  private final transient Fault fault;
 
   public ClientException(Kind kind, String message) {
     this(kind, message, false);
   }
 
+  ClientException(Kind kind, Fault fault) {
+    this(kind, fault.message(), false, fault);
+  }
+
   ClientException(Kind kind, String message, boolean isAnswerTooLarge) {
+    this(kind, message, isAnswerTooLarge, null);
+  }
+
+  private ClientException(Kind kind, String message, boolean isAnswerTooLarge, Fault fault) {
     super(message, null, false, false);
+    this.fault = fault;
     this.isAnswerTooLarge = isAnswerTooLarge;
     this.kind = Objects.requireNonNull(kind, "kind");
   }
@@ -62,5 +73,10 @@ public final class ClientException extends RuntimeException {
   /** Whether the client has closed the connection, because an answer exceeded its limit. */
   public boolean isAnswerTooLarge() {
     return isAnswerTooLarge;
+  }
+
+  /** Present if further attempts are of no use for now. */
+  public Optional<Fault> fault() {
+    return Optional.ofNullable(fault);
   }
 }

@@ -42,6 +42,7 @@ public final class Cluster {
   private final TopicMetadata metadata;
   private final AnyNode any;
   private final ActiveController controller;
+  private final ControllerCheck controllerCheck;
   private boolean isClosed;
 
   public Cluster(ClientLoop loop, List<HostPort> bootstrap, ClientSettings settings) {
@@ -51,6 +52,7 @@ public final class Cluster {
     this.connector = new Connector(loop, settings, addresses);
     this.metadata = new TopicMetadata(loop, settings, random, this::askForMetadata);
     this.any = new AnyNode(loop, addresses, connector);
+    this.controllerCheck = new ControllerCheck(loop, any, connector);
     this.controller = new ActiveController(connections(), metadata::refreshNodes);
   }
 
@@ -74,7 +76,32 @@ public final class Cluster {
 
   /** Connections for a part of the client that must not wait for others. */
   public NodeConnections connections() {
-    return new NodeConnections(this);
+    return new NodeConnections(this, false);
+  }
+
+  /**
+   * The same for administration: while {@link #faults} is on, a request to a silent broker fails
+   * with its {@link Fault}.
+   */
+  public NodeConnections adminConnections() {
+    return new NodeConnections(this, true);
+  }
+
+  public FaultWatch faults() {
+    return connector.faults();
+  }
+
+  /** While {@link #faults} is on, fails with a {@link Fault} if no controller answers. */
+  public Future<Void> requireController() {
+    return faults().isOn()
+        ? controllerCheck.run(faults().patienceMs(Integer.MAX_VALUE))
+        : Future.succeededFuture();
+  }
+
+  private <R> Future<R> afterControllerCheck(Call<?> call, Supplier<Future<R>> request) {
+    return faults().isOn() && ControllerCheck.NEEDED_BY.contains(call.key())
+        ? requireController().compose(passed -> request.get())
+        : request.get();
   }
 
   /** The address of a node; one that isn't known is asked for. */
@@ -147,7 +174,7 @@ public final class Cluster {
 
   /** Sends a request once, to any node. */
   public <R extends ApiMessage> Future<R> askOnce(Call<R> call) {
-    return any.send(call);
+    return afterControllerCheck(call, () -> any.send(call));
   }
 
   /**
@@ -156,12 +183,12 @@ public final class Cluster {
    * in the answer is the caller's business.
    */
   public <R extends ApiMessage> Future<R> ask(Call<R> call) {
-    return repeat(() -> PROMPT.contains(call.key()) ? any.sendTwice(call) : any.send(call));
+    return repeat(() -> PROMPT.contains(call.key()) ? any.sendTwice(call) : askOnce(call));
   }
 
   /** The same, sent to the active controller where the cluster has one that clients can reach. */
   public <R extends ApiMessage> Future<R> askController(Call<R> call) {
-    return repeat(() -> controller.send(call));
+    return repeat(() -> afterControllerCheck(call, () -> controller.send(call)));
   }
 
   /**
@@ -178,6 +205,7 @@ public final class Cluster {
 
   /**
    * Repeats an attempt after each temporary failure, until the time is up or the client is closed.
+   * A {@link Fault} ends the attempts.
    */
   public <R> Future<R> repeat(
       Supplier<Future<R>> attempt,
@@ -199,8 +227,10 @@ public final class Cluster {
         .recover(
             cause -> {
               Throwable last = attempts.onFailure(cause);
+              faults().onRetry(cause);
               long pauseMs = pauses.nextMs();
               return !isClosed
+                      && Fault.of(cause).isEmpty()
                       && isTemporary.test(cause)
                       && Clock.SYSTEM.nowMs() + pauseMs < deadlineMs
                   ? pause(pauseMs)

@@ -42,6 +42,7 @@ final class Connector {
   private final Optional<ClientSSLOptions> tlsOptions;
   private final Optional<TlsHandshakes> handshakes;
   private final Rotation rotation;
+  private final FaultWatch faults;
   private Future<Void> tlsFiles = Future.failedFuture("not read yet");
 
   Connector(ClientLoop loop, ClientSettings settings, NodeAddresses addresses) {
@@ -68,6 +69,11 @@ final class Connector {
             .map(tls -> tls instanceof ClientTls.Changing changing ? changing : null)
             .map(tls -> new TlsHandshakes(loop, tls, settings.connectTimeoutMs()));
     this.rotation = new Rotation(security);
+    this.faults = new FaultWatch(loop, addresses, this::connect);
+  }
+
+  FaultWatch faults() {
+    return faults;
   }
 
   /** Connects to an address, after the pause that its last failure demands. */
@@ -77,6 +83,10 @@ final class Connector {
   }
 
   private Future<KafkaConnection> connect(HostPort address) {
+    return faults.watch(address, attempt(address));
+  }
+
+  private Future<KafkaConnection> attempt(HostPort address) {
     return checkTlsFiles()
         .compose(usable -> begin(address))
         .recover(
@@ -118,10 +128,12 @@ final class Connector {
   }
 
   private Future<KafkaConnection> begin(HostPort address) {
+    int greetingMs = faults.patienceMs(settings.requestTimeoutMs());
     Optional<Relay> relay = settings.security().relay();
     if (relay.isPresent()) {
       Transport transport = new RelayTransport(loop.context(), relay.get(), address);
-      return KafkaConnection.begin(loop.vertx(), transport, address, settings, Optional.empty());
+      return KafkaConnection.begin(
+          loop.vertx(), transport, address, settings, Optional.empty(), greetingMs);
     }
     return names
         .lookUp(address.host())
@@ -134,7 +146,8 @@ final class Connector {
                     new SocketTransport(socket, settings.maxResponseBytes()),
                     address,
                     settings,
-                    authenticator.map(Session::new)));
+                    authenticator.map(Session::new),
+                    greetingMs));
   }
 
   private static ClientException notConnected(HostPort address, Throwable cause) {
@@ -210,12 +223,14 @@ final class Connector {
    * <p>Fails with a {@link ClientException} that contains each address with its error.
    */
   Future<KafkaConnection> openAny() {
-    return new ConnectionRound(
-            loop, Cluster.SILENCE_MS, addresses.toTry(Clock.SYSTEM.nowMs()), this::connect)
-        .begin();
+    List<HostPort> all = addresses.toTry(Clock.SYSTEM.nowMs());
+    return new ConnectionRound(loop, Cluster.SILENCE_MS, all, this::connect)
+        .begin()
+        .recover(cause -> Future.failedFuture(faults.onNoNode(all, cause)));
   }
 
   Future<Void> close() {
+    faults.close();
     return resources.close();
   }
 

@@ -38,6 +38,11 @@ public final class Failures {
     if (cause instanceof ApiException refused) {
       return toUser(refused.errorCode(), refused.getMessage(), keptCause);
     }
+    if (cause instanceof ClientException failure && failure.fault().isPresent()) {
+      String code = failure.fault().get().code().toString();
+      return new GofkaException.Unavailable(
+          failure.getMessage(), code, failure.kind() != ClientException.Kind.UNREACHABLE, failure);
+    }
     if (cause instanceof ClientException failure) {
       return switch (failure.kind()) {
         case UNREACHABLE ->

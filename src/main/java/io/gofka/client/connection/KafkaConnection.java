@@ -29,6 +29,9 @@ import java.util.function.IntFunction;
  * all futures complete there.
  */
 public final class KafkaConnection {
+  /** In the message of a request that has timed out. */
+  static final String NOT_ANSWERED = " not answered in ";
+
   private static final String SOFTWARE_NAME = "gofka";
 
   /**
@@ -70,17 +73,20 @@ public final class KafkaConnection {
    * Requests the API versions of the node that the socket leads to, and logs in.
    *
    * <p>A failure means that no other request was sent.
+   *
+   * @param greetingMs how long the node may take to tell its versions
    */
   static Future<KafkaConnection> begin(
       Vertx vertx,
       Transport socket,
       HostPort address,
       ClientSettings settings,
-      Optional<Session> session) {
+      Optional<Session> session,
+      int greetingMs) {
     KafkaConnection connection = new KafkaConnection(vertx, socket, address, settings, session);
     connection.listen();
     return connection
-        .negotiate(ApiKey.API_VERSIONS.highestVersion())
+        .negotiate(ApiKey.API_VERSIONS.highestVersion(), greetingMs)
         .compose(negotiated -> session.map(connection::logIn).orElseGet(Future::succeededFuture))
         .map(connection)
         .recover(
@@ -179,8 +185,8 @@ public final class KafkaConnection {
    * A node that doesn't know the version of this request answers in version 0, with the versions
    * that it knows.
    */
-  private Future<Void> negotiate(short version) {
-    return send(ApiKey.API_VERSIONS, version, versionsRequest(), settings.requestTimeoutMs())
+  private Future<Void> negotiate(short version, int timeoutMs) {
+    return send(ApiKey.API_VERSIONS, version, versionsRequest(), timeoutMs)
         .map(ApiVersionsResponse.class::cast)
         .compose(
             response -> {
@@ -188,7 +194,7 @@ public final class KafkaConnection {
               NodeApis offered = NodeApis.of(response);
               short next = offered.versionOr(ApiKey.API_VERSIONS, (short) 0);
               if (error == ErrorCode.UNSUPPORTED_VERSION && next < version) {
-                return negotiate(next);
+                return negotiate(next, timeoutMs);
               }
               if (error != ErrorCode.NONE) {
                 close(Kind.UNSUPPORTED, "it refuses to list its API versions: " + error);
@@ -320,7 +326,7 @@ public final class KafkaConnection {
             late ->
                 close(
                     Kind.TIMED_OUT,
-                    pending.key.apiName() + " not answered in " + pending.timeoutMs + " ms"));
+                    pending.key.apiName() + NOT_ANSWERED + pending.timeoutMs + " ms"));
     socket
         .write(frame)
         .onFailure(cause -> close(Kind.DISCONNECTED, ConnectionFailure.reason(cause)));
@@ -392,6 +398,24 @@ public final class KafkaConnection {
               return nowMs() - Math.max(oldest.sentMs, lastAnswerMs) >= forMs + mayWaitMs;
             })
         .isPresent();
+  }
+
+  /** Whether a request is under way, and nothing was answered for this time. */
+  boolean hasWaited(long ms) {
+    return requests
+        .oldestSent()
+        .filter(oldest -> nowMs() - Math.max(oldest.sentMs, lastAnswerMs) >= ms)
+        .isPresent();
+  }
+
+  /** The request whose answer comes next. */
+  Optional<ApiKey> awaited() {
+    return requests.oldestSent().map(oldest -> oldest.key);
+  }
+
+  /** The node answers on no connection. */
+  void closeAsSilent() {
+    close(Kind.TIMED_OUT, "the node doesn't answer");
   }
 
   /** Whether requests have no answer yet. */

@@ -121,4 +121,9 @@ final class NodeAddresses {
     Failure failure = failures.get(address);
     return failure == null ? 0 : Math.max(0, failure.atMs + failure.pauseMs - nowMs);
   }
+
+  /** The node that has advertised an address. */
+  Optional<Integer> idAt(HostPort address) {
+    return nodes.keySet().stream().filter(id -> nodes.get(id).equals(address)).findFirst();
+  }
 }

@@ -22,6 +22,7 @@ public final class NodeConnections {
   private static final int WATCH_MS = Cluster.SILENCE_MS / 4;
 
   private final Cluster cluster;
+  private final boolean failsAtFaults;
   private final Map<Integer, Entry> connections = new HashMap<>();
 
   private boolean isWatching;
@@ -32,7 +33,8 @@ public final class NodeConnections {
     }
   }
 
-  NodeConnections(Cluster cluster) {
+  NodeConnections(Cluster cluster, boolean failsAtFaults) {
+    this.failsAtFaults = failsAtFaults;
     this.cluster = cluster;
   }
 
@@ -43,6 +45,12 @@ public final class NodeConnections {
    * <p>Fails with a {@link ClientException}.
    */
   public <R extends ApiMessage> Future<R> send(int nodeId, Call<R> call) {
+    return failsAtFaults
+        ? cluster.faults().send(nodeId, call.key(), () -> sendNow(nodeId, call))
+        : sendNow(nodeId, call);
+  }
+
+  private <R extends ApiMessage> Future<R> sendNow(int nodeId, Call<R> call) {
     watch();
     return connection(nodeId).compose(open -> open.send(call));
   }

@@ -12,6 +12,9 @@
  *   <li>{@link io.gofka.client.connection.Remedy} is the table of what to do about each error code
  *       in an answer; {@link io.gofka.client.connection.Failures} turns what remains into the
  *       exceptions that users see.
+ *   <li>{@link io.gofka.client.connection.FaultWatch} is on in the clients of the command line and
+ *       the dashboard. Their administrative requests end at a {@link
+ *       io.gofka.client.connection.Fault}, such as a silent broker, instead of waiting for its end.
  *   <li>{@link io.gofka.client.connection.ClientSecurity} is TLS and login. Certificates and each
  *       {@link io.gofka.client.connection.Secret} are asked for at each new connection; {@code
  *       Rotation} says how long new ones may be refused.

@@ -1,6 +1,7 @@
 package io.gofka.client.fetch;
 
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.value.Place;
 import io.gofka.common.Clock;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -23,6 +25,7 @@ public final class OffsetLookup {
   private final Cluster cluster;
   private final boolean readCommitted;
   private final Optional<NodeConnections> kept;
+  private final Optional<Consumer<Fault>> onFault;
 
   /**
    * Connects for each question, because a consumer has few of them.
@@ -36,9 +39,41 @@ public final class OffsetLookup {
 
   /** Uses connections that its owner closes. */
   public OffsetLookup(Cluster cluster, boolean readCommitted, Optional<NodeConnections> kept) {
+    this(cluster, readCommitted, kept, Optional.empty());
+  }
+
+  private OffsetLookup(
+      Cluster cluster,
+      boolean readCommitted,
+      Optional<NodeConnections> kept,
+      Optional<Consumer<Fault>> onFault) {
+    this.onFault = onFault;
     this.cluster = cluster;
     this.readCommitted = readCommitted;
     this.kept = kept;
+  }
+
+  /**
+   * A lookup that fails at a {@link Fault} while the client watches for faults. Kept connections
+   * must be {@link Cluster#adminConnections}.
+   */
+  public OffsetLookup failingAtFaults() {
+    return cluster.faults().isOn()
+        ? skipping(
+            fault -> {
+              throw fault.failure();
+            })
+        : this;
+  }
+
+  /**
+   * A lookup whose answers lack the partitions with a {@link Fault}. It is for the first and the
+   * last offsets, and for times.
+   *
+   * @param skipped gets the faults
+   */
+  public OffsetLookup skipping(Consumer<Fault> skipped) {
+    return new OffsetLookup(cluster, readCommitted, kept, Optional.of(skipped));
   }
 
   /**
@@ -111,7 +146,7 @@ public final class OffsetLookup {
     return latest(partitions)
         .compose(
             ends ->
-                ask(partitions, Math.max(0, timestampMs), readCommitted, run)
+                ask(ends.keySet(), Math.max(0, timestampMs), readCommitted, run)
                     .map(found -> merge(ends, found)));
   }
 
@@ -158,9 +193,10 @@ public final class OffsetLookup {
       long timestamp,
       boolean committed,
       Function<OffsetQuery, Future<Map<TopicPartition, Long>>> run) {
-    NodeConnections connections = kept.orElseGet(cluster::connections);
+    NodeConnections connections =
+        kept.orElseGet(onFault.isPresent() ? cluster::adminConnections : cluster::connections);
     Future<Map<TopicPartition, Long>> answer =
-        run.apply(new OffsetQuery(cluster, connections, partitions, timestamp, committed));
+        run.apply(new OffsetQuery(cluster, connections, partitions, timestamp, committed, onFault));
     return kept.isPresent() ? answer : answer.eventually(connections::close);
   }
 }

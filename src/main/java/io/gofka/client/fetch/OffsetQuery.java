@@ -4,6 +4,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.Remedy;
 import io.gofka.client.connection.TopicLayout;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * One question about many partitions, sent to their leaders. Partitions whose leader has moved or
@@ -69,19 +71,25 @@ final class OffsetQuery {
   private final Map<TopicPartition, Long> found = new HashMap<>();
   private final Map<TopicPartition, Long> timestampsMs = new HashMap<>();
   private final Set<String> moved = new HashSet<>();
+  private final Optional<Consumer<Fault>> onFault;
+  private boolean hasMissedLeaders;
   private boolean skipsUnreadable;
   private Throwable lastFailure =
       new ClientException(Kind.TIMED_OUT, "the leaders have not told their offsets in time");
 
   /**
    * @param timestamp ms since 1970, or one of the constants above
+   * @param onFault throws, or lets the query go on without the fault's partitions; empty to wait
+   *     until a fault is over
    */
   OffsetQuery(
       Cluster cluster,
       NodeConnections connections,
       Collection<TopicPartition> partitions,
       long timestamp,
-      boolean readCommitted) {
+      boolean readCommitted,
+      Optional<Consumer<Fault>> onFault) {
+    this.onFault = onFault;
     this.cluster = cluster;
     this.pauses = cluster.retryPauses(RETRY_MS, MAX_RETRY_MS);
     this.connections = connections;
@@ -101,6 +109,7 @@ final class OffsetQuery {
               if (open.isEmpty()) {
                 return Future.succeededFuture(found);
               }
+              cluster.faults().onRetry(lastFailure);
               long pauseMs = pauses.nextMs();
               return Clock.SYSTEM.nowMs() + pauseMs < deadlineMs
                   ? cluster.pause(pauseMs).compose(over -> run())
@@ -131,21 +140,36 @@ final class OffsetQuery {
 
   private Future<?> askLeaders() {
     Map<Integer, List<PartitionLayout>> byLeader = new TreeMap<>();
+    List<PartitionLayout> offline = new ArrayList<>();
     for (TopicPartition partition : open) {
       Optional<PartitionLayout> layout = cluster.partition(partition);
       if (layout.isEmpty()) {
         onError(partition, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
       } else if (!layout.get().hasLeader()) {
         onError(partition, ErrorCode.LEADER_NOT_AVAILABLE);
+        offline.add(layout.get());
       } else {
         byLeader
             .computeIfAbsent(layout.get().leaderId(), id -> new ArrayList<>())
             .add(layout.get());
       }
     }
+    // The first round may use outdated metadata.
+    if (!offline.isEmpty() && hasMissedLeaders) {
+      skip(Fault.noLeader(offline));
+    }
+    hasMissedLeaders = !offline.isEmpty();
     List<Future<?>> answers = new ArrayList<>();
     byLeader.forEach((leader, layouts) -> answers.add(ask(leader, layouts)));
     return Future.all(answers);
+  }
+
+  private void skip(Fault fault) {
+    onFault.ifPresent(
+        handler -> {
+          handler.accept(fault);
+          open.removeAll(fault.partitions());
+        });
   }
 
   /** Fails only when asking again wouldn't help. */
@@ -164,10 +188,19 @@ final class OffsetQuery {
             })
         .recover(
             cause -> {
-              if (!(cause instanceof ClientException failure) || !failure.kind().isTemporary()) {
+              if (!(cause instanceof ClientException failure)
+                  || !failure.kind().isTemporary()
+                  || failure.fault().filter(it -> !it.partitions().isEmpty()).isPresent()) {
                 return Future.failedFuture(cause);
               }
               lastFailure = cause;
+              failure
+                  .fault()
+                  .ifPresent(
+                      fault ->
+                          skip(
+                              fault.leading(
+                                  layouts.stream().map(PartitionLayout::partition).toList())));
               layouts.forEach(layout -> moved.add(layout.partition().topic()));
               return Future.succeededFuture();
             });
@@ -191,11 +224,17 @@ final class OffsetQuery {
     return new ListOffsetsRequest()
         .replicaId(CONSUMER)
         .isolationLevel((byte) (readCommitted ? 1 : 0))
-        .timeoutMs(skipsUnreadable ? UNREADABLE_AFTER_MS : cluster.settings().requestTimeoutMs())
+        .timeoutMs(skipsUnreadable ? UNREADABLE_AFTER_MS : bucketWaitMs())
         .topics(new ArrayList<>(topics.values()));
   }
 
+  private int bucketWaitMs() {
+    int timeoutMs = cluster.settings().requestTimeoutMs();
+    return onFault.isPresent() ? cluster.faults().patienceMs(timeoutMs) : timeoutMs;
+  }
+
   private void onAnswer(ListOffsetsTopicResponse topic) {
+    List<TopicPartition> unreadable = new ArrayList<>();
     for (ListOffsetsPartitionResponse answer : topic.partitions()) {
       TopicPartition partition = new TopicPartition(topic.name(), answer.partitionIndex());
       ErrorCode error = ErrorCode.of(answer.errorCode());
@@ -203,12 +242,18 @@ final class OffsetQuery {
         open.remove(partition);
       } else if (error != ErrorCode.NONE) {
         onError(partition, error);
+        if (error == ErrorCode.KAFKA_STORAGE_ERROR && cluster.faults().isOn()) {
+          unreadable.add(partition);
+        }
       } else if (open.remove(partition)) {
         found.put(partition, answer.offset());
         if (answer.timestamp() >= 0) {
           timestampsMs.put(partition, answer.timestamp());
         }
       }
+    }
+    if (!unreadable.isEmpty()) {
+      skip(Fault.unreadable(unreadable));
     }
   }
 

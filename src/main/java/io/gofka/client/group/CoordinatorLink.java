@@ -37,19 +37,24 @@ public final class CoordinatorLink {
   private Future<Integer> coordinator = Future.failedFuture("not looked for yet");
 
   public CoordinatorLink(Cluster cluster, String group) {
-    this(cluster, group, GROUP);
+    this(cluster, group, GROUP, cluster.connections());
+  }
+
+  /** The link to a group's coordinator over {@link Cluster#adminConnections}. */
+  public static CoordinatorLink forAdmin(Cluster cluster, String group) {
+    return new CoordinatorLink(cluster, group, GROUP, cluster.adminConnections());
   }
 
   /** The link to a transaction coordinator. */
   public static CoordinatorLink ofTransactionalId(Cluster cluster, String id) {
-    return new CoordinatorLink(cluster, id, TRANSACTION);
+    return new CoordinatorLink(cluster, id, TRANSACTION, cluster.connections());
   }
 
-  private CoordinatorLink(Cluster cluster, String key, byte keyType) {
+  private CoordinatorLink(Cluster cluster, String key, byte keyType, NodeConnections prompt) {
     this.cluster = cluster;
     this.key = key;
     this.keyType = keyType;
-    this.prompt = cluster.connections();
+    this.prompt = prompt;
     this.patient = cluster.connections();
   }
 

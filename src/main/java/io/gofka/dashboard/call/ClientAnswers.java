@@ -1,12 +1,17 @@
 package io.gofka.dashboard.call;
 
 import io.gofka.client.Gofka;
+import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.function.Function;
 
 /** Asks the cluster through the caller's client, and says failures as a page shows them. */
 public final class ClientAnswers {
+  /** Shorter than the limit of a call, whose error can't say what was waited for. */
+  private static final Duration LIMIT = Duration.ofMillis(CallsShell.TIMEOUT_MS).minusSeconds(5);
+
   private final Function<Caller, Future<Gofka>> client;
 
   public ClientAnswers(Function<Caller, Future<Gofka>> client) {
@@ -19,7 +24,13 @@ public final class ClientAnswers {
   public <T> Future<T> ask(Caller caller, String undone, Function<Gofka, Uni<T>> question) {
     return client
         .apply(caller)
-        .compose(gofka -> Gofka.toFuture(question.apply(gofka)))
+        .compose(gofka -> limited(gofka, question.apply(gofka)))
         .recover(cause -> Future.failedFuture(Failures.explained(undone, cause)));
+  }
+
+  /** An answer of this client, or an error that names what the client has waited for. */
+  public static <T> Future<T> limited(Gofka client, Uni<T> answer) {
+    return Gofka.toFuture(
+        answer.ifNoItem().after(LIMIT).recoverWithUni(() -> Tools.of(client).timedOut(LIMIT)));
   }
 }

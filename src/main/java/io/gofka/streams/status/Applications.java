@@ -11,6 +11,7 @@ import io.gofka.streams.topology.InternalTopics;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -23,6 +24,13 @@ public record Applications(Gofka kafka) {
 
   /** All whose {@code APP.streams} this user may read, by name. */
   public Uni<List<Application>> all() {
+    return all((name, failure) -> false);
+  }
+
+  /**
+   * @param skips whether to go on without an application that can't be read
+   */
+  public Uni<List<Application>> all(BiPredicate<String, Throwable> skips) {
     return kafka
         .admin()
         .topics()
@@ -34,7 +42,10 @@ public record Applications(Gofka kafka) {
         .transformToUniAndConcatenate(
             name ->
                 read(name)
-                    .onFailure(GofkaException.AccessDenied.class)
+                    .onFailure(
+                        failure ->
+                            failure instanceof GofkaException.AccessDenied
+                                || skips.test(name, failure))
                     .recoverWithItem(Optional.empty()))
         .collect()
         .with(Collectors.flatMapping(Optional::stream, Collectors.toList()));

@@ -18,7 +18,10 @@ public record ClusterDescription(String clusterId, Quorum quorum, List<Node> nod
    * @param term Raft term of the active controller
    * @param highWatermark first offset of the metadata log that is not committed
    */
-  public record Quorum(OptionalInt leaderId, int term, long highWatermark) {}
+  public record Quorum(OptionalInt leaderId, int term, long highWatermark) {
+    /** While no controller answers. */
+    public static final Quorum UNKNOWN = new Quorum(OptionalInt.empty(), -1, -1);
+  }
 
   /**
    * A node with one or both roles.

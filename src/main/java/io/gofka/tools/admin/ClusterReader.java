@@ -1,10 +1,12 @@
 package io.gofka.tools.admin;
 
 import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
@@ -23,6 +25,7 @@ import io.gofka.tools.admin.ClusterDescription.Node;
 import io.gofka.tools.admin.ClusterDescription.Quorum;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,50 @@ public final class ClusterReader {
   /** The nodes with their roles and states. */
   public Uni<ClusterDescription> describe() {
     return cluster.loop().uniWithCause(this::read);
+  }
+
+  /**
+   * The same. While no controller answers, only the brokers are described, as one of them knows
+   * them; the quorum is {@link Quorum#UNKNOWN}.
+   */
+  public Uni<Partial<ClusterDescription>> describeAsKnown() {
+    return cluster
+        .loop()
+        .uniWithCause(
+            () ->
+                Partial.of(
+                    skipped ->
+                        read()
+                            .recover(
+                                cause -> {
+                                  Optional<Fault> fault =
+                                      Fault.of(cause)
+                                          .filter(it -> it.code() == ErrorCode.NOT_CONTROLLER);
+                                  fault.ifPresent(skipped);
+                                  return fault.isEmpty()
+                                      ? Future.failedFuture(cause)
+                                      : describeCluster(BROKERS).map(ClusterReader::onlyBrokers);
+                                })));
+  }
+
+  private static ClusterDescription onlyBrokers(DescribeClusterResponse cluster) {
+    return new ClusterDescription(
+        cluster.clusterId(),
+        Quorum.UNKNOWN,
+        cluster.brokers().stream()
+            .sorted(Comparator.comparingInt(DescribeClusterBroker::brokerId))
+            .map(
+                it ->
+                    new Node(
+                        it.brokerId(), Optional.empty(), Optional.of(role(it)), Optional.empty()))
+            .toList());
+  }
+
+  private static Broker role(DescribeClusterBroker broker) {
+    return new Broker(
+        new HostPort(broker.host(), broker.port()),
+        Optional.ofNullable(broker.rack()),
+        broker.isFenced());
   }
 
   Future<ClusterDescription> read() {
@@ -160,17 +207,13 @@ public final class ClusterReader {
                     Optional.of(controller))));
     if (cluster.endpointType() == BROKERS) {
       for (DescribeClusterBroker broker : cluster.brokers()) {
-        Broker role =
-            new Broker(
-                new HostPort(broker.host(), broker.port()),
-                Optional.ofNullable(broker.rack()),
-                broker.isFenced());
+
         nodes.put(
             broker.brokerId(),
             new Node(
                 broker.brokerId(),
                 Optional.ofNullable(names.get(broker.brokerId())),
-                Optional.of(role),
+                Optional.of(role(broker)),
                 Optional.ofNullable(controllers.get(broker.brokerId()))));
       }
     }

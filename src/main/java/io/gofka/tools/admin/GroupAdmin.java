@@ -2,13 +2,16 @@ package io.gofka.tools.admin;
 
 import io.gofka.client.Admin;
 import io.gofka.client.GofkaException;
+import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
+import io.gofka.client.TopicPartition;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.AdminParts;
 import io.gofka.client.admin.GroupCalls;
 import io.gofka.client.admin.GroupWithLag;
 import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.client.admin.MeasuredLag;
+import io.gofka.client.admin.Partial;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
 import io.gofka.client.connection.Call;
@@ -24,6 +27,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -40,17 +44,27 @@ public final class GroupAdmin {
     this.members = new GroupMembers(loop, new GroupCalls(parts.calls()), parts.groups());
   }
 
-  /** As {@link Admin#lag}, but succeeds also if some ages can't be read. */
-  public Uni<MeasuredLag> measuredLag(String group) {
-    return loop.uni(() -> parts.lags().measured(group));
+  /** As {@link Admin#lag}, but succeeds also if some partitions or ages can't be read. */
+  public Uni<Partial<MeasuredLag>> measuredLag(String group) {
+    return loop.uni(() -> Partial.of(skipped -> parts.lags().measured(group, skipped)));
+  }
+
+  /** The committed offsets of a group, or the start offsets of a share group. Needs no leaders. */
+  public Uni<SortedMap<TopicPartition, Long>> committedOffsets(String group) {
+    return loop.uni(() -> parts.lags().committed(group));
+  }
+
+  /** As {@link Admin#groupDetails()}, without the groups whose coordinators are missing. */
+  public Uni<Partial<List<GroupDetails>>> list() {
+    return loop.uni(() -> Partial.of(parts.groups()::reachableGroups));
   }
 
   /**
    * All groups in the order of their names, with far fewer requests than {@link Admin#lag} for
    * each.
    */
-  public Uni<List<GroupWithLag>> listWithLag() {
-    return loop.uni(parts.lags()::all);
+  public Uni<Partial<List<GroupWithLag>>> listWithLag() {
+    return loop.uni(() -> Partial.of(parts.lags()::all));
   }
 
   /** As {@link Admin#planReset(String, String, Position)}, with the numbers of records. */

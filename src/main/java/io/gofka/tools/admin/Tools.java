@@ -4,19 +4,25 @@ import io.gofka.client.Admin;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
+import io.gofka.client.OpenTransaction;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.AdminParts;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.DescribedSetting;
+import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Fault;
 import io.gofka.protocol.ApiMessage;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * Administration beyond {@link Admin}, by subject: {@code tools.acls().create(added)}. Any thread
@@ -94,6 +100,60 @@ public final class Tools {
   /** As {@link Admin#settings}, with what can be done with each. */
   public Uni<Map<String, DescribedSetting>> describeSettings(ConfigResource of) {
     return cluster.loop().uni(() -> parts.settings().describeFully(of));
+  }
+
+  /**
+   * As {@link Admin#transactions}, without what silent brokers and offline partitions would add.
+   */
+  public Uni<Partial<List<OpenTransaction>>> transactions() {
+    return admin.reachableTransactions();
+  }
+
+  /**
+   * For a client that a person waits for: its operations end at a {@link Fault}, and name it. Call
+   * it before the first operation.
+   *
+   * @param timeout how long the person waits for an answer
+   */
+  public void watchForFaults(Duration timeout) {
+    cluster.faults().switchOn(timeout.toMillis());
+  }
+
+  /** Fails with a {@link Fault} if no controller answers. */
+  public Uni<Void> requireController() {
+    return cluster.loop().uniWithCause(() -> cluster.repeat(cluster::requireController));
+  }
+
+  /** The faults of the brokers among these that earlier operations have found silent. */
+  public Uni<Map<Integer, Fault>> silentBrokers(Collection<Integer> ids) {
+    return cluster
+        .loop()
+        .uni(
+            () -> {
+              Map<Integer, Fault> silent = new TreeMap<>();
+              ids.forEach(
+                  id -> cluster.faults().ofBroker(id).ifPresent(fault -> silent.put(id, fault)));
+              return Future.succeededFuture(silent);
+            });
+  }
+
+  /**
+   * Fails with the error for a wait that has reached its limit, which names what the client waits
+   * for.
+   */
+  public <T> Uni<T> timedOut(Duration limit) {
+    return cluster
+        .loop()
+        .uni(
+            () ->
+                Future.failedFuture(
+                    new GofkaException.Unavailable(
+                        "No answer within "
+                            + limit.toSeconds()
+                            + " s."
+                            + cluster.faults().waitingFor(),
+                        null,
+                        true)));
   }
 
   public Vertx vertx() {

@@ -4,12 +4,15 @@ import io.gofka.client.Admin;
 import io.gofka.client.NewTopic;
 import io.gofka.client.Plan;
 import io.gofka.client.Position;
+import io.gofka.client.TopicDescription;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.AdminParts;
+import io.gofka.client.admin.Partial;
 import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientLoop;
-import io.gofka.client.fetch.OffsetLookup;
+import io.gofka.client.connection.Fault;
+import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.client.value.TopicToCreate;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.MetadataRequest;
@@ -18,7 +21,6 @@ import io.gofka.protocol.message.MetadataResponse;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,16 +55,31 @@ public final class TopicAdmin {
   }
 
   public Uni<Map<TopicPartition, Long>> highWatermarks(List<TopicPartition> of) {
-    return loop.uni(() -> new OffsetLookup(calls.cluster(), false).latest(of));
+    return loop.uni(() -> calls.offsets(false).latest(of));
   }
 
   public Uni<Map<TopicPartition, Long>> lastStableOffsets(List<TopicPartition> of) {
-    return loop.uni(() -> new OffsetLookup(calls.cluster(), true).latest(of));
+    return loop.uni(() -> calls.offsets(true).latest(of));
   }
 
-  /** The offsets between the start and the end of each of these partitions, which need leaders. */
-  public Uni<Map<TopicPartition, Long>> recordCounts(List<TopicPartition> of) {
-    return loop.uni(() -> countRecords(of));
+  /** The first and the last stable offset of each partition whose leader answers. */
+  public Uni<Partial<OffsetRanges>> ranges(List<TopicDescription> topics) {
+    List<TopicPartition> all =
+        topics.stream()
+            .flatMap(
+                topic ->
+                    topic.partitions().stream()
+                        .map(each -> new TopicPartition(topic.name(), each.number())))
+            .toList();
+    return loop.uni(() -> Partial.of(skipped -> calls.ranges(all, true, skipped)));
+  }
+
+  /** Why the leaders of some of these partitions can't be asked; empty if all answer. */
+  public Uni<List<Fault>> missingLeaders(List<TopicPartition> of) {
+    return loop.uni(
+        () ->
+            Partial.of(skipped -> calls.offsets(false).skipping(skipped).earliest(of))
+                .map(Partial::faults));
   }
 
   /** All topics that this user may see, as one broker knows them. */
@@ -91,22 +108,5 @@ public final class TopicAdmin {
    */
   private static Call<MetadataResponse> metadata(List<MetadataRequestTopic> topics) {
     return Call.of(new MetadataRequest().allowAutoTopicCreation(false).topics(topics));
-  }
-
-  /** The starts are asked for first: in the other order, one could be behind its end. */
-  private Future<Map<TopicPartition, Long>> countRecords(List<TopicPartition> partitions) {
-    OffsetLookup lookup = new OffsetLookup(calls.cluster(), true);
-    return lookup
-        .earliest(partitions)
-        .compose(
-            starts ->
-                lookup
-                    .latest(partitions)
-                    .map(
-                        ends -> {
-                          Map<TopicPartition, Long> counts = new HashMap<>(ends);
-                          counts.replaceAll((each, end) -> Math.max(0, end - starts.get(each)));
-                          return counts;
-                        }));
   }
 }

@@ -22,8 +22,8 @@ public record Cancellation(int moves, Set<Integer> unreached) {
   /** Also removes all throttles, because a run that was killed may have left some without moves. */
   public static Uni<Cancellation> ofAll(Tools tools) {
     return tools
-        .partitions()
-        .moving()
+        .requireController()
+        .chain(tools.partitions()::moving)
         .call(
             moving ->
                 moving.isEmpty()

@@ -17,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -38,11 +39,12 @@ class GroupReportTest {
                   List.of(
                       new PartitionLag(SECOND, 7, 0, Duration.ZERO),
                       new PartitionLag(FIRST, 4_711, 12_480, Duration.ofMinutes(3)))),
-              Set.of()),
+              Set.of(),
+              Map.of()),
           Optional.empty());
 
   private static final MeasuredLag NO_LAG =
-      new MeasuredLag(new GroupLag(0, Duration.ZERO, List.of()), Set.of());
+      new MeasuredLag(new GroupLag(0, Duration.ZERO, List.of()), Set.of(), Map.of());
 
   private final StringWriter out = new StringWriter();
 
@@ -144,7 +146,7 @@ class GroupReportTest {
 
   @Test
   void ageThatCannotBeReadIsShownAsUnknown() {
-    var measured = new MeasuredLag(BILLING.measured().lag(), Set.of(FIRST));
+    var measured = new MeasuredLag(BILLING.measured().lag(), Set.of(FIRST), Map.of());
     var report = new GroupReport(BILLING.group(), measured, Optional.empty());
 
     report.print(new PrintWriter(out));

@@ -148,6 +148,15 @@ class TierReportTest {
   }
 
   @Test
+  void topicWithoutAnyLeaderHasUnknownFigures() {
+    String text = text(false, answer("n1")).replaceAll(" +", " ");
+    assertTrue(text.contains("clicks ? ? ? ?"), text);
+
+    var json = new JsonObject(new TierReport(List.of(answer("n1"))).json().encode());
+    assertNull(json.getJsonArray("topics").getJsonObject(0).getLong("waitingBytes"));
+  }
+
+  @Test
   void brokersWithDifferentBucketsAreNotSaidToReachOne() {
     String text =
         text(false, answer("n1"), answer("n2").bucket("other"), answer("n3").notShared("agree"));

@@ -41,11 +41,12 @@ class TopicReportTest {
   void listTellsWhatIsWrongWithATopic() {
     var records =
         Map.of(new TopicPartition("orders", 0), 12_480L, new TopicPartition("orders", 1), 5L);
-    TopicReport.printList(List.of(BROKEN, ORDERS), records, Map.of(), new PrintWriter(out));
+    TopicReport.printList(
+        List.of(BROKEN, ORDERS), records, Set.of(), Map.of(), new PrintWriter(out));
     assertEquals(
         """
         TOPIC   PARTITIONS  REPLICAS  RECORDS     SIZE  STATE
-        broken           1         2        -        -  1 partition without leader
+        broken           1         2        ?        ?  1 partition without leader
         orders           2         2   12,485  4.0 MiB  1 partition with replicas out of sync
         """,
         out.toString());

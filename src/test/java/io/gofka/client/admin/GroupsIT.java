@@ -196,7 +196,7 @@ class GroupsIT {
     commit("several-c", "several", 2);
 
     List<GroupLag> lags =
-        await(Tools.of(kafka).groups().listWithLag()).stream()
+        await(Tools.of(kafka).groups().listWithLag()).value().stream()
             .filter(each -> each.group().name().startsWith("several-"))
             .map(each -> each.measured().lag())
             .toList();

@@ -352,7 +352,7 @@ class ScriptedAdminTest {
   void partitionThatCannotBeReadLacksOnlyItsAge() {
     nodes.create("many", 3);
     failSearchesOfTheSecondPartition(Integer.MAX_VALUE);
-    MeasuredLag measured = await(Tools.of(kafka).groups().measuredLag("g"));
+    MeasuredLag measured = await(Tools.of(kafka).groups().measuredLag("g")).value();
     assertEquals("[many-1]", measured.withoutAge().toString());
     assertEquals(6, measured.lag().records());
     assertTrue(measured.lag().partitions().get(2).time().toSeconds() >= 1, measured::toString);
@@ -424,7 +424,7 @@ class ScriptedAdminTest {
   private void assertEachGroupHasItsLag() {
     hasManyGroups = true;
     nodes.create("many", 1);
-    List<GroupWithLag> all = await(Tools.of(kafka).groups().listWithLag());
+    List<GroupWithLag> all = await(Tools.of(kafka).groups().listWithLag()).value();
     assertEquals(GROUPS, all.size());
     all.forEach(each -> assertEquals(each.group().name(), "" + each.measured().lag().records()));
   }

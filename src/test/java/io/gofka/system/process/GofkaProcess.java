@@ -22,7 +22,7 @@ public final class GofkaProcess extends BrokerProcess {
     this(settings, Map.of());
   }
 
-  GofkaProcess(BrokerSettings settings, Map<String, String> environment) {
+  public GofkaProcess(BrokerSettings settings, Map<String, String> environment) {
     super(settings);
     this.environment = environment;
   }

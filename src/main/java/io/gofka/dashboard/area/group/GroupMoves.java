@@ -1,7 +1,6 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.Position;
 import io.gofka.client.TopicPartition;
 import io.gofka.client.admin.PartitionReset;
@@ -12,6 +11,7 @@ import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Failures;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
@@ -25,6 +25,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -109,21 +110,23 @@ final class GroupMoves {
   }
 
   /** Where the group is now; asked for only if the steps depend on it. */
-  private Future<List<PartitionLag>> positions(Arguments wanted) {
+  private Future<SortedMap<TopicPartition, Long>> positions(Arguments wanted) {
     boolean needed =
         Place.BY_NAME.get(wanted.text("to")) == Place.SHIFT
             || wanted.optionalText("topic").filter(name -> !name.isEmpty()).isEmpty();
     return !needed
-        ? Future.succeededFuture(List.of())
+        ? Future.succeededFuture(Collections.emptySortedMap())
         : context
             .client()
             .apply(wanted.caller())
-            .compose(gofka -> Gofka.toFuture(gofka.admin().lag(wanted.text("group"))))
-            .map(lag -> lag.partitions());
+            .compose(
+                gofka ->
+                    ClientAnswers.limited(
+                        gofka, Tools.of(gofka).groups().committedOffsets(wanted.text("group"))));
   }
 
   private static List<ResetTarget> steps(
-      Arguments wanted, String undone, List<PartitionLag> positions) {
+      Arguments wanted, String undone, Map<TopicPartition, Long> positions) {
     Place place = Place.BY_NAME.get(wanted.text("to"));
     OptionalLong value = wanted.optionalWhole("value");
     if (place == null) {
@@ -170,8 +173,8 @@ final class GroupMoves {
     return steps;
   }
 
-  private static List<String> topics(List<PartitionLag> positions) {
-    return positions.stream().map(one -> one.partition().topic()).distinct().toList();
+  private static List<String> topics(Map<TopicPartition, Long> positions) {
+    return positions.keySet().stream().map(TopicPartition::topic).distinct().toList();
   }
 
   private static Position position(Place place, OptionalLong value) {
@@ -191,7 +194,9 @@ final class GroupMoves {
             gofka ->
                 each(
                     steps,
-                    step -> Gofka.toFuture(Tools.of(gofka).groups().planReset(group, step)),
+                    step ->
+                        ClientAnswers.limited(
+                            gofka, Tools.of(gofka).groups().planReset(group, step)),
                     new ArrayList<>()));
   }
 

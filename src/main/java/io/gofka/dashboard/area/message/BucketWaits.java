@@ -87,12 +87,13 @@ public record BucketWaits(DashboardContext context, Caller caller, String topic)
     return cluster.image().topic(topic).flatMap(it -> TieredTopics.of(cluster, it));
   }
 
-  /** For a call with the fields topic, partition and offset. */
+  /** For a call with the fields topic, partition and offset. It also fails without the leader. */
   static <T> Future<T> limit(DashboardContext context, Arguments asked, Future<T> read) {
     long offset = asked.whole("offset");
     Window window = new Window((int) asked.whole("partition"), offset, offset + 1);
+    var leaders = new MissingLeaders(context, asked.caller(), asked.text("topic"));
     return new BucketWaits(context, asked.caller(), asked.text("topic"))
-        .limit(List.of(window), read);
+        .limit(List.of(window), leaders.limit(window.partition(), read));
   }
 
   /**

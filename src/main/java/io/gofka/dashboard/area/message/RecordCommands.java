@@ -130,12 +130,24 @@ final class RecordCommands {
     checks
         .ofPartition(wanted.text("topic"), wanted.optionalWhole("partition"), written.key(first))
         .ifPresent(RecordCommands::refuse);
-    return schemas
-        .context()
-        .vertx()
-        .executeBlocking(
-            () -> LongStream.range(first, first + times).mapToObj(written::numbered).toList(),
-            false)
+    var leaders = new MissingLeaders(schemas.context(), wanted.caller(), wanted.text("topic"));
+    OptionalLong partition =
+        checks.partition(
+            wanted.text("topic"), wanted.optionalWhole("partition"), written.key(first));
+    return (partition.isEmpty()
+            ? Future.<Void>succeededFuture()
+            : leaders.require((int) partition.getAsLong(), UNDONE))
+        .compose(
+            answers ->
+                schemas
+                    .context()
+                    .vertx()
+                    .executeBlocking(
+                        () ->
+                            LongStream.range(first, first + times)
+                                .mapToObj(written::numbered)
+                                .toList(),
+                        false))
         .compose(records -> send(wanted, records));
   }
 

@@ -76,11 +76,22 @@ final class ResultSteps {
    */
   Future<JsonObject> step(
       Arguments asked, Selection selection, Predicate<KafkaRecord<byte[], byte[]>> taker) {
-    SelectedPartitions partitions = SelectedPartitions.of(context.cluster().image(), selection);
+    SelectedPartitions all = SelectedPartitions.of(context.cluster().image(), selection);
+    Optional<List<Window>> given = asked.optionalText("ranges").map(ResultSteps::parse);
+    return new MissingLeaders(context, asked.caller(), selection.topic())
+        .among(given.isEmpty() ? all.online() : List.of())
+        .compose(faults -> step(asked, selection, all.without(faults), given, taker));
+  }
+
+  private Future<JsonObject> step(
+      Arguments asked,
+      Selection selection,
+      SelectedPartitions partitions,
+      Optional<List<Window>> given,
+      Predicate<KafkaRecord<byte[], byte[]>> taker) {
     JsonObject answer = new JsonObject();
     BucketWaits waits = new BucketWaits(context, asked.caller(), selection.topic());
     Step step = new Step(selection, partitions.offline(), taker, waits);
-    Optional<List<Window>> given = asked.optionalText("ranges").map(ResultSteps::parse);
     return context
         .client()
         .apply(asked.caller())

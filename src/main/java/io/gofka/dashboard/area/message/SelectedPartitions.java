@@ -1,5 +1,7 @@
 package io.gofka.dashboard.area.message;
 
+import io.gofka.client.connection.Fault;
+import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -8,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The partitions of a selection, with and without a leader. */
 record SelectedPartitions(List<Integer> online, List<Integer> offline) {
@@ -31,5 +34,17 @@ record SelectedPartitions(List<Integer> online, List<Integer> offline) {
             .boxed()
             .collect(Collectors.partitioningBy(partition -> all.get(partition).hasLeader()));
     return new SelectedPartitions(led.get(true), led.get(false));
+  }
+
+  /** The partitions of these faults count as offline. */
+  SelectedPartitions without(List<Fault> faults) {
+    List<Integer> missing =
+        faults.stream()
+            .flatMap(fault -> fault.partitions().stream())
+            .map(TopicPartition::partition)
+            .toList();
+    return new SelectedPartitions(
+        online.stream().filter(each -> !missing.contains(each)).toList(),
+        Stream.concat(offline.stream(), missing.stream()).distinct().sorted().toList());
   }
 }

@@ -55,11 +55,12 @@ final class WriteChecks {
    * @param key null when there is none
    */
   Optional<String> ofPartition(String topic, OptionalLong given, byte[] key) {
-    int count = partitions(topic);
-    if (count == 0 || (given.isEmpty() && key == null)) {
+    OptionalLong chosen = partition(topic, given, key);
+    if (chosen.isEmpty()) {
       return Optional.empty();
     }
-    long number = given.orElseGet(() -> (Murmur2.hash(key) & Integer.MAX_VALUE) % count);
+    long number = chosen.getAsLong();
+    int count = partitions(topic);
     if (number < 0 || number >= count) {
       return Optional.of(topic + " has the partitions 0 to " + (count - 1) + ".");
     }
@@ -80,5 +81,14 @@ final class WriteChecks {
         : Optional.of(
             "Only %s of %s required replicas %s in sync."
                 .formatted(inSync, required, inSync == 1 ? "is" : "are"));
+  }
+
+  /** The partition of a record; empty if the client chooses it. */
+  OptionalLong partition(String topic, OptionalLong given, byte[] key) {
+    int count = partitions(topic);
+    if (count == 0 || (given.isEmpty() && key == null)) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(given.orElseGet(() -> (Murmur2.hash(key) & Integer.MAX_VALUE) % count));
   }
 }

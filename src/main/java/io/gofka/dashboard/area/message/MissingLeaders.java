@@ -1,0 +1,56 @@
+package io.gofka.dashboard.area.message;
+
+import io.gofka.client.Gofka;
+import io.gofka.client.connection.Fault;
+import io.gofka.common.TopicPartition;
+import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.Failures;
+import io.gofka.tools.admin.Tools;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+
+/**
+ * Finds partitions whose leaders are offline or silent. Readers and producers would wait for these
+ * leaders.
+ */
+record MissingLeaders(DashboardContext context, Caller caller, String topic) {
+  /** A quicker read needs no check. */
+  private static final long SLOW_MS = 1_000;
+
+  /** Never fails: a failure without a fault is left to the request that follows. */
+  Future<List<Fault>> among(List<Integer> partitions) {
+    var named = partitions.stream().map(each -> new TopicPartition(topic, each)).toList();
+    return context
+        .client()
+        .apply(caller)
+        .compose(client -> Gofka.toFuture(Tools.of(client).topics().missingLeaders(named)))
+        .otherwise(List.of());
+  }
+
+  /**
+   * @param undone a sentence about what doesn't happen without the leader
+   */
+  Future<Void> require(int partition, String undone) {
+    return among(List.of(partition))
+        .compose(
+            faults ->
+                faults.isEmpty()
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(Failures.explained(undone, faults.get(0).failure())));
+  }
+
+  /** Fails with the fault if a read waits for a missing leader. It doesn't cancel the read. */
+  <T> Future<T> limit(int partition, Future<T> read) {
+    Promise<T> answer = Promise.promise();
+    long timer =
+        context
+            .vertx()
+            .setTimer(
+                SLOW_MS,
+                due -> require(partition, "The record can't be shown.").onFailure(answer::tryFail));
+    read.onComplete(answer::tryComplete, answer::tryFail);
+    return answer.future().andThen(done -> context.vertx().cancelTimer(timer));
+  }
+}

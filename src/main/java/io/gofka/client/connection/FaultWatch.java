@@ -152,9 +152,16 @@ public final class FaultWatch {
         .map(it -> Fault.silent(name(address), it.reason));
   }
 
-  /** The fault of a broker that has turned out to be silent. */
-  public Optional<Fault> ofBroker(int brokerId) {
+  private Optional<Fault> ofBroker(int brokerId) {
     return addresses.of(brokerId).flatMap(this::at);
+  }
+
+  /** Present if the last connection to a broker has failed, even if the patience isn't over yet. */
+  public Optional<Fault> lastFailure(int brokerId) {
+    return addresses
+        .of(brokerId)
+        .filter(failing::containsKey)
+        .map(address -> Fault.silent(name(address), failing.get(address).reason));
   }
 
   /**

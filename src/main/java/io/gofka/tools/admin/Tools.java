@@ -124,7 +124,7 @@ public final class Tools {
     return cluster.loop().uniWithCause(() -> cluster.repeat(cluster::requireController));
   }
 
-  /** The faults of the brokers among these that earlier operations have found silent. */
+  /** The brokers among these that earlier operations could not connect to. */
   public Uni<Map<Integer, Fault>> silentBrokers(Collection<Integer> ids) {
     return cluster
         .loop()
@@ -132,7 +132,7 @@ public final class Tools {
             () -> {
               Map<Integer, Fault> silent = new TreeMap<>();
               ids.forEach(
-                  id -> cluster.faults().ofBroker(id).ifPresent(fault -> silent.put(id, fault)));
+                  id -> cluster.faults().lastFailure(id).ifPresent(fault -> silent.put(id, fault)));
               return Future.succeededFuture(silent);
             });
   }

@@ -6,6 +6,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Failures;
+import io.gofka.dashboard.call.Refused;
 import io.gofka.tools.admin.Tools;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -18,6 +19,8 @@ import java.util.List;
 record MissingLeaders(DashboardContext context, Caller caller, String topic) {
   /** A quicker read needs no check. */
   private static final long SLOW_MS = 1_000;
+
+  private static final String UNSHOWN = "The record can't be shown.";
 
   /** Never fails: a failure without a fault is left to the request that follows. */
   Future<List<Fault>> among(List<Integer> partitions) {
@@ -47,10 +50,15 @@ record MissingLeaders(DashboardContext context, Caller caller, String topic) {
     long timer =
         context
             .vertx()
-            .setTimer(
-                SLOW_MS,
-                due -> require(partition, "The record can't be shown.").onFailure(answer::tryFail));
-    read.onComplete(answer::tryComplete, answer::tryFail);
+            .setTimer(SLOW_MS, due -> require(partition, UNSHOWN).onFailure(answer::tryFail));
+    read.recover(
+            cause ->
+                // The read's own error for a leader that doesn't answer names neither the fault nor
+                // a remedy.
+                cause instanceof Refused refused && refused.kind() == Refused.Kind.CONFLICT
+                    ? require(partition, UNSHOWN).compose(answers -> Future.failedFuture(cause))
+                    : Future.failedFuture(cause))
+        .onComplete(answer::tryComplete, answer::tryFail);
     return answer.future().andThen(done -> context.vertx().cancelTimer(timer));
   }
 }

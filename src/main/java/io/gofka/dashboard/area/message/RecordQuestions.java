@@ -222,7 +222,11 @@ final class RecordQuestions {
                     .failWith(
                         () ->
                             new Refused(
-                                "The record can't be shown. Its broker has not answered for "
+                                "The record can't be shown. The leader of "
+                                    + topic
+                                    + "-"
+                                    + partition
+                                    + " has not answered for "
                                     + PATIENCE.toSeconds()
                                     + " s.")))
         .map(

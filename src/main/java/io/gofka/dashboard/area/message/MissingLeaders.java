@@ -24,7 +24,13 @@ record MissingLeaders(DashboardContext context, Caller caller, String topic) {
 
   /** Never fails: a failure without a fault is left to the request that follows. */
   Future<List<Fault>> among(List<Integer> partitions) {
-    var named = partitions.stream().map(each -> new TopicPartition(topic, each)).toList();
+    int count = context.cluster().image().topic(topic).map(it -> it.partitions().size()).orElse(0);
+    // The client would wait for a partition that doesn't exist.
+    var named =
+        partitions.stream()
+            .filter(each -> each >= 0 && each < count)
+            .map(each -> new TopicPartition(topic, each))
+            .toList();
     return context
         .client()
         .apply(caller)

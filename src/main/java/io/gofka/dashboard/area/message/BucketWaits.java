@@ -43,6 +43,22 @@ public record BucketWaits(DashboardContext context, Caller caller, String topic)
                     .map(window -> said(topic, window.partition()) + " " + cause(tiered)));
   }
 
+  /** Leaders report only while somebody looks at a view. The metadata tells what is uploaded. */
+  private Optional<String> withoutReport(Collection<Window> windows) {
+    var image = context.cluster().image();
+    return windows.stream()
+        .filter(window -> tiered().map(it -> it.led().get(window.partition())).isEmpty())
+        .filter(
+            window ->
+                image
+                    .topic(topic)
+                    .flatMap(it -> image.tiers().pointer(it.partition(window.partition())))
+                    .filter(it -> window.from() < it.endOffset())
+                    .isPresent())
+        .findFirst()
+        .map(window -> said(topic, window.partition()));
+  }
+
   static String said(String topic, int partition) {
     return "Records of " + topic + "-" + partition + " don't arrive from the bucket.";
   }
@@ -110,7 +126,9 @@ public record BucketWaits(DashboardContext context, Caller caller, String topic)
                 due -> {
                   if (++waits[0] >= MAX_WAITS
                       || tiered().flatMap(TieredTopic::bucketProblem).isPresent()) {
-                    why(windows).ifPresent(why -> answer.tryFail(Refused.unavailable(why)));
+                    why(windows)
+                        .or(() -> withoutReport(windows))
+                        .ifPresent(why -> answer.tryFail(Refused.unavailable(why)));
                   }
                 });
     read.onComplete(answer::tryComplete, answer::tryFail);

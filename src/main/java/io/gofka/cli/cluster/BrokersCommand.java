@@ -53,12 +53,12 @@ public final class BrokersCommand implements Callable<Integer> {
     if (waitSeconds < 0) {
       throw connection.mistake("--wait takes a number of seconds");
     }
-    return connection.administer(waitSeconds == 0 ? this::showNow : this::awaitInSync);
-  }
-
-  private int showNow(Tools tools) {
-    show(tools.connect().chain(() -> lines(tools)).await().indefinitely(), tools);
-    return 0;
+    return waitSeconds == 0
+        ? ClusterCommand.showNodes(
+            connection,
+            (tools, cluster) ->
+                show(linesOf(cluster, tools.partitions().list().await().indefinitely()), tools))
+        : connection.administer(this::awaitInSync);
   }
 
   /** Shows the last answer. While nodes restart, there may be none for a while. */

@@ -43,6 +43,22 @@ public record BucketWaits(DashboardContext context, Caller caller, String topic)
                     .map(window -> said(topic, window.partition()) + " " + cause(tiered)));
   }
 
+  /** Leaders report only while somebody looks at a view. The metadata tells what is uploaded. */
+  private Optional<String> withoutReport(Collection<Window> windows) {
+    var image = context.cluster().image();
+    return windows.stream()
+        .filter(window -> tiered().map(it -> it.led().get(window.partition())).isEmpty())
+        .filter(
+            window ->
+                image
+                    .topic(topic)
+                    .flatMap(it -> image.tiers().pointer(it.partition(window.partition())))
+                    .filter(it -> window.from() < it.endOffset())
+                    .isPresent())
+        .findFirst()
+        .map(window -> said(topic, window.partition()));
+  }
+
   static String said(String topic, int partition) {
     return "Records of " + topic + "-" + partition + " don't arrive from the bucket.";
   }
@@ -87,12 +103,13 @@ public record BucketWaits(DashboardContext context, Caller caller, String topic)
     return cluster.image().topic(topic).flatMap(it -> TieredTopics.of(cluster, it));
   }
 
-  /** For a call with the fields topic, partition and offset. */
+  /** For a call with the fields topic, partition and offset. It also fails without the leader. */
   static <T> Future<T> limit(DashboardContext context, Arguments asked, Future<T> read) {
     long offset = asked.whole("offset");
     Window window = new Window((int) asked.whole("partition"), offset, offset + 1);
+    var leaders = new MissingLeaders(context, asked.caller(), asked.text("topic"));
     return new BucketWaits(context, asked.caller(), asked.text("topic"))
-        .limit(List.of(window), read);
+        .limit(List.of(window), leaders.limit(window.partition(), read));
   }
 
   /**
@@ -109,7 +126,9 @@ public record BucketWaits(DashboardContext context, Caller caller, String topic)
                 due -> {
                   if (++waits[0] >= MAX_WAITS
                       || tiered().flatMap(TieredTopic::bucketProblem).isPresent()) {
-                    why(windows).ifPresent(why -> answer.tryFail(Refused.unavailable(why)));
+                    why(windows)
+                        .or(() -> withoutReport(windows))
+                        .ifPresent(why -> answer.tryFail(Refused.unavailable(why)));
                   }
                 });
     read.onComplete(answer::tryComplete, answer::tryFail);

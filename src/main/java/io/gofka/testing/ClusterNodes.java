@@ -75,8 +75,10 @@ final class ClusterNodes {
     }
     int controllerPort = plan.hasController() ? port() : 0;
     if (plan.hasController()) {
-      controller =
-          Optional.of(node(plan.ofController(port(), controllerPort, data.resolve("controller"))));
+      Map<String, String> settings =
+          plan.ofController(port(), controllerPort, data.resolve("controller"));
+      security.superUsers().ifPresent(names -> settings.put("kafka.super.users", names));
+      controller = Optional.of(node(settings));
     }
     for (int id = 1; id <= plan.nodes(); id++) {
       int clientPort = clientPorts.get(id - 1);

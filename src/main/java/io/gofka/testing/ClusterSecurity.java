@@ -82,11 +82,17 @@ final class ClusterSecurity {
             name + " is chosen by a cluster with TLS or users, and can't be set");
       }
     }
-    if (!plan.settings().getOrDefault("authorizer.class.name", "").isBlank()) {
-      String given = plan.settings().getOrDefault("super.users", "");
-      all.put("super.users", "User:" + OWN_USER + (given.isBlank() ? "" : ";" + given));
-    }
+    superUsers().ifPresent(names -> all.put("super.users", names));
     return all;
+  }
+
+  /** The super users of each node, with the cluster's own client; empty without an authorizer. */
+  Optional<String> superUsers() {
+    if (!isUsed() || plan.settings().getOrDefault("authorizer.class.name", "").isBlank()) {
+      return Optional.empty();
+    }
+    String given = plan.settings().getOrDefault("super.users", "");
+    return Optional.of("User:" + OWN_USER + (given.isBlank() ? "" : ";" + given));
   }
 
   /** The settings of a Kafka client, without its servers. */

@@ -49,7 +49,6 @@ class ClusterFileTest {
                 .setting(
                     "authorizer.class.name",
                     "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .setting("super.users", "User:ops")
                 .topics("other")
                 .clusterFile(Path.of(FILE))
                 .start();

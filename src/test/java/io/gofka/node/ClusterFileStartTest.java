@@ -13,6 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -95,6 +100,29 @@ class ClusterFileStartTest {
             .get("a")
             .partitions()
             .size());
+  }
+
+  @Test
+  void restartKeepsAPasswordThatWasChangedWithFewerIterationsOrMechanisms() throws Exception {
+    use(
+        """
+        users:
+          fewer: {password: '${SHOP_PASSWORD}', mechanisms: SCRAM-SHA-512, iterations: 8192}
+          single: {password: '${SHOP_PASSWORD}'}
+        """);
+    var changed = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
+    Admin admin = node.start().admin();
+    for (UserScramCredentialAlteration change :
+        List.of(
+            new UserScramCredentialUpsertion("fewer", changed, "changed"),
+            new UserScramCredentialUpsertion("single", changed, "changed"),
+            new UserScramCredentialDeletion("single", ScramMechanism.SCRAM_SHA_256))) {
+      admin.alterUserScramCredentials(List.of(change)).all().get();
+    }
+    node.stop();
+    var users = node.start().admin().describeUserScramCredentials().all().get();
+    assertEquals(List.of(changed), users.get("fewer").credentialInfos());
+    assertEquals(List.of(changed), users.get("single").credentialInfos());
   }
 
   @Test

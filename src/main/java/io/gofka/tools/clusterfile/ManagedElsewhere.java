@@ -1,6 +1,8 @@
 package io.gofka.tools.clusterfile;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -17,8 +19,11 @@ public final class ManagedElsewhere {
           "__remote_log_metadata",
           SCHEMAS_TOPIC);
 
+  /** A foreign-key join has topics with the join's name, or else with a generated name. */
   private static final Pattern STREAMS_TOPIC =
-      Pattern.compile(".*[.-](changelog|repartition|subscription-(registration|response)-topic)");
+      Pattern.compile(
+          ".*[.-](changelog|repartition|subscription-(registration|response)-topic"
+              + "|KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
 
   /** Ordinary topics may have these endings, too. */
   private static final Pattern GOFKA_STREAMS_TOPIC =
@@ -37,20 +42,23 @@ public final class ManagedElsewhere {
   /**
    * Whether a topic may be internal to a tool or to a Streams application. No prefix owns it.
    *
-   * @param topics the other topics of the cluster
+   * @param topics must have the topic's {@link #applicationMarkers} that exist
    */
   public static boolean isApplicationTopic(String topic, Collection<String> topics) {
-    if (topic.startsWith("__") || STREAMS_TOPIC.matcher(topic).matches()) {
-      return true;
-    }
+    return topic.startsWith("__")
+        || STREAMS_TOPIC.matcher(topic).matches()
+        || applicationMarkers(topic).stream().anyMatch(topics::contains);
+  }
+
+  /** If any of the returned topics exists, this topic belongs to Gofka Streams. */
+  public static List<String> applicationMarkers(String topic) {
+    List<String> markers = new ArrayList<>();
     if (GOFKA_STREAMS_TOPIC.matcher(topic).matches()) {
       for (int dot = topic.indexOf('.'); dot >= 0; dot = topic.indexOf('.', dot + 1)) {
-        if (topics.contains(topic.substring(0, dot) + APPLICATION_TOPIC)) {
-          return true;
-        }
+        markers.add(topic.substring(0, dot) + APPLICATION_TOPIC);
       }
     }
-    return false;
+    return markers;
   }
 
   /** A reassignment sets these settings for as long as it runs. */

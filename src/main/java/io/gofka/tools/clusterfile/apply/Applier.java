@@ -63,11 +63,11 @@ public final class Applier {
 
   /** What the cluster has of the resources that the file names or owns. */
   public ClusterState state() {
-    return new StateReader(tools, registry, file).read();
+    return new StateReader(tools, registry, file).readForExport();
   }
 
   public ChangePlan plan(PlanRules rules) {
-    return Planner.plan(file, state(), rules);
+    return Planner.plan(file, new StateReader(tools, registry, file).readForPlan(), rules);
   }
 
   /**
@@ -132,7 +132,7 @@ public final class Applier {
   /**
    * Applies the file where nobody sees a plan, as at the start of a Gofka node. It deletes nothing,
    * and leaves out changes with a risk: a node that restarts with an old file must not shorten a
-   * retention again. Several nodes may do this at the same time.
+   * retention or bring a password back. Several nodes may do this at the same time.
    *
    * @return the differences that remain, each as a line with its place in the file
    * @throws ClusterFileException as {@link #check}, but not for conflicts

@@ -8,6 +8,7 @@ import io.gofka.client.Setting;
 import io.gofka.client.admin.DescribedSetting;
 import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.TopicLayout;
+import io.gofka.client.value.TopicNames;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
 import io.gofka.common.TopicPartition;
@@ -59,7 +60,16 @@ final class StateReader {
     this.file = file;
   }
 
-  ClusterState read() {
+  ClusterState readForExport() {
+    return read(false);
+  }
+
+  /** Also reads the topics that tell whether an owned topic belongs to a Streams application. */
+  ClusterState readForPlan() {
+    return read(true);
+  }
+
+  private ClusterState read(boolean withApplicationMarkers) {
     if (Freshness.isCutOff(tools)) {
       throw new GofkaException.Unavailable(
           "the broker gets no answer from the active controller, so what it knows may be outdated",
@@ -72,7 +82,7 @@ final class StateReader {
         || !file.owns().prefixes(Kind.SCHEMAS).isEmpty()) {
       Answers.tolerateRefusal(this::readAcls, reason -> aclsRefused = Optional.of(reason));
     }
-    readKind(Kind.TOPICS, this::readTopics);
+    readKind(Kind.TOPICS, () -> readTopics(withApplicationMarkers));
     readKind(Kind.GROUPS, this::readGroups);
     readKind(Kind.USERS, this::readUsers);
     readKind(Kind.ACLS, this::checkAcls);
@@ -142,7 +152,7 @@ final class StateReader {
     }
   }
 
-  private void readTopics() {
+  private void readTopics(boolean withApplicationMarkers) {
     SortedMap<String, TopicLayout> found = new TreeMap<>();
     if (!file.owns().prefixes(Kind.TOPICS).isEmpty()) {
       file.owns()
@@ -152,6 +162,15 @@ final class StateReader {
     }
     Set<String> named = new TreeSet<>(file.topics().keySet());
     named.addAll(file.owns().names(Kind.TOPICS));
+    if (withApplicationMarkers) {
+      named.addAll(
+          found.keySet().stream()
+              .filter(name -> !named.contains(name))
+              .flatMap(name -> ManagedElsewhere.applicationMarkers(name).stream())
+              .filter(name -> name.length() <= TopicNames.MAX_LENGTH)
+              .filter(name -> !file.owns().covers(Kind.TOPICS, name))
+              .toList());
+    }
     if (!named.isEmpty()) {
       take(await(tools.topicChecks().lookUp(named)), name -> true, found);
     }

@@ -54,6 +54,9 @@ final class AccessSections {
   private static final Pattern REFERENCE =
       Pattern.compile("\\$\\{([A-Za-z_][\\w.-]*)(:[^-?}][^}]*)?}");
 
+  /** A default after a provider's target. The message for a missing value would quote it. */
+  private static final Pattern WITH_DEFAULT = Pattern.compile("(?s).*:-.*|\\$\\{env:.+:.*");
+
   private AccessSections() {}
 
   static String key(Acl.Type type) {
@@ -90,7 +93,7 @@ final class AccessSections {
 
   private static String reference(String text) {
     Matcher reference = REFERENCE.matcher(text);
-    if (!reference.matches()) {
+    if (!reference.matches() || WITH_DEFAULT.matcher(text).matches()) {
       throw new IllegalArgumentException(
           "a password must be a reference: ${env:NAME}, ${file:PATH:NAME} or ${directory:PATH:NAME}");
     }

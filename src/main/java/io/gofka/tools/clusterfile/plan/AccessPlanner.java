@@ -99,6 +99,7 @@ final class AccessPlanner {
         wanted.mechanisms().stream()
             .anyMatch(it -> actual.getOrDefault(it, 0) < wanted.iterations());
     if (lacking || rules.setsAllPasswords()) {
+      boolean replacesUnasked = !actual.isEmpty() && !rules.setsAllPasswords();
       steps.add(
           new Change(
               actual.isEmpty() ? CREATE : ALTER,
@@ -106,7 +107,10 @@ final class AccessPlanner {
               name,
               wanted.line(),
               new Operation.SetPassword(wanted),
-              List.of("sets the password for " + names(wanted.mechanisms()))));
+              List.of("sets the password for " + names(wanted.mechanisms())),
+              replacesUnasked
+                  ? List.of("the file's password may be older than the user's present password")
+                  : List.of()));
     }
   }
 

@@ -7,13 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the changes of a topic's settings that can delete records. The default that follows a
- * removed setting isn't known here, so it counts as the worst value.
+ * Finds the changes of a topic's settings that can lose records. The default that follows a removed
+ * setting isn't known here, so it counts as the worst value.
  */
 final class TopicRisks {
   private static final String POLICY = "cleanup.policy";
   private static final String DELETE = "delete";
   private static final String COMPACT = "compact";
+  private static final String MIN_ISR = "min.insync.replicas";
+  private static final String DURABILITY = "gofka.durability";
+  private static final String FSYNC = "fsync";
 
   private final SettingsDifference difference;
   private final Map<String, String> before;
@@ -50,7 +53,21 @@ final class TopicRisks {
     }
     addIfSwitched("remote.storage.enable", false, "the records in remote storage");
     addIfSwitched("unclean.leader.election.enable", true, "committed records when a leader fails");
+    addWeakerAcknowledgements();
     return risks;
+  }
+
+  private void addWeakerAcknowledgements() {
+    if (before.containsKey(MIN_ISR) && limit(before.get(MIN_ISR)) > 1) {
+      addIfLower(MIN_ISR, "acknowledged records when a broker fails");
+    }
+    if (FSYNC.equals(before.get(DURABILITY))) {
+      boolean weaker = after(DURABILITY).filter(it -> !it.strip().equals(FSYNC)).isPresent();
+      addIf(
+          weaker || difference.removed().contains(DURABILITY),
+          DURABILITY,
+          "acknowledged records when the power fails");
+    }
   }
 
   private Optional<String> after(String name) {

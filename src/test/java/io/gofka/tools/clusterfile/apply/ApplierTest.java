@@ -192,6 +192,18 @@ class ApplierTest {
   }
 
   @Test
+  void prefixOwnsNoInternalTopicOfAnApplicationWhoseOwnTopicLacksThePrefix() throws Exception {
+    apply("topics: {app.streams: , app.orders.requests: , app.orders.old: , no.orders.requests: }");
+    apply("owns: {topics: [app.orders.*, no.orders.*]}");
+    assertEquals(
+        List.of("app.orders.requests", "app.streams"),
+        NODE.admin().listTopics().names().get().stream()
+            .filter(it -> it.startsWith("app.") || it.startsWith("no."))
+            .sorted()
+            .toList());
+  }
+
+  @Test
   void planIsRefusedIfItHasBecomeARiskWhileTheUserWasAsked() throws Exception {
     apply("topics: {asked: {settings: {retention.ms: 1d}}}");
     Applier applier = applier("topics: {asked: {settings: {retention.ms: 2d}}}", registry());

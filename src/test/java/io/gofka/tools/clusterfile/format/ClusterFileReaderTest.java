@@ -178,6 +178,9 @@ class ClusterFileReaderTest {
       strings = {
         "    password: hunter2",
         "    password: ${NAME:-hunter2}",
+        "    password: ${env:NAME:-hunter2}",
+        "    password: ${env:NAME:hunter2}",
+        "    password: ${file:secrets.properties:NAME:-hunter2}",
         "    password: ${NAME}hunter2",
         "    password: *hunter2",
         "    password: !hunter2",

@@ -39,6 +39,8 @@ class PlannerTest {
           "retention.bytes", "-1",
           "delete.retention.ms", "86400000",
           "min.compaction.lag.ms", "0",
+          "min.insync.replicas", "1",
+          "gofka.durability", "os",
           "remote.storage.enable", "false",
           "unclean.leader.election.enable", "false");
 
@@ -97,6 +99,8 @@ class PlannerTest {
             "shop.old",
             "shopping",
             "shop.app-counts-changelog",
+            "shop.app-KTABLE-FK-JOIN-SUBSCRIPTION-REGISTRATION-0000000006-topic",
+            "shop.app-KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-0000000014-topic",
             "shop.app.streams",
             "shop.app.join.requests",
             "shop.requests")) {
@@ -151,6 +155,14 @@ class PlannerTest {
           remote.storage.enable=true                 | remote.storage.enable: FALSE                     | 1
           ''                                         | remote.storage.enable: true                      | 0
           ''                                         | unclean.leader.election.enable: true             | 1
+          min.insync.replicas=2                      | min.insync.replicas: 1                           | 1
+          min.insync.replicas=2                      | ''                                               | 1
+          min.insync.replicas=1                      | ''                                               | 0
+          ''                                         | min.insync.replicas: 2                           | 0
+          gofka.durability=fsync                     | gofka.durability: os                             | 1
+          gofka.durability=fsync                     | ''                                               | 1
+          ''                                         | gofka.durability: fsync                          | 0
+          ''                                         | gofka.durability: os                             | 0
           ''                                         | compression.type: zstd                           | 0
           """)
   void changeThatCanDeleteRecordsIsMarked(String own, String wanted, int risks) throws IOException {

@@ -15,8 +15,8 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -107,12 +107,12 @@ public final class BrokersCommand implements Callable<Integer> {
   }
 
   private void show(List<Line> lines, Tools tools) {
-    Set<Integer> cordoned = tools.partitions().cordonedBrokers().await().indefinitely();
-    new Listing<>("brokers", lines, line -> json(line).put("cordoned", cordoned.contains(line.id)))
+    Map<Integer, Boolean> cordoned = tools.partitions().cordons().await().indefinitely();
+    new Listing<>("brokers", lines, line -> json(line).put("cordoned", cordoned.get(line.id)))
         .print(connection, (all, out) -> print(all, cordoned, out));
   }
 
-  private static void print(List<Line> lines, Set<Integer> cordoned, PrintWriter out) {
+  private static void print(List<Line> lines, Map<Integer, Boolean> cordoned, PrintWriter out) {
     TextTable table =
         new TextTable(
             "BROKER", "NAME", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "OUT OF SYNC");
@@ -122,7 +122,9 @@ public final class BrokersCommand implements Callable<Integer> {
           line.name.orElse("-"),
           line.broker.address(),
           line.broker.rack().orElse("-"),
-          line.broker.fenced() ? "fenced" : cordoned.contains(line.id) ? "cordoned" : "active",
+          line.broker.fenced()
+              ? "fenced"
+              : cordoned.getOrDefault(line.id, false) ? "cordoned" : "active",
           line.load.leaders().cell(),
           line.load.replicas().cell(),
           line.load.outOfSync().cell());

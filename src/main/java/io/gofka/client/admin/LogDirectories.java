@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Asks the brokers what lies in their log directories. A broker that doesn't answer, or doesn't
@@ -38,26 +36,27 @@ public final class LogDirectories {
         .map(results -> results.stream().map(LogDirectories::directory).toList());
   }
 
-  /** The ids of the brokers whose directories are all cordoned. */
-  public Future<Set<Integer>> cordonedBrokers() {
-    return calls.brokers().compose(this::cordonedAmong);
+  /** For each broker that tells, by its id: whether all its directories are cordoned. */
+  public Future<Map<Integer, Boolean>> cordons() {
+    return calls.brokers().compose(this::cordonsOf);
   }
 
-  private Future<Set<Integer>> cordonedAmong(List<MetadataResponseBroker> brokers) {
-    Set<Integer> cordoned = new TreeSet<>();
+  private Future<Map<Integer, Boolean>> cordonsOf(List<MetadataResponseBroker> brokers) {
+    Map<Integer, Boolean> cordons = new TreeMap<>();
     List<Future<?>> answers = new ArrayList<>();
     for (MetadataResponseBroker broker : brokers) {
       answers.add(
           send(broker.nodeId(), new DescribeLogDirsRequest().topics(List.of()))
               .onSuccess(
                   results -> {
-                    if (!results.isEmpty()
-                        && results.stream().allMatch(DescribeLogDirsResult::isCordoned)) {
-                      cordoned.add(broker.nodeId());
+                    if (!results.isEmpty()) {
+                      cordons.put(
+                          broker.nodeId(),
+                          results.stream().allMatch(DescribeLogDirsResult::isCordoned));
                     }
                   }));
     }
-    return Future.all(answers).map(cordoned);
+    return Future.all(answers).map(cordons);
   }
 
   private static LogDirectory directory(DescribeLogDirsResult result) {

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Lists and moves partitions, and elects their leaders. These requests can safely be sent twice,
@@ -83,7 +84,12 @@ public final class PartitionAdmin {
 
   /** The ids of the brokers that take no new replicas. */
   public Uni<Set<Integer>> cordonedBrokers() {
-    return cluster.loop().uniWithCause(directories::cordonedBrokers);
+    return cordons().map(all -> all.keySet().stream().filter(all::get).collect(Collectors.toSet()));
+  }
+
+  /** By the ids of the brokers that answer, and whose directories the user may describe. */
+  public Uni<Map<Integer, Boolean>> cordons() {
+    return cluster.loop().uniWithCause(directories::cordons);
   }
 
   /** The partitions that are being moved. */

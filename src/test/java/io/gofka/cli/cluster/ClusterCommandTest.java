@@ -332,7 +332,7 @@ class ClusterCommandTest {
         new JsonObject(out.toString().substring(out.toString().indexOf('{')))
             .getJsonArray("brokers");
     assertEquals(true, brokers.getJsonObject(0).getBoolean("cordoned"));
-    assertEquals(false, brokers.getJsonObject(1).getBoolean("cordoned"));
+    assertEquals(null, brokers.getJsonObject(1).getBoolean("cordoned"), "it doesn't answer");
   }
 
   @Test

@@ -128,6 +128,8 @@ final class DamagedCluster implements AutoCloseable {
   void start() throws Exception {
     Files.writeString(files.resolve("lines.txt"), "a\nb\n");
     Files.writeString(files.resolve("password.txt"), "a long password\n");
+    Files.writeString(files.resolve("lone.yaml"), "topics:\n  lone:\n    partitions: 2\n");
+    Files.writeString(files.resolve("applied.yaml"), "topics:\n  applied:\n    partitions: 1\n");
     Files.writeString(files.resolve("order.avsc"), "\"string\"");
     source.prepare();
     source.launch();
@@ -269,7 +271,11 @@ final class DamagedCluster implements AutoCloseable {
   private void prepare(String line) {
     String[] answer = {""};
     Await.slowlyUntil(
-        () -> line + " succeeds: " + answer[0], () -> (answer[0] = run(line)).startsWith("0 "));
+        () -> line + " succeeds: " + answer[0],
+        () -> {
+          answer[0] = run(line);
+          return answer[0].startsWith("0 ");
+        });
   }
 
   /** Only a silent node or bucket needs a timer to be recognized. */

@@ -12,6 +12,7 @@ import io.gofka.cli.config.ConfigsCommand;
 import io.gofka.cli.consume.ConsumeCommand;
 import io.gofka.cli.demo.DemoCommand;
 import io.gofka.cli.group.GroupsCommand;
+import io.gofka.cli.metadata.MetadataCommand;
 import io.gofka.cli.mirror.MirrorCommand;
 import io.gofka.cli.perf.PerfCommand;
 import io.gofka.cli.profile.ProfilesCommand;
@@ -54,6 +55,7 @@ enum CommandList {
   COMPLETION(CompletionCommand.class, CompletionCommand.SUMMARY),
   CLUSTER(ClusterCommand.class, ClusterCommand.SUMMARY),
   BROKERS(BrokersCommand.class, BrokersCommand.SUMMARY),
+  METADATA(MetadataCommand.class, MetadataCommand.SUMMARY),
   CERTS(CertsCommand.class, CertsCommand.SUMMARY),
   DEMO(DemoCommand.class, DemoCommand.SUMMARY),
   CHAOS(ChaosCommand.class, ChaosCommand.SUMMARY),

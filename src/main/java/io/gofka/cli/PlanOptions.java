@@ -74,10 +74,17 @@ public final class PlanOptions {
   public boolean confirms(ConnectionOptions connection, Consumer<PrintWriter> show) {
     if (!connection.json()) {
       connection.nameProfile();
-      show.accept(connection.out());
-      connection.out().flush();
     }
-    return !dryRun && (yes || asked(connection, "add --yes"));
+    return confirmsOffline(connection, show);
+  }
+
+  /** The same for a command that connects to no cluster. */
+  public boolean confirmsOffline(CommandOutput output, Consumer<PrintWriter> show) {
+    if (!output.json()) {
+      show.accept(output.out());
+      output.out().flush();
+    }
+    return !dryRun && (yes || asked(output, "add --yes"));
   }
 
   private void print(List<? extends Plan> plans, int done, String text, boolean json) {
@@ -99,7 +106,7 @@ public final class PlanOptions {
    *
    * @param remedy what a script should do, which can't answer
    */
-  public static boolean asked(ConnectionOptions connection, String remedy) {
+  public static boolean asked(CommandOutput connection, String remedy) {
     String answer = null;
     if (!connection.json()) {
       PrintWriter out = connection.out();

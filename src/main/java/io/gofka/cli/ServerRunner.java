@@ -76,7 +76,7 @@ public final class ServerRunner {
   public OptionalInt run(Optional<String> configFile) {
     NodeConfig config;
     try {
-      config = NodeConfigReader.read(file(configFile), environment);
+      config = NodeConfigReader.read(file(configFile, environment), environment);
     } catch (ConfigMistakesException mistakes) {
       mistakes.notes().forEach(note -> errors.println("Note: " + note));
       errors.println(mistakes.getMessage());
@@ -91,7 +91,8 @@ public final class ServerRunner {
     return start(config);
   }
 
-  private Optional<Path> file(Optional<String> configFile) {
+  /** The configuration file of the command line or the environment. */
+  public static Optional<Path> file(Optional<String> configFile, Map<String, String> environment) {
     return configFile
         .or(() -> Optional.ofNullable(environment.get(CONFIG_PATH_VARIABLE)))
         .filter(path -> !path.isBlank())

@@ -30,6 +30,7 @@
  *   <li>{@code image}: the state that all nodes read.
  *   <li>{@code controller}: the active controller.
  *   <li>{@code node}: each node's link to the controllers.
+ *   <li>{@code recovery}: a new quorum after the loss of the controllers.
  * </ul>
  */
 package io.gofka.metadata;

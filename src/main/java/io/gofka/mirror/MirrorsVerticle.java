@@ -9,16 +9,23 @@ import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageVerticle;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.mirror.api.MirrorAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerLogKeys;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
+import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -38,6 +45,9 @@ public final class MirrorsVerticle extends ImageVerticle {
   private final Clock clock;
   private final Network network;
   private VertxLoop loop;
+
+  /** The image, as the mirrors see it. */
+  private ClusterImage seen = ClusterImage.EMPTY;
 
   /** Null before the first mirror. */
   private RunningMirrors running;
@@ -92,7 +102,7 @@ public final class MirrorsVerticle extends ImageVerticle {
     if (running == null) {
       var broker =
           new BrokerContext(
-              vertx, bus, brokerId, shards, this::image, () -> configs.broker(image()));
+              vertx, bus, brokerId, shards, () -> seen, () -> configs.broker(image()));
       running = new RunningMirrors(broker, loop, network.open(context, broker));
     }
     return running;
@@ -107,9 +117,28 @@ public final class MirrorsVerticle extends ImageVerticle {
 
   @Override
   protected void onImage(ClusterImage next) {
+    boolean isHeld =
+        next.mirrors().hasReadOnlyTopic()
+            && configs.broker(next).get(BrokerLogKeys.GOFKA_RECOVERY_HOLD);
+    seen = isHeld ? withoutCopying(next) : next;
     if (running != null || !next.mirrors().byName().isEmpty()) {
-      running().onImage(next);
+      running().onImage(seen);
     }
+  }
+
+  /**
+   * Recovered metadata may lack a promotion, after which clients have written records and offsets.
+   */
+  private static ClusterImage withoutCopying(ClusterImage image) {
+    List<MetadataRecord> stops = new ArrayList<>();
+    for (MirroredTopicImage topic : image.mirrors().topics().values()) {
+      if (topic.state() == MirroredTopicImage.State.COPYING) {
+        stops.add(
+            ToRecord.mirroredTopic(
+                topic.stopped(MirroredTopicImage.StopReason.NONE, "gofka.recovery.hold is set")));
+      }
+    }
+    return ImageUpdate.apply(image, image.metadataOffset(), stops).image();
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.BeforeStopVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.metadata.node.MetadataCopyVerticle;
 import io.gofka.metadata.node.MetadataFollowerVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.node.config.NodeConfig;
@@ -217,11 +218,7 @@ public final class GofkaNode implements RunningNode {
         .compose(next -> config.opensNodePort() ? httpOpen : Future.succeededFuture())
         .compose(next -> protocol)
         .compose(loaded -> others.connect())
-        .compose(
-            next ->
-                server.isController()
-                    ? controller.start()
-                    : stages.control(new MetadataFollowerVerticle(bus)))
+        .compose(next -> server.isController() ? controller.start() : followMetadata())
         .compose(next -> context.permissions().load())
         .compose(
             next -> stages.data(1, only -> new LoginVerticle(bus, config.kafka(), context.clock())))
@@ -230,6 +227,17 @@ public final class GofkaNode implements RunningNode {
         .onSuccess(started -> warnOfRestrictions())
         .compose(next -> traffic.serve(server.isBroker() ? context.shards().count() : 0))
         .compose(next -> allowFaults());
+  }
+
+  private Future<Void> followMetadata() {
+    Bus bus = context.bus();
+    Future<Void> following = stages.control(new MetadataFollowerVerticle(bus));
+    return config.server().isBroker()
+        ? following.compose(
+            next ->
+                stages.control(
+                    new MetadataCopyVerticle(bus, directories.metadata().disk(), context.clock())))
+        : following;
   }
 
   private void warnOfRestrictions() {

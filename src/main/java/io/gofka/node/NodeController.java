@@ -8,6 +8,7 @@ import io.gofka.common.Loggers;
 import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.controller.ControllerVerticle;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.core.RaftSettings;
@@ -80,7 +81,7 @@ final class NodeController {
             ImageAddresses.METADATA_CHANGED,
             change ->
                 formation
-                    .onClusterId(change.image().clusterId())
+                    .onClusterId(change.image().clusterId(), Recovery.in(change.image()))
                     .onFailure(cause -> LOG.debug("Already logged by the verticle", cause)));
   }
 

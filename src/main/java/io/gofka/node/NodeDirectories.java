@@ -14,6 +14,7 @@ import io.gofka.node.directory.FileLogDirs;
 import io.gofka.node.listener.ListenerTls;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.listener.PortCheck;
+import io.gofka.node.recovery.FileRecoveryMarks;
 import io.gofka.platform.disk.DiskFaults;
 import io.gofka.platform.disk.Disks;
 import io.gofka.platform.disk.FileReserve;
@@ -61,6 +62,7 @@ final class NodeDirectories implements AutoCloseable {
     FileDataDirectory data = FileDataDirectory.open(disks, server.dataDir());
     try {
       data.claimFor(server.nodeId());
+      FileRecoveryMarks.checkStart(data);
       NodeListeners listeners = NodeListeners.of(config.kafka(), server.roles());
       ListenerTls.check(config.kafka(), listeners.brokers());
       ListenerTls.check(config.kafka(), listeners.controllers());
@@ -74,6 +76,12 @@ final class NodeDirectories implements AutoCloseable {
           server.isBroker()
               ? Optional.of(FileLogDirs.open(data, server.logDirs()))
               : Optional.empty();
+      if (logs.isPresent()) {
+        metadata = reconcile(metadata, logs.get(), whyNotToForm.isPresent());
+      }
+      if (!server.isController()) {
+        data.restrictToOwner(METADATA); // Its copy of the metadata contains credentials.
+      }
       return new NodeDirectories(
           data,
           metadata,
@@ -82,6 +90,16 @@ final class NodeDirectories implements AutoCloseable {
           config.get(NodeKeys.CHAOS_ENABLED) ? Optional.of(new DiskFaults()) : Optional.empty());
     } catch (StartException refused) {
       data.close();
+      throw refused;
+    }
+  }
+
+  private static FileMetadataDirectory reconcile(
+      FileMetadataDirectory metadata, FileLogDirs logs, boolean hasPartitions) {
+    try {
+      return FileRecoveryMarks.reconcile(metadata, logs.dirs(), hasPartitions);
+    } catch (StartException refused) {
+      logs.close();
       throw refused;
     }
   }
@@ -101,7 +119,7 @@ final class NodeDirectories implements AutoCloseable {
     return FileLogDirs.withPartitions(disks, server.isBroker() ? server.logDirs() : List.of())
         .map(
             logs ->
-                "%s has partitions, but their metadata is not in %s, and a new cluster would not know them. Set server.data_dir to the directory that has the metadata, or start the controllers that have it. To begin without these records, move %s away."
+                "%s has partitions, but their metadata is not in %s, and a new cluster would not know them. Set server.data_dir to the directory that has the metadata, or start the controllers that have it. If it is lost, see docs/disaster-recovery.md. To begin without these records, move %s away."
                     .formatted(logs, server.dataDir().toAbsolutePath().normalize(), logs));
   }
 

@@ -5,13 +5,15 @@ import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
 import io.gofka.metadata.decision.EarlierControllers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerLogKeys;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicPolicyKeys;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Says when the active controller may not follow the rules for topics or the cordon in a node's
- * file.
+ * file, and when the hold of a recovery is still in force.
  */
 final class RestrictionWarnings {
   private RestrictionWarnings() {}
@@ -22,6 +24,12 @@ final class RestrictionWarnings {
   static List<String> of(
       BrokerConfig own, String nodeId, boolean isController, ClusterImage image) {
     List<String> warnings = new ArrayList<>();
+    String hold = BrokerLogKeys.GOFKA_RECOVERY_HOLD.name();
+    if (Boolean.parseBoolean(image.overrides(ConfigResource.ALL_BROKERS).get(hold))) {
+      warnings.add(
+          "Retention, compaction and mirrors are on hold after a recovery. Check the settings of the topics, then run: gofka configs unset broker all "
+              + hold);
+    }
     List<String> restrictions = new ArrayList<>(TopicPolicyKeys.setIn(own));
     if (!isController && !restrictions.isEmpty()) {
       warnings.add(

@@ -16,6 +16,7 @@
  *   <li>{@code login}: checks logins and creates the first users.
  *   <li>{@code metrics}: {@code /metrics} and {@code /health}.
  *   <li>{@code packaging}: a step of the build that makes the start faster.
+ *   <li>{@code recovery}: a stopped node's part in a recovery of the metadata.
  * </ul>
  */
 package io.gofka.node;

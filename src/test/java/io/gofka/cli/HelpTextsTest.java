@@ -20,7 +20,8 @@ class HelpTextsTest {
 
   /** These ask no cluster. */
   private static final Set<String> LOCAL =
-      Set.of("gofka", "server", "version", "help", "completion", "certs", "demo", "chaos");
+      Set.of(
+          "gofka", "server", "version", "help", "completion", "certs", "demo", "chaos", "metadata");
 
   static List<CommandLine> commands() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
@@ -59,8 +60,11 @@ class HelpTextsTest {
                   "--json",
                   "--help");
       boolean aboutProfiles = command.getCommandSpec().qualifiedName().startsWith("gofka profiles");
+      boolean isOffline =
+          command.getCommandSpec().qualifiedName().matches("gofka metadata (inspect|plan|recover)");
       if (!LOCAL.contains(command.getCommandName())
           && !aboutProfiles
+          && !isOffline
           && !options.containsAll(wanted)) {
         lacking.add(command.getCommandSpec().qualifiedName());
       }

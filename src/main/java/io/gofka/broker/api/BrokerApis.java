@@ -5,6 +5,7 @@ import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_S
 
 import io.gofka.broker.api.cluster.ClaimBucketHandler;
 import io.gofka.broker.api.cluster.DescribeTiersHandler;
+import io.gofka.broker.api.cluster.ExportMetadataHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
 import io.gofka.broker.api.cluster.RestoreTopicHandler;
 import io.gofka.broker.api.cluster.VerifyTierHandler;
@@ -121,6 +122,7 @@ public final class BrokerApis {
     apis.register(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(broker));
     apis.register(ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(broker));
     apis.register(ApiKey.CLAIM_BUCKET, new ClaimBucketHandler(broker));
+    apis.register(ApiKey.EXPORT_METADATA, new ExportMetadataHandler(broker));
     apis.register(ApiKey.DESCRIBE_TIERS, new DescribeTiersHandler(broker));
     apis.register(ApiKey.RESTORE_TOPIC, new RestoreTopicHandler(broker));
     apis.register(ApiKey.VERIFY_TIER, new VerifyTierHandler(broker));

@@ -15,6 +15,7 @@ import io.gofka.common.PartitionId;
 import io.gofka.common.Principal;
 import io.gofka.common.Role;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.NodeStatus.Standing;
@@ -172,6 +173,7 @@ public final class Forms {
             .setIncarnationId(uuid(status.incarnationId()))
             .setAddress(address(status.address()))
             .setStanding(status.standing().name())
+            .setRecovery(Recovery.text(status.recovery()))
             .setLeader(leader(leader));
     status.roles().stream().sorted().forEach(role -> form.addRoles(role.name()));
     status.formedWith().forEach((nodeId, id) -> form.putFormedWith(nodeId, uuid(id)));
@@ -203,7 +205,8 @@ public final class Forms {
         Standing.valueOf(form.getStanding()),
         formedWith,
         peers,
-        name(form.getLeader().getNodeId()));
+        name(form.getLeader().getNodeId()),
+        Recovery.parse(form.getRecovery()));
   }
 
   /** The bytes from reader to writer index, without a copy: they must never change. */

@@ -13,6 +13,7 @@ import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.NodeStatus.Standing;
 import io.gofka.metadata.raft.shell.RaftAddresses;
@@ -176,6 +177,17 @@ public final class Greetings {
         && !self.clusterId().equals(other.clusterId())) {
       return Optional.of(Refusals.of(ErrorCode.INCONSISTENT_CLUSTER_ID, otherCluster(other, self)));
     }
+    if (isSameCluster(self, other) && !self.recovery().equals(other.recovery())) {
+      return Optional.of(
+          Refusals.of(
+              ErrorCode.INCONSISTENT_CLUSTER_ID,
+              "node %s belongs to %s, node %s to %s"
+                  .formatted(
+                      other.nodeId(),
+                      Recovery.describe(other.recovery()),
+                      self.nodeId(),
+                      Recovery.describe(self.recovery()))));
+    }
     Optional<String> shared = differentDirectory(self, other);
     if (shared.isPresent()) {
       return Optional.of(
@@ -226,6 +238,10 @@ public final class Greetings {
         .findFirst();
   }
 
+  private static boolean isSameCluster(NodeStatus one, NodeStatus other) {
+    return !one.clusterId().isEmpty() && one.clusterId().equals(other.clusterId());
+  }
+
   private static Map<String, UUID> directories(NodeStatus node) {
     Map<String, UUID> directories = new TreeMap<>(node.formedWith());
     directories.put(node.nodeId(), node.directoryId());
@@ -264,6 +280,13 @@ public final class Greetings {
                 return Future.failedFuture(
                     new ApiException(
                         ErrorCode.INVALID_REQUEST, address + ": " + unreadable.getMessage()));
+              }
+              // Only for a node that this node has called: a recovered copy of the cluster may call
+              // the original.
+              if (isSameCluster(self, other)
+                  && Recovery.generationOf(other.recovery())
+                      > Recovery.generationOf(self.recovery())) {
+                bus.announce(RaftAddresses.QUORUM_REPLACED, other);
               }
               HelloRequest greeting = asIfGreeted(reply);
               Optional<Refusal> refusal =

@@ -5,8 +5,12 @@ import static io.gofka.platform.config.BrokerLogKeys.PRODUCER_ID_EXPIRATION_MS;
 import io.gofka.common.ClockMoves;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerLogKeys;
 import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -15,6 +19,14 @@ import java.util.function.Consumer;
  * once for all of its partitions: one change of the image may contain thousands.
  */
 public final class TopicLogConfigs {
+  /** With these settings, nothing is deleted or compacted. The lag is a century. */
+  private static final Map<String, String> ON_HOLD =
+      Map.of(
+          TopicConfigs.RETENTION_MS.name(), "-1",
+          TopicConfigs.RETENTION_BYTES.name(), "-1",
+          TopicConfigs.MIN_COMPACTION_LAG_MS.name(), "3155760000000",
+          TopicConfigs.MAX_COMPACTION_LAG_MS.name(), Long.toString(Long.MAX_VALUE));
+
   private final Consumer<BrokerConfig> onBrokerConfig;
   private final ClockMoves moves;
   private final EffectiveConfigs configs;
@@ -52,6 +64,10 @@ public final class TopicLogConfigs {
       onBrokerConfig.accept(current);
     }
     Map<String, String> overrides = InternalDurability.overrides(image, topic);
+    if (broker.get(BrokerLogKeys.GOFKA_RECOVERY_HOLD) && !TopicImage.isInternal(topic)) {
+      overrides = new HashMap<>(overrides);
+      overrides.putAll(ON_HOLD);
+    }
     if (last != null && sameBroker && overrides.equals(ofTopic)) {
       // Thousands of topics may be created at once, most of them without settings of their own.
       return last;

@@ -68,7 +68,12 @@ final class QuorumWatchShell {
             all -> {
               watch
                   .onAnswers(voters, self.nodeId(), answers)
-                  .ifPresent(finding -> LOG.warn("{}: {}", self.nodeId(), finding));
+                  .ifPresent(
+                      finding ->
+                          LOG.warn(
+                              "{}: {}. If the majority is lost for good, see docs/disaster-recovery.md",
+                              self.nodeId(),
+                              finding));
               return null;
             });
   }

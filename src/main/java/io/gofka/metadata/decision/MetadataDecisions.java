@@ -6,6 +6,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerLogKeys;
 import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.BrokerChangeRecord;
@@ -166,6 +167,7 @@ public final class MetadataDecisions {
           || record instanceof FeatureLevelRecord
           || (record instanceof ConfigRecord set
               && (set.key().equals(TopicConfigs.MIN_INSYNC_REPLICAS.name())
+                  || set.key().equals(BrokerLogKeys.GOFKA_RECOVERY_HOLD.name())
                   || set.key().equals(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE.name())))) {
         return true;
       }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /** Assigns numeric ids to nodes. An id never changes. */
-final class NodeIds {
+public final class NodeIds {
   /** The first assigned id, as in Kafka's quick start. */
   static final int FIRST = 1;
 
@@ -21,7 +21,7 @@ final class NodeIds {
    * @throws ApiException INVALID_REGISTRATION when that belongs to another node, or the node has
    *     another id already
    */
-  static int idOf(ClusterImage image, String nodeId, OptionalInt wanted) {
+  public static int idOf(ClusterImage image, String nodeId, OptionalInt wanted) {
     OptionalInt known = image.numericId(nodeId);
     if (known.isPresent()) {
       int id = known.getAsInt();

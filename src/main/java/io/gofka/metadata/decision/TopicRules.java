@@ -8,6 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.BrokerLogKeys;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfigs;
 
@@ -32,9 +33,10 @@ public final class TopicRules {
         id -> image.brokers().containsKey(id),
         isElrEnabled(image),
         minIsr == null ? config.under(image).get(MIN_INSYNC_REPLICAS) : Integer.parseInt(minIsr),
-        unclean == null
-            ? config.under(image).get(UNCLEAN_LEADER_ELECTION_ENABLE)
-            : Boolean.parseBoolean(unclean));
+        !config.under(image).get(BrokerLogKeys.GOFKA_RECOVERY_HOLD)
+            && (unclean == null
+                ? config.under(image).get(UNCLEAN_LEADER_ELECTION_ENABLE)
+                : Boolean.parseBoolean(unclean)));
   }
 
   /**

@@ -2,9 +2,11 @@ package io.gofka.metadata.raft;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
+import io.gofka.metadata.image.Recovery;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +25,7 @@ import java.util.UUID;
  *     the quorum was formed, by node id, including its own
  * @param peers the configured controllers, by node id
  * @param leaderNodeId name of the active controller as far as it knows, empty for none
+ * @param recovery its cluster's last recovery; known together with the cluster id
  */
 public record NodeStatus(
     String clusterId,
@@ -34,7 +37,34 @@ public record NodeStatus(
     Standing standing,
     SortedMap<String, UUID> formedWith,
     SortedMap<String, HostPort> peers,
-    String leaderNodeId) {
+    String leaderNodeId,
+    Optional<Recovery> recovery) {
+
+  /** In a cluster that was never recovered. */
+  public NodeStatus(
+      String clusterId,
+      String nodeId,
+      UUID directoryId,
+      UUID incarnationId,
+      Set<Role> roles,
+      HostPort address,
+      Standing standing,
+      SortedMap<String, UUID> formedWith,
+      SortedMap<String, HostPort> peers,
+      String leaderNodeId) {
+    this(
+        clusterId,
+        nodeId,
+        directoryId,
+        incarnationId,
+        roles,
+        address,
+        standing,
+        formedWith,
+        peers,
+        leaderNodeId,
+        Optional.empty());
+  }
 
   /** How a metadata directory became part of a quorum. */
   public enum Standing {

@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 public final class FileLogDirs implements AutoCloseable {
   private static final Logger LOG = Loggers.of(FileLogDirs.class);
   static final String ID_FILE = LogFiles.DIRECTORY_ID;
-  static final String LIST_FILE = "log-directories";
+  public static final String LIST_FILE = "log-directories";
   private static final int MAX_LIST_BYTES = 1 << 20;
 
   private final LogDirs dirs;

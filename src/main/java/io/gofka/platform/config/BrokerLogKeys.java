@@ -117,6 +117,13 @@ public final class BrokerLogKeys {
           ofList("log.cleanup.policy", "delete", someOf("compact", "delete")).clusterWide(),
           "Default of the topic setting cleanup.policy.");
 
+  public static final ConfigKey<Boolean> GOFKA_RECOVERY_HOLD =
+      CLEANUP_KEYS.add(
+          ofBoolean("gofka.recovery.hold", false).clusterWide(),
+          "Pauses retention, compaction, mirrors and automatic unclean elections. A recovery of the"
+              + " metadata sets it for all brokers, since the recovered settings may be outdated. Not a"
+              + " setting of Apache Kafka.");
+
   public static final ConfigKey<Long> LOG_RETENTION_MS =
       CLEANUP_KEYS.add(
           ofLong("log.retention.ms", LIMITED_OR_NOT).clusterWide(),

@@ -19,6 +19,7 @@ final class KafkaKeys {
   static final Set<String> ONLY_OURS =
       Set.of(
           "gofka.durability",
+          "gofka.recovery.hold",
           "gofka.topic.policy.name.pattern",
           "gofka.topic.policy.min.replication.factor",
           "gofka.topic.policy.max.replication.factor",

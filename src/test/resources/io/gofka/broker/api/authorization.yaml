@@ -588,6 +588,11 @@ ClaimBucket:
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+ExportMetadata:
+  request: {}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 DescribeTiers:
   request: {}
   asks: [DESCRIBE CLUSTER kafka-cluster]

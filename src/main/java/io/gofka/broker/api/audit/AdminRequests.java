@@ -106,7 +106,7 @@ final class AdminRequests {
           case ALTER_CLIENT_QUOTAS -> quotas((AlterClientQuotasRequest) request);
           case ALTER_MIRROR -> mirror((AlterMirrorRequest) request);
           case PROMOTE_MIRROR -> promotion((PromoteMirrorRequest) request);
-          case CLAIM_BUCKET -> "";
+          case CLAIM_BUCKET, EXPORT_METADATA -> "";
           case RESTORE_TOPIC -> restore((RestoreTopicRequest) request);
           default -> null;
         });

@@ -8,6 +8,7 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import io.gofka.common.Uuids;
+import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.NodeStatus.Standing;
 import io.gofka.metadata.raft.ReplicaKey;
@@ -28,6 +29,7 @@ import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.disk.Disk;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -49,7 +51,12 @@ public final class FormationVerticle extends BusVerticle {
   /** How to make a controller a voter again after its directory was emptied. */
   static final String LOST_VOTE_CURE =
       "For a new vote: 'gofka cluster remove-controller N', then 'gofka cluster add-controller N',"
-          + " with the number N that 'gofka cluster' shows for it";
+          + " with the number N that 'gofka cluster' shows for it. Both need a quorum; if the majority of the controllers is lost, see docs/disaster-recovery.md";
+
+  /**
+   * In the metadata directory: the node must not start, because a recovery has replaced its quorum.
+   */
+  public static final String REPLACED_FILE = "replaced";
 
   /**
    * The node's identity and configuration at its start.
@@ -140,6 +147,7 @@ public final class FormationVerticle extends BusVerticle {
             handlers.serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status())),
             handlers.listen(
                 RaftAddresses.LEADERSHIP_CHANGED, now -> leaderNodeId = now.leaderNodeId()),
+            handlers.listen(RaftAddresses.QUORUM_REPLACED, this::onReplaced),
             handlers.listen(PlatformAddresses.NODES_FOUND, found -> lookForNamesake(found.nodes())))
         .compose(
             served ->
@@ -271,25 +279,60 @@ public final class FormationVerticle extends BusVerticle {
    *     status get no answer, and {@link RaftAddresses#METADATA_LOG_BROKEN} stops the node.
    */
   public Future<Void> onClusterId(String clusterId) {
+    return onClusterId(clusterId, Optional.empty());
+  }
+
+  /** The same with the cluster's last recovery, which must be this node's, too. */
+  public Future<Void> onClusterId(String clusterId, Optional<Recovery> recovery) {
     if (!strayed.isEmpty()) {
       return refusal();
     }
     ReplicaIdentity latest = beingWritten.orElse(identity);
-    if (clusterId.isEmpty() || clusterId.equals(latest.clusterId())) {
+    if (clusterId.isEmpty()) {
       return written;
     }
+    if (clusterId.equals(latest.clusterId())) {
+      return recovery.equals(latest.recovery())
+          ? written
+          : stray(Recovery.describe(latest.recovery()), Recovery.describe(recovery));
+    }
     return latest.clusterId().isEmpty()
-        ? keep(latest.of(clusterId))
-        : stray(latest.clusterId(), clusterId);
+        ? keep(latest.of(clusterId, recovery))
+        : stray("cluster " + latest.clusterId(), "cluster " + clusterId);
   }
 
   /** Stops the node, so that the data of one cluster doesn't get into the other. */
   private Future<Void> stray(String own, String told) {
     String why =
-        "%s belongs to cluster %s, but received metadata of cluster %s"
-            .formatted(self.nodeId(), own, told);
+        "%s belongs to %s, but received metadata of %s".formatted(self.nodeId(), own, told);
     LOG.error("{}: it stops and takes part in neither", why);
     return standAside(new ApiException(ErrorCode.INCONSISTENT_CLUSTER_ID, why));
+  }
+
+  /** Stops the node for good: with other old nodes, it could form a second cluster for clients. */
+  private void onReplaced(NodeStatus witness) {
+    if (!strayed.isEmpty() || isStopped()) {
+      return;
+    }
+    String why =
+        "The quorum of %s was replaced: node %s belongs to %s. Run `gofka metadata recover` on this node. If the plan doesn't include it, see docs/disaster-recovery.md"
+            .formatted(self.nodeId(), witness.nodeId(), Recovery.describe(witness.recovery()));
+    strayed = why;
+    written =
+        written
+            .otherwiseEmpty()
+            .compose(
+                before ->
+                    vertx.<Void>executeBlocking(
+                        () -> {
+                          disk.replace(REPLACED_FILE, why.getBytes(StandardCharsets.UTF_8));
+                          return null;
+                        }))
+            .onFailure(
+                cause ->
+                    LOG.error(
+                        "{} can't be written to {}", REPLACED_FILE, disk.description(), cause));
+    var unused = standAside(new ApiException(ErrorCode.INCONSISTENT_CLUSTER_ID, why));
   }
 
   /** Leaves the cluster and stops the node. */
@@ -322,7 +365,8 @@ public final class FormationVerticle extends BusVerticle {
         identity.standing(),
         identity.formedWith(),
         discovered.isPresent() ? firstVoters() : self.peers(),
-        leaderNodeId);
+        leaderNodeId,
+        identity.recovery());
   }
 
   /** What a controller needs to know that has taken part, but didn't learn the result. */

@@ -107,5 +107,12 @@ public final class RaftAddresses {
   public static final Announcement<PeerUnreachable> PEER_UNREACHABLE =
       new Announcement<>("raft.peer-unreachable");
 
+  /**
+   * A node that this node has called belongs to a later recovery of the cluster. Announced by
+   * RpcVerticle.
+   */
+  public static final Announcement<NodeStatus> QUORUM_REPLACED =
+      new Announcement<>("raft.quorum-replaced");
+
   private RaftAddresses() {}
 }

@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.storage;
 
+import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.metadata.raft.NodeStatus.Standing;
 import io.gofka.metadata.raft.VoterSet;
@@ -35,6 +36,7 @@ public final class IdentityFile {
               Fields.write(out, nodeId);
               Fields.write(out, directoryId);
             });
+    identity.recovery().ifPresent(last -> Fields.write(out, last.text()));
     SealedFile.write(disk, NAME, MAGIC, List.of(out));
   }
 
@@ -58,7 +60,9 @@ public final class IdentityFile {
     for (int left = in.readInt(); left > 0; left--) {
       formedWith.put(Fields.readText(in), Fields.readId(in));
     }
-    return Optional.of(new ReplicaIdentity(directoryId, clusterId, standing, voters, formedWith));
+    Optional<Recovery> recovery = Recovery.parse(in.isReadable() ? Fields.readText(in) : "");
+    return Optional.of(
+        new ReplicaIdentity(directoryId, clusterId, standing, voters, formedWith, recovery));
   }
 
   private static void write(ByteBuf out, VoterSet voters) {

@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.storage;
 
+import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.NodeStatus.Standing;
 import io.gofka.metadata.raft.VoterSet;
 import java.util.Collections;
@@ -17,13 +18,25 @@ import java.util.UUID;
  * @param firstVoters the configuration with which the quorum was formed, for {@link
  *     Standing#FORMED}
  * @param formedWith the directories that took part then, by node id
+ * @param recovery the cluster's last recovery; known together with the cluster id
  */
 public record ReplicaIdentity(
     UUID directoryId,
     String clusterId,
     Standing standing,
     Optional<VoterSet> firstVoters,
-    SortedMap<String, UUID> formedWith) {
+    SortedMap<String, UUID> formedWith,
+    Optional<Recovery> recovery) {
+
+  /** In a cluster that was never recovered. */
+  public ReplicaIdentity(
+      UUID directoryId,
+      String clusterId,
+      Standing standing,
+      Optional<VoterSet> firstVoters,
+      SortedMap<String, UUID> formedWith) {
+    this(directoryId, clusterId, standing, firstVoters, formedWith, Optional.empty());
+  }
 
   public ReplicaIdentity {
     Objects.requireNonNull(directoryId, "directoryId");
@@ -49,18 +62,29 @@ public record ReplicaIdentity(
    */
   public ReplicaIdentity formed(VoterSet voters, SortedMap<String, UUID> directories) {
     return new ReplicaIdentity(
-        directoryId, clusterId, Standing.FORMED, Optional.of(voters), directories);
+        directoryId, clusterId, Standing.FORMED, Optional.of(voters), directories, recovery);
   }
 
   /** The identity after joining a cluster. */
   public ReplicaIdentity joined() {
     return new ReplicaIdentity(
-        directoryId, clusterId, Standing.JOINED, Optional.empty(), Collections.emptySortedMap());
+        directoryId,
+        clusterId,
+        Standing.JOINED,
+        Optional.empty(),
+        Collections.emptySortedMap(),
+        recovery);
   }
 
   /** The same with the id of its cluster. */
   public ReplicaIdentity of(String knownClusterId) {
-    return new ReplicaIdentity(directoryId, knownClusterId, standing, firstVoters, formedWith);
+    return of(knownClusterId, recovery);
+  }
+
+  /** The same with the id of its cluster and that cluster's last recovery. */
+  public ReplicaIdentity of(String knownClusterId, Optional<Recovery> last) {
+    return new ReplicaIdentity(
+        directoryId, knownClusterId, standing, firstVoters, formedWith, last);
   }
 
   // Written by hand: linking the generated method noticeably slows the start of a node.
@@ -71,7 +95,8 @@ public record ReplicaIdentity(
         && clusterId.equals(that.clusterId)
         && standing == that.standing
         && firstVoters.equals(that.firstVoters)
-        && formedWith.equals(that.formedWith);
+        && formedWith.equals(that.formedWith)
+        && recovery.equals(that.recovery);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,26 +22,21 @@ import java.util.zip.CRC32C;
  * <p>New content is written to a temporary file, synced, and renamed. So the file is never
  * incomplete, and any error in it means damage.
  */
-final class SealedFile {
+public final class SealedFile {
   private static final int MAGIC_BYTES = 8;
   private static final int HEADER_BYTES = MAGIC_BYTES + 8;
 
   /** A larger length means damage; no cluster has that much metadata. */
-  private static final int MAX_CONTENT_BYTES = 1 << 30;
+  public static final int MAX_CONTENT_BYTES = 1 << 30;
 
   private SealedFile() {}
 
   /** Replaces the content; returns when the rename is on disk. */
   static void write(Disk disk, String name, String magic, List<ByteBuf> content)
       throws IOException {
-    List<ByteBuffer> parts = content.stream().map(ByteBuf::nioBuffer).toList();
-    int length = parts.stream().mapToInt(ByteBuffer::remaining).reduce(0, Math::addExact);
-    ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
-    header.put(magic.getBytes(StandardCharsets.US_ASCII));
-    header.putInt(0).putInt(length);
-    header.putInt(MAGIC_BYTES, crc(header, parts));
+
     List<ByteBuf> all = new ArrayList<>(content);
-    all.add(0, Unpooled.wrappedBuffer(header.flip()));
+    all.add(0, header(magic, content));
     String temporary = name + Disk.TEMPORARY;
     try (DiskFile file = disk.openToWrite(temporary)) {
       file.truncate(0);
@@ -65,27 +61,50 @@ final class SealedFile {
     if (all.isEmpty()) {
       return Optional.empty();
     }
-    int size = all.get().length;
-    if (size < HEADER_BYTES || size > HEADER_BYTES + MAX_CONTENT_BYTES) {
-      throw damaged(disk, name, String.format(Locale.ROOT, "has %d bytes", disk.size(name)));
+    String path = disk.description() + "/" + name;
+    if (all.get().length > HEADER_BYTES + MAX_CONTENT_BYTES) {
+      throw damaged(path, String.format(Locale.ROOT, "has %d bytes", disk.size(name)));
     }
-    return Optional.of(content(disk, name, magic, ByteBuffer.wrap(all.get())));
+    return Optional.of(unseal(path, magic, all.get()));
   }
 
-  private static ByteBuf content(Disk disk, String name, String magic, ByteBuffer all)
-      throws LogDamagedException {
+  /** The bytes of a file with this content. */
+  public static byte[] seal(String magic, ByteBuf content) {
+    return ByteBufUtil.getBytes(Unpooled.wrappedBuffer(header(magic, List.of(content)), content));
+  }
+
+  private static ByteBuf header(String magic, List<ByteBuf> content) {
+    List<ByteBuffer> parts = content.stream().map(ByteBuf::nioBuffer).toList();
+    int length = parts.stream().mapToInt(ByteBuffer::remaining).reduce(0, Math::addExact);
+    ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
+    header.put(magic.getBytes(StandardCharsets.US_ASCII));
+    header.putInt(0).putInt(length);
+    header.putInt(MAGIC_BYTES, crc(header, parts));
+    return Unpooled.wrappedBuffer(header.flip());
+  }
+
+  /**
+   * The content of a file.
+   *
+   * @param path for messages
+   */
+  public static ByteBuf unseal(String path, String magic, byte[] file) throws LogDamagedException {
+    if (file.length < HEADER_BYTES) {
+      throw damaged(path, "has " + file.length + " bytes");
+    }
+    ByteBuffer all = ByteBuffer.wrap(file);
     byte[] kind = new byte[MAGIC_BYTES];
     all.get(0, kind);
     if (!new String(kind, StandardCharsets.US_ASCII).equals(magic)) {
-      throw damaged(disk, name, "doesn't begin with " + magic);
+      throw damaged(path, "doesn't begin with " + magic);
     }
     int length = all.getInt(MAGIC_BYTES + 4);
     if (length != all.limit() - HEADER_BYTES) {
-      throw damaged(disk, name, "has a wrong length");
+      throw damaged(path, "has a wrong length");
     }
     ByteBuffer content = all.slice(HEADER_BYTES, length);
     if (all.getInt(MAGIC_BYTES) != crc(all, List.of(content))) {
-      throw damaged(disk, name, "has a wrong CRC");
+      throw damaged(path, "has a wrong CRC");
     }
     return Unpooled.wrappedBuffer(content);
   }
@@ -97,8 +116,7 @@ final class SealedFile {
     return (int) crc.getValue();
   }
 
-  private static LogDamagedException damaged(Disk disk, String name, String how) {
-    return new LogDamagedException(
-        "%s/%s is damaged: it %s".formatted(disk.description(), name, how));
+  private static LogDamagedException damaged(String path, String how) {
+    return new LogDamagedException(path + " is damaged: it " + how);
   }
 }

@@ -14,16 +14,21 @@
  *       state up to the end of the file.
  *   <li>{@code identity}: directory id, cluster id, standing int8 (0 new, 1 formed, 2 joined); if
  *       formed, the first voters (length int32, then as above); the directories that took part in
- *       forming the quorum: count int32, then names and ids.
+ *       forming the quorum: count int32, then names and ids; after a recovery, its text ({@link
+ *       io.gofka.metadata.image.Recovery}).
  *   <li>{@code promise}, only of a controller without a list of the others: what it has promised
  *       while the quorum was formed ({@link io.gofka.metadata.raft.formation.AcceptorState}): the
  *       promised ballot and the one of the accepted voters, each as number int64 and proposer; the
  *       length of the voters int32 (0 for none), and the voters as above.
  * </ul>
  *
- * <p>The last four are replaced atomically and begin with eight bytes for their kind and version, a
- * CRC-32C and a length ({@link io.gofka.metadata.raft.storage.SealedFile}). Names are a length
- * int32 and UTF-8, ids two int64. A file {@code *.tmp} is the rest of an interrupted write and is
- * ignored.
+ * <p>A broker without the log has the file {@code copy} ({@link
+ * io.gofka.metadata.recovery.MetadataExport}). A node whose quorum was replaced has the file {@code
+ * replaced}, with the message that refuses its start.
+ *
+ * <p>The last four of the list are replaced atomically and begin with eight bytes for their kind
+ * and version, a CRC-32C and a length ({@link io.gofka.metadata.raft.storage.SealedFile}). Names
+ * are a length int32 and UTF-8, ids two int64. A file {@code *.tmp} is the rest of an interrupted
+ * write and is ignored.
  */
 package io.gofka.metadata.raft.storage;

@@ -1,0 +1,102 @@
+package io.gofka.cli.metadata;
+
+import io.gofka.log.tier.LazyBucket;
+import io.gofka.log.tier.restore.LatestUploads;
+import io.gofka.metadata.recovery.Inspection;
+import io.gofka.metadata.recovery.MetadataExport;
+import io.gofka.metadata.recovery.RecoveryException;
+import io.gofka.metadata.recovery.RecoveryFiles;
+import io.gofka.metadata.recovery.RecoveryPlan;
+import io.gofka.metadata.recovery.RecoveryPlanner;
+import io.gofka.metadata.recovery.TierRecovery;
+import io.gofka.platform.config.RemoteConfig;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code gofka metadata plan}. */
+@Command(
+    name = "plan",
+    description =
+        "Step 2 of a recovery, once: plan the new quorum, and show what may be lost. Changes no node."
+            + " With tiered topics, it needs a broker's --config to read the bucket.",
+    abbreviateSynopsis = true)
+final class PlanRecovery extends OfflineStep {
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "1..*",
+      description = "The inspections of all nodes, and exports if you have any.")
+  private List<Path> files;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      required = true,
+      description = "The plan to write. It contains credentials.")
+  private Path out;
+
+  @Option(
+      names = "--lost",
+      paramLabel = "NODE",
+      split = ",",
+      description = "The names of nodes that are gone for good.")
+  private List<String> lost = List.of();
+
+  /** Null until a tiered topic needs it. */
+  private LazyBucket bucket;
+
+  private LatestUploads uploads;
+
+  @Override
+  void run() {
+    List<Inspection> nodes = new ArrayList<>();
+    Map<String, MetadataExport> exports = new TreeMap<>();
+    for (Path file : files) {
+      byte[] content = PrivateFiles.read(file);
+      if (RecoveryFiles.Kind.of(content).equals(Optional.of(RecoveryFiles.Kind.EXPORT))) {
+        exports.put(file.toString(), RecoveryFiles.export(file.toString(), content));
+      } else {
+        nodes.add(RecoveryFiles.inspection(file.toString(), content));
+      }
+    }
+    RecoveryPlan plan;
+    try {
+      plan =
+          new RecoveryPlanner(nodes, exports, Set.copyOf(lost), new SecureRandom())
+              .plan(this::latestUploads);
+    } finally {
+      if (bucket != null) {
+        bucket.close();
+      }
+    }
+    requireLostNodesStopped(plan);
+    PrivateFiles.write(out, RecoveryFiles.encode(plan));
+    output.print(
+        PlanReport.text(plan)
+            + "\nWrote %s. Run `gofka metadata recover` with this file on %s."
+                .formatted(out, String.join(", ", plan.nodes().keySet())),
+        PlanReport.json(plan).put("file", out.toString()));
+  }
+
+  private TierRecovery.Found latestUploads(String topicFolder, int partition) {
+    if (bucket == null) {
+      RemoteConfig remote =
+          RemoteConfig.of(config().kafka())
+              .orElseThrow(
+                  () ->
+                      new RecoveryException(
+                          "The cluster has tiered topics, whose last uploads are only known to the bucket. Add --config with a broker's configuration."));
+      bucket = LazyBucket.of(remote, System.getenv());
+      uploads = new LatestUploads(bucket);
+    }
+    return uploads.latest(topicFolder, partition);
+  }
+}

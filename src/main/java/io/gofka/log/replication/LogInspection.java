@@ -1,0 +1,103 @@
+package io.gofka.log.replication;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
+import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.partition.LogConfig;
+import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.partition.LogDirectory.PartitionFolder;
+import io.gofka.log.partition.LogRecovery;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.metadata.recovery.InspectedLog;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The logs of a stopped broker, for a recovery of the metadata. Each log is opened as at a start,
+ * and synced: the plan relies on its records.
+ *
+ * @param unusableFolders damaged, or without a topic id
+ */
+public record LogInspection(List<InspectedLog> logs, List<String> unusableFolders) {
+  private static final LogConfig SYNCED =
+      LogConfig.of(
+          TopicConfig.of(
+              BrokerConfig.DEFAULTS, Map.of(TopicConfigs.GOFKA_DURABILITY.name(), "fsync")),
+          Long.MAX_VALUE);
+
+  private record Place(Disk disk, PartitionFolder folder, long highWatermark) {}
+
+  /**
+   * Blocks on the disks.
+   *
+   * @param directories with the partitions' folders
+   */
+  public static LogInspection of(List<Disk> directories, long timestampMs) throws IOException {
+    SortedMap<String, Place> places = new TreeMap<>();
+    SortedSet<String> unusable = new TreeSet<>();
+    for (Disk disk : directories) {
+      Map<TopicPartition, Long> watermarks = WatermarkCheckpoint.readAll(disk);
+      for (PartitionFolder folder : LogDirectory.open(disk, (topic, index) -> true).folders()) {
+        if (folder.topicId().isEmpty()) {
+          unusable.add(folder.name());
+          continue;
+        }
+        long watermark =
+            watermarks.getOrDefault(new TopicPartition(folder.topic(), folder.partition()), 0L);
+        // An interrupted move between directories leaves two folders.
+        places.merge(
+            folder.name() + " " + folder.topicId().get(),
+            new Place(disk, folder, watermark),
+            (one, other) -> one.folder().moves() >= other.folder().moves() ? one : other);
+      }
+    }
+    List<InspectedLog> logs = new ArrayList<>();
+    for (Place place : places.values()) {
+      try {
+        logs.add(inspect(place, timestampMs));
+      } catch (LogCorruptException damaged) {
+        unusable.add(place.folder().name());
+      }
+    }
+    for (Disk disk : directories) {
+      disk.syncFolder(Disk.ROOT);
+    }
+    return new LogInspection(logs, List.copyOf(unusable));
+  }
+
+  private static InspectedLog inspect(Place place, long timestampMs) throws IOException {
+    PartitionFolder folder = place.folder();
+    var partition =
+        new TopicIdPartition(folder.topicId().orElseThrow(), folder.topic(), folder.partition());
+    String idFile = LogFiles.in(folder.name(), LogFiles.PARTITION_METADATA);
+    PartitionLog log =
+        LogRecovery.open(place.disk(), folder.name(), partition, SYNCED, timestampMs, 0);
+    try (DiskFile file = place.disk().open(idFile)) {
+      file.sync();
+      place.disk().syncFolder(folder.name());
+      long start = log.logStartOffset();
+      long end = log.logEndOffset();
+      return new InspectedLog(
+          partition,
+          place.disk().lastWrittenMs(idFile),
+          start,
+          end,
+          Math.max(start, Math.min(place.highWatermark(), end)),
+          log.epochStarts().stream().filter(epoch -> epoch.offset() < end).toList());
+    } finally {
+      log.closeFiles();
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package io.gofka.metadata.recovery;
+
+/** Something that the operator must know before a recovery: a possible loss, or a change. */
+public enum Finding {
+  LOST_NODES("Lost nodes. The recovered cluster refuses them if they come back"),
+  EMPTIED_BROKERS("Brokers that are new, or have lost log directories"),
+  UNUSABLE_LOGS("Logs that are damaged or have no topic id. They are left as they are"),
+  RECORDS_AT_RISK("MAY LACK ACKNOWLEDGED RECORDS, because enough replicas are lost"),
+  AT_RISK_IF_MOVED(
+      "May lack acknowledged records only if they were later moved to the lost or emptied brokers"),
+  WITHOUT_REPLICAS("STAY OFFLINE, because all their replicas are on lost nodes"),
+  DIVERGED_LOGS(
+      "Logs whose last records differ from the leader's, and may have been acknowledged. They are"
+          + " kept in folders that end in -stray"),
+  UNKNOWN_TOPICS(
+      "Topics that only the logs know. They get unlimited retention. Check their settings, replicas and"
+          + " partitions: the last partitions are missing if they had no records"),
+  REPLACED_TOPICS("Topics that were deleted and created again. The newer topic is recovered"),
+  OTHER_LOGS(
+      "Logs of an earlier topic with the same name. They are kept in folders that end in -stray"),
+  GROWN_TOPICS(
+      "Topics that get more partitions. The last partitions are missing if they had no records"),
+  CHANGED_REPLICAS("Partitions that get the replicas which the logs show. Their moves are ended"),
+  BUCKET_NOTES("Tiered partitions that may lack records in the bucket"),
+  BUCKET_PAUSED("Deletions are paused until `gofka tiered claim`, in the bucket"),
+  MIRRORS_PAUSED(
+      "Mirrors that pause during the hold. If you had promoted topics, promote them again");
+
+  private final String heading;
+
+  Finding(String heading) {
+    this.heading = heading;
+  }
+
+  /** For people; the names of what it concerns follow. */
+  public String heading() {
+    return heading;
+  }
+}

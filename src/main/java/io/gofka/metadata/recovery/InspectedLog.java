@@ -1,0 +1,68 @@
+package io.gofka.metadata.recovery;
+
+import io.gofka.common.OffsetAndEpoch;
+import io.gofka.common.TopicIdPartition;
+import java.util.List;
+
+/**
+ * One replica's log on the disk of a stopped broker.
+ *
+ * @param createdMs wall clock: when the folder was created
+ * @param highWatermark as last stored, so it may be too low; at least {@code startOffset}
+ * @param epochs the start of each leader epoch that has records
+ */
+public record InspectedLog(
+    TopicIdPartition partition,
+    long createdMs,
+    long startOffset,
+    long endOffset,
+    long highWatermark,
+    List<OffsetAndEpoch> epochs) {
+
+  public InspectedLog {
+    epochs = List.copyOf(epochs);
+  }
+
+  /** The leader epoch of the last record, -1 without records. */
+  int lastEpoch() {
+    return epochAt(endOffset - 1);
+  }
+
+  /** The leader epoch of a record, -1 if the log doesn't have the offset. */
+  int epochAt(long offset) {
+    int epoch = -1;
+    for (OffsetAndEpoch start : epochs) {
+      if (start.offset() <= offset && offset < endOffset) {
+        epoch = start.leaderEpoch();
+      }
+    }
+    return epoch;
+  }
+
+  /**
+   * The offset up to which both logs are equal (KIP-279). Records that either log has deleted were
+   * committed, and count as equal.
+   */
+  long commonEndOffset(InspectedLog other) {
+    long common = Math.max(startOffset, other.startOffset);
+    for (OffsetAndEpoch start : epochs) {
+      int epoch = start.leaderEpoch();
+      common = Math.max(common, Math.min(endOf(epoch), other.endOf(epoch)));
+    }
+    return Math.min(common, Math.min(endOffset, other.endOffset));
+  }
+
+  boolean isPrefixOf(InspectedLog other) {
+    return commonEndOffset(other) == endOffset;
+  }
+
+  /** -1 if the log has no record of the epoch. */
+  private long endOf(int epoch) {
+    for (int i = 0; i < epochs.size(); i++) {
+      if (epochs.get(i).leaderEpoch() == epoch) {
+        return i + 1 < epochs.size() ? epochs.get(i + 1).offset() : endOffset;
+      }
+    }
+    return -1;
+  }
+}

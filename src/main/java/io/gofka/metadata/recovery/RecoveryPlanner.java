@@ -1,0 +1,314 @@
+package io.gofka.metadata.recovery;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.HostPort;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.decision.NodeIds;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.Recovery;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.raft.Voter;
+import io.gofka.metadata.raft.VoterSet;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.metadata.recovery.RecoveryPlan.NodeStep;
+import io.gofka.platform.config.BrokerLogKeys;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.NodeIdRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+
+/**
+ * Decides the first metadata of a new quorum. Used once.
+ *
+ * <p>The lost controllers may have given out numbers that no surviving disk has. So each counter
+ * continues far above the highest value that is known, including those of earlier recoveries. A
+ * random part keeps apart two recoveries that know nothing of each other.
+ */
+public final class RecoveryPlanner {
+  /** More than the elections and ISR changes of one partition between export and loss. */
+  static final int EPOCH_GAP = 1_000_000;
+
+  /** For producer ids, and for metadata offsets, which are also the broker epochs. */
+  static final long ID_GAP = 1L << 32;
+
+  private record Source(String name, MetadataExport metadata, long term) {
+    long offset() {
+      return metadata.image().metadataOffset();
+    }
+  }
+
+  private final List<Inspection> nodes;
+  private final SortedMap<String, MetadataExport> exports;
+  private final Set<String> lost;
+  private final RandomGenerator random;
+  private final Findings findings = new Findings();
+
+  /**
+   * @param exports by the names of their files
+   * @param lost the names of the nodes that can't be inspected
+   */
+  public RecoveryPlanner(
+      List<Inspection> nodes,
+      Map<String, MetadataExport> exports,
+      Set<String> lost,
+      RandomGenerator random) {
+    this.nodes = nodes.stream().sorted(Comparator.comparing(Inspection::nodeId)).toList();
+    this.exports = new TreeMap<>(exports);
+    this.lost = new TreeSet<>(lost);
+    this.random = random;
+  }
+
+  /**
+   * @throws RecoveryException when the inputs don't fit together, or are incomplete
+   */
+  public RecoveryPlan plan(TierRecovery.Uploads uploads) {
+    checkNodes();
+    Source source = newestSource();
+    checkCluster(source);
+    ClusterImage image = source.metadata().image();
+    SortedMap<String, HostPort> lostAddresses = checkLost(image);
+    Recovery recovery = nextRecovery();
+    long offset = recovery.metadataOffset();
+
+    image = withNodeIds(image, offset);
+    Survivors survivors = Survivors.of(image, nodes, findings);
+    var topics =
+        new TopicRecovery(
+            new MetadataExport(image, source.metadata().timestampMs()),
+            survivors,
+            recovery.leaderEpoch(),
+            findings);
+    image = ImageUpdate.apply(image, offset, topics.records()).image();
+    List<MetadataRecord> records = TierRecovery.records(image, uploads, topics, findings);
+    records.addAll(clusterRecords(image, recovery));
+    image = ImageUpdate.apply(image, offset, records).image();
+    image.mirrors().byName().keySet().forEach(name -> findings.add(Finding.MIRRORS_PAUSED, name));
+
+    SortedMap<String, NodeStep> steps = new TreeMap<>();
+    SortedMap<String, Voter> voters = new TreeMap<>();
+    for (Inspection node : nodes) {
+      List<String> strays = topics.strayFolders(image.numericId(node.nodeId()).orElse(-1));
+      steps.put(node.nodeId(), new NodeStep(node.digest(), node.directoryId(), strays));
+      if (node.isController()) {
+        voters.put(
+            node.nodeId(),
+            new Voter(node.nodeId(), Optional.of(node.directoryId()), node.address()));
+      }
+    }
+    return new RecoveryPlan(
+        source.name(),
+        source.metadata().timestampMs(),
+        image,
+        new VoterSet(voters),
+        steps,
+        lostAddresses,
+        findings.all());
+  }
+
+  private void checkNodes() {
+    Set<String> names = new HashSet<>();
+    for (Inspection node : nodes) {
+      if (!names.add(node.nodeId())) {
+        throw new RecoveryException(
+            "Two inspections are of node " + node.nodeId() + ". Give only the latest.");
+      }
+      if (lost.contains(node.nodeId())) {
+        throw new RecoveryException(
+            "Node "
+                + node.nodeId()
+                + " has an inspection, so it isn't lost. Remove it from --lost.");
+      }
+    }
+    if (nodes.stream().noneMatch(Inspection::isController)) {
+      throw new RecoveryException(
+          "No inspection is of a controller. Inspect the nodes that are to form the new quorum;"
+              + " their directories may be empty.");
+    }
+    if (nodes.stream().noneMatch(Inspection::isBroker)) {
+      throw new RecoveryException(
+          "No inspection is of a broker. Inspect every broker; its directories may be empty.");
+    }
+  }
+
+  private List<Source> sources() {
+    List<Source> all = new ArrayList<>();
+    for (Inspection node : nodes) {
+      String name = (node.lastTerm() > 0 ? "the log of " : "the copy of ") + node.nodeId();
+      node.metadata().ifPresent(found -> all.add(new Source(name, found, node.lastTerm())));
+    }
+    exports.forEach((file, export) -> all.add(new Source("the export " + file, export, 0)));
+    return all;
+  }
+
+  /**
+   * The log of a controller with an earlier term may end with entries that were never committed.
+   */
+  private Source newestSource() {
+    List<Source> all = sources();
+    long lastTerm = all.stream().mapToLong(Source::term).max().orElse(0);
+    return all.stream()
+        .filter(source -> source.term() == 0 || source.term() == lastTerm)
+        .max(Comparator.comparingLong(Source::offset))
+        .orElseThrow(
+            () ->
+                new RecoveryException(
+                    "No inspected node has metadata. Add a file of `gofka metadata export`, or the"
+                        + " inspection of a node that has kept its metadata directory."));
+  }
+
+  private void checkCluster(Source newest) {
+    ClusterImage image = newest.metadata().image();
+    Map<String, String> clusterIds = new TreeMap<>();
+    sources()
+        .forEach(source -> clusterIds.put(source.name(), source.metadata().image().clusterId()));
+    nodes.forEach(node -> clusterIds.put("node " + node.nodeId(), node.clusterId()));
+    clusterIds.forEach(
+        (name, id) -> {
+          if (!id.isEmpty() && !id.equals(image.clusterId())) {
+            throw new RecoveryException(
+                "The files are of different clusters: %s is of cluster %s, %s of cluster %s."
+                    .formatted(newest.name(), image.clusterId(), name, id));
+          }
+        });
+    // Nodes without their metadata directory don't know their cluster.
+    if (nodes.stream().anyMatch(node -> !node.logs().isEmpty())
+        && nodes.stream().noneMatch(node -> isOf(image, node))) {
+      throw new RecoveryException(
+          "The logs are of another cluster: %s knows none of their topics and log directories."
+              .formatted(newest.name()));
+    }
+  }
+
+  private static boolean isOf(ClusterImage image, Inspection node) {
+    return !node.clusterId().isEmpty()
+        || node.logs().stream().anyMatch(log -> image.topic(log.partition().topicId()).isPresent())
+        || image.brokers().values().stream()
+            .anyMatch(broker -> !Collections.disjoint(broker.logDirs(), node.logDirs()));
+  }
+
+  /** A forgotten broker may have the only copy of acknowledged records. */
+  private SortedMap<String, HostPort> checkLost(ClusterImage image) {
+    SortedMap<String, Optional<HostPort>> absent = new TreeMap<>();
+    image.controllers().values().forEach(node -> absent.put(node.nodeId(), node.address()));
+    image.brokers().values().forEach(node -> absent.put(node.nodeId(), node.address()));
+    nodes.forEach(node -> absent.remove(node.nodeId()));
+    for (String name : lost) {
+      if (!absent.containsKey(name)) {
+        throw new RecoveryException(
+            "--lost names %s, which the metadata doesn't have. The nodes without an inspection are %s."
+                .formatted(name, absent.keySet()));
+      }
+      findings.add(Finding.LOST_NODES, name);
+    }
+    List<String> forgotten = absent.keySet().stream().filter(name -> !lost.contains(name)).toList();
+    if (!forgotten.isEmpty()) {
+      throw new RecoveryException(
+          "These nodes have no inspection: %s. Inspect them. If they are gone for good, add --lost %s."
+              .formatted(String.join(", ", forgotten), String.join(",", absent.keySet())));
+    }
+    SortedMap<String, HostPort> addresses = new TreeMap<>();
+    absent.forEach((name, address) -> address.ifPresent(at -> addresses.put(name, at)));
+    return addresses;
+  }
+
+  private Recovery nextRecovery() {
+    List<Recovery> earlier = new ArrayList<>();
+    long epoch = 0;
+    long producerId = 0;
+    long offset = 0;
+    long term = 0;
+    for (Source source : sources()) {
+      ClusterImage image = source.metadata().image();
+      Recovery.in(image).ifPresent(earlier::add);
+      producerId = Math.max(producerId, image.nextProducerId());
+      offset = Math.max(offset, source.offset());
+      term = Math.max(term, source.term());
+      for (TopicImage topic : image.topicsByName().values()) {
+        for (PartitionImage state : topic.partitions()) {
+          epoch = Math.max(epoch, Math.max(state.leaderEpoch(), state.partitionEpoch()));
+        }
+      }
+    }
+    for (Inspection node : nodes) {
+      earlier.addAll(node.recoveries());
+      epoch =
+          Math.max(epoch, node.logs().stream().mapToInt(InspectedLog::lastEpoch).max().orElse(0));
+    }
+    int generation = 0;
+    for (Recovery before : earlier) {
+      generation = Math.max(generation, before.generation());
+      epoch = Math.max(epoch, before.leaderEpoch());
+      producerId = Math.max(producerId, before.producerId());
+      offset = Math.max(offset, before.metadataOffset());
+      term = Math.max(term, before.term());
+    }
+    if (epoch > Integer.MAX_VALUE - 3L * EPOCH_GAP) {
+      throw new RecoveryException(
+          "A partition has leader epoch " + epoch + ", which leaves no room for higher epochs.");
+    }
+    return new Recovery(
+        generation + 1,
+        new UUID(random.nextLong(), random.nextLong()),
+        (int) above(epoch, EPOCH_GAP),
+        above(producerId, ID_GAP),
+        above(offset, ID_GAP),
+        above(term, EPOCH_GAP));
+  }
+
+  private long above(long known, long gap) {
+    return known + gap + random.nextLong(gap);
+  }
+
+  /** For brokers that have joined later. Configured ids go first, so that they aren't taken. */
+  private ClusterImage withNodeIds(ClusterImage image, long offset) {
+    ClusterImage next = image;
+    for (Inspection node :
+        nodes.stream().sorted(Comparator.comparing(it -> it.numericId().isEmpty())).toList()) {
+      try {
+        int id = NodeIds.idOf(next, node.nodeId(), node.numericId());
+        var record = new NodeIdRecord().nodeId(node.nodeId()).numericId(id);
+        next = ImageUpdate.apply(next, offset, List.of(record)).image();
+      } catch (ApiException conflict) {
+        throw new RecoveryException(
+            "An inspection doesn't fit the metadata: " + conflict.getMessage() + ".");
+      }
+    }
+    return next;
+  }
+
+  private static List<MetadataRecord> clusterRecords(ClusterImage image, Recovery recovery) {
+    List<MetadataRecord> records = new ArrayList<>();
+    image
+        .brokers()
+        .values()
+        .forEach(broker -> records.add(ToRecord.brokerChange(broker, true, false)));
+    records.add(new ProducerIdsRecord().brokerId(-1).nextProducerId(recovery.producerId()));
+    records.add(
+        new FeatureLevelRecord()
+            .feature(Features.GOFKA_VERSION)
+            .level(Features.FIRST_GOFKA_VERSION_WITH_RECOVERIES));
+    records.add(ToRecord.config(Recovery.RESOURCE, Recovery.KEY, Optional.of(recovery.text())));
+    records.add(
+        ToRecord.config(
+            ConfigResource.ALL_BROKERS,
+            BrokerLogKeys.GOFKA_RECOVERY_HOLD.name(),
+            Optional.of("true")));
+    return records;
+  }
+}

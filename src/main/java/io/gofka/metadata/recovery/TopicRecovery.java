@@ -1,0 +1,255 @@
+package io.gofka.metadata.recovery;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.decision.InternalTopics;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.metadata.recovery.Survivors.TopicLogs;
+import io.gofka.platform.config.BrokerClusterKeys;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
+import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Corrects the topics of recovered metadata by the brokers' logs. Every log either becomes a
+ * replica or is set aside; no log is deleted. Used once.
+ */
+final class TopicRecovery {
+  private final ClusterImage image;
+  private final long sourceTimestampMs;
+  private final Survivors survivors;
+  private final int leaderEpoch;
+  private final BrokerConfig config;
+  private final Findings findings;
+  private final List<MetadataRecord> records = new ArrayList<>();
+  private final Map<Integer, List<String>> strayFolders = new TreeMap<>();
+  private final Map<TopicIdPartition, InspectedLog> chosenLogs = new HashMap<>();
+
+  /**
+   * @param leaderEpoch above every leader epoch and partition epoch that may have been given out
+   */
+  TopicRecovery(MetadataExport source, Survivors survivors, int leaderEpoch, Findings findings) {
+    this.image = source.image();
+    this.sourceTimestampMs = source.timestampMs();
+    this.survivors = survivors;
+    this.leaderEpoch = leaderEpoch;
+    this.findings = findings;
+    this.config =
+        BrokerConfig.of(survivors.brokers().get(survivors.brokers().firstKey()).settings())
+            .withDynamic(image.overrides(ConfigResource.ALL_BROKERS), Map.of());
+  }
+
+  /** Decides about all topics. */
+  List<MetadataRecord> records() {
+    Set<String> names = new TreeSet<>(image.topicsByName().keySet());
+    names.addAll(survivors.topics().keySet());
+    names.forEach(this::recover);
+    return records;
+  }
+
+  List<String> strayFolders(int brokerId) {
+    return strayFolders.getOrDefault(brokerId, List.of());
+  }
+
+  /** The log of a partition's next leader; empty if no replica has a log. */
+  Optional<InspectedLog> chosenLog(TopicIdPartition partition) {
+    return Optional.ofNullable(chosenLogs.get(partition));
+  }
+
+  private void recover(String name) {
+    Map<UUID, TopicLogs> found = survivors.topics().getOrDefault(name, new TreeMap<>());
+    Optional<TopicImage> known = image.topic(name);
+    Optional<TopicLogs> newer =
+        found.values().stream()
+            .filter(logs -> known.isEmpty() || isNewer(logs, known.get(), found))
+            .max(Comparator.comparingLong(TopicLogs::createdMs));
+    UUID id = newer.map(TopicLogs::id).orElseGet(() -> known.orElseThrow().id());
+    if (found.keySet().stream().anyMatch(other -> !other.equals(id))) {
+      findings.add(Finding.OTHER_LOGS, name); // Brokers set these logs aside at their start.
+    }
+    if (newer.isEmpty()) {
+      keep(known.orElseThrow(), found.getOrDefault(id, new TopicLogs(id, new TreeMap<>())));
+      return;
+    }
+    if (known.isPresent()) {
+      findings.add(Finding.REPLACED_TOPICS, name);
+      records.add(new TopicRemovalRecord().topicId(known.get().id()));
+    }
+    adopt(name, newer.get());
+  }
+
+  /** The alternative is a deleted topic whose logs were left on a broker that was down. */
+  private boolean isNewer(TopicLogs logs, TopicImage known, Map<UUID, TopicLogs> found) {
+    if (found.containsKey(known.id())) {
+      return logs.createdMs() > found.get(known.id()).createdMs();
+    }
+    return logs.createdMs() > sourceTimestampMs
+        || logs.brokerIds().anyMatch(id -> image.broker(id).filter(BrokerImage::fenced).isEmpty());
+  }
+
+  private void keep(TopicImage topic, TopicLogs logs) {
+    int minIsr = minIsr(image.overrides(ConfigResource.topic(topic.name())));
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      PartitionImage state = topic.partitions().get(i);
+      PartitionImage next = recovered(topic.partition(i), state, logs.of(i), minIsr);
+      if (!next.replicas().equals(state.replicas()) || state.isReassigning()) {
+        findings.add(Finding.CHANGED_REPLICAS, topic.partition(i));
+      }
+      records.add(ToRecord.partitionChange(topic.id(), i, next));
+    }
+    if (logs.partitionCount() > topic.partitions().size()) {
+      findings.add(Finding.GROWN_TOPICS, topic.name() + " (" + logs.partitionCount() + ")");
+      int factor = topic.partitions().get(0).replicationFactor();
+      addPartitions(topic, logs.partitionCount(), factor, logs, minIsr);
+    }
+  }
+
+  private void adopt(String name, TopicLogs logs) {
+    Map<String, String> settings = new TreeMap<>();
+    int count = logs.partitionCount();
+    int usualFactor = config.get(BrokerClusterKeys.DEFAULT_REPLICATION_FACTOR);
+    if (TopicImage.isInternal(name) || name.equals(TopicImage.SCHEMAS)) {
+      // Keys are mapped to partitions by their number, so partitions without records count, too.
+      CreatableTopic usual =
+          TopicImage.isInternal(name)
+              ? InternalTopics.newTopic(name, config, image)
+              : InternalTopics.schemasTopic(config, image);
+      usual.configs().forEach(setting -> settings.put(setting.name(), setting.value()));
+      count = Math.max(count, usual.numPartitions());
+      usualFactor = usual.replicationFactor();
+    } else {
+      settings.put(TopicConfigs.CLEANUP_POLICY.name(), "delete");
+      settings.put(TopicConfigs.RETENTION_MS.name(), "-1");
+      settings.put(TopicConfigs.RETENTION_BYTES.name(), "-1");
+      findings.add(Finding.UNKNOWN_TOPICS, name + " (" + count + ")");
+    }
+    records.add(new TopicRecord().topicId(logs.id()).name(name));
+    settings.forEach(
+        (key, value) ->
+            records.add(ToRecord.config(ConfigResource.topic(name), key, Optional.of(value))));
+    TopicImage topic = new TopicImage(logs.id(), name, List.of());
+    // Replicas that lagged or are lost have no log.
+    addPartitions(topic, count, Math.max(usualFactor, logs.mostReplicas()), logs, minIsr(settings));
+  }
+
+  /** The metadata doesn't know their replicas, so any incomplete broker may have had a log. */
+  private void addPartitions(TopicImage topic, int count, int factor, TopicLogs logs, int minIsr) {
+    for (int i = topic.partitions().size(); i < count; i++) {
+      List<Integer> candidates = new ArrayList<>(survivors.brokers().keySet());
+      Collections.rotate(candidates, -i);
+      Set<Integer> replicas = new LinkedHashSet<>(candidates);
+      replicas.retainAll(logs.of(i).keySet());
+      candidates.stream().takeWhile(id -> replicas.size() < factor).forEach(replicas::add);
+      var state =
+          new PartitionImage(List.copyOf(replicas), List.of(), PartitionImage.NO_LEADER, 0, 0);
+      records.add(
+          ToRecord.partition(
+              topic.id(), i, recovered(topic.partition(i), state, logs.of(i), minIsr)));
+    }
+  }
+
+  private int minIsr(Map<String, String> overrides) {
+    return TopicConfig.of(config, overrides).get(TopicConfigs.MIN_INSYNC_REPLICAS);
+  }
+
+  private PartitionImage recovered(
+      TopicIdPartition partition,
+      PartitionImage state,
+      SortedMap<Integer, InspectedLog> logs,
+      int topicMinIsr) {
+    List<Integer> replicas = replicas(state, logs.keySet());
+    int minIsr = Math.min(topicMinIsr, state.replicationFactor());
+    // The partition may have been moved to any broker since.
+    Set<Integer> possible = new TreeSet<>(survivors.incomplete());
+    possible.addAll(state.replicas());
+    possible.removeIf(id -> logs.containsKey(id) || !survivors.mayHaveLost(id, partition));
+    List<Integer> complete;
+    if (logs.isEmpty()) {
+      complete = replicas.stream().filter(survivors.brokers()::containsKey).toList();
+    } else {
+      var choice = LogChoice.of(logs, new LogChoice.Context(state, minIsr, possible.size()));
+      complete = choice.complete();
+      chosenLogs.put(partition, choice.chosen());
+      choice.diverged().forEach(id -> setAside(id, partition));
+    }
+    if (complete.isEmpty()) {
+      findings.add(Finding.WITHOUT_REPLICAS, partition);
+      return leaderless(replicas, replicas.size() == 1 ? replicas : List.of());
+    }
+    if (possible.size() >= minIsr) {
+      findings.add(
+          hasAllLogs(logs.keySet(), state) ? Finding.AT_RISK_IF_MOVED : Finding.RECORDS_AT_RISK,
+          partition);
+    }
+    return leaderless(replicas, complete);
+  }
+
+  /** Whether the metadata knows the replicas, and each of them has a log. */
+  private static boolean hasAllLogs(Set<Integer> brokersWithLogs, PartitionImage state) {
+    return !state.isr().isEmpty() && brokersWithLogs.containsAll(state.replicas());
+  }
+
+  /**
+   * All brokers with a log, and as many other assigned replicas as the replication factor needs.
+   */
+  private static List<Integer> replicas(PartitionImage state, Set<Integer> brokersWithLogs) {
+    Set<Integer> replicas = new LinkedHashSet<>();
+    int room = state.replicationFactor() - brokersWithLogs.size();
+    for (int id : state.replicas()) {
+      if (brokersWithLogs.contains(id) || (!state.addingReplicas().contains(id) && room-- > 0)) {
+        replicas.add(id);
+      }
+    }
+    replicas.addAll(brokersWithLogs);
+    return List.copyOf(replicas);
+  }
+
+  private void setAside(int brokerId, TopicIdPartition partition) {
+    strayFolders.computeIfAbsent(brokerId, id -> new ArrayList<>()).add(partition.toString());
+    findings.add(
+        Finding.DIVERGED_LOGS, partition + " on " + survivors.brokers().get(brokerId).nodeId());
+  }
+
+  /**
+   * The first of the complete replicas that starts is elected. They are listed as the last known
+   * ELR, since a broker that was killed is removed from ISR and ELR when it registers. Without that
+   * feature, they are the ISR. A single replica is both, and is elected cleanly if it can be.
+   */
+  private PartitionImage leaderless(List<Integer> replicas, List<Integer> complete) {
+    boolean hasElr = image.featureLevels().containsKey(Features.ELIGIBLE_LEADER_REPLICAS);
+    return new PartitionImage(
+        replicas,
+        hasElr && replicas.size() > 1 ? List.of() : complete,
+        List.of(),
+        hasElr ? complete : List.of(),
+        PartitionImage.NO_LEADER,
+        leaderEpoch,
+        leaderEpoch,
+        List.of(),
+        List.of(),
+        LeaderRecoveryState.RECOVERED);
+  }
+}

@@ -69,6 +69,7 @@ class RecoveryIT {
       long producerId;
       try (Admin admin = KafkaClients.admin(bootstrap)) {
         awaitBrokers(admin, 3);
+        gofka("metadata", "export", file("export"), "--bootstrap", bootstrap);
         create(admin, new NewTopic("orders", Map.of(0, List.of(1, 2, 3))));
         writeTransaction(ORDERS);
         // The survivor's metadata says that it leads, and its log lacks what follows.
@@ -87,7 +88,7 @@ class RecoveryIT {
               .contains("is used by"));
       loseMetadata(cluster.node(2), cluster.node(3));
 
-      String plan = recover(cluster.nodes());
+      String plan = recover(cluster.nodes(), file("export"));
       assertTrue(plan.contains("the log of gofka-1") && plan.contains("later (1)"), plan);
       cluster.start();
 
@@ -107,6 +108,7 @@ class RecoveryIT {
   }
 
   @Test
+  @InLongRuns
   void allThreeControllersLoseTheirMetadataTwiceAfterOneExport() throws Exception {
     try (Cluster cluster = Cluster.combined(3, SETTINGS)) {
       cluster.start();

@@ -15,7 +15,8 @@ public enum Finding {
   UNKNOWN_TOPICS(
       "Topics that only the logs know. They get unlimited retention. Check their settings, replicas and"
           + " partitions: the last partitions are missing if they had no records"),
-  REPLACED_TOPICS("Topics that were deleted and created again. The newer topic is recovered"),
+  REPLACED_TOPICS(
+      "Topics that were deleted and created again. The newest topic that has logs is recovered"),
   OTHER_LOGS(
       "Logs of an earlier topic with the same name. They are kept in folders that end in -stray"),
   GROWN_TOPICS(

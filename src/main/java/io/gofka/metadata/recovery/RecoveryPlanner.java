@@ -88,12 +88,7 @@ public final class RecoveryPlanner {
 
     image = withNodeIds(image, offset);
     Survivors survivors = Survivors.of(image, nodes, findings);
-    var topics =
-        new TopicRecovery(
-            new MetadataExport(image, source.metadata().timestampMs()),
-            survivors,
-            recovery.leaderEpoch(),
-            findings);
+    var topics = new TopicRecovery(image, survivors, recovery.leaderEpoch(), findings);
     image = ImageUpdate.apply(image, offset, topics.records()).image();
     List<MetadataRecord> records = TierRecovery.records(image, uploads, topics, findings);
     records.addAll(clusterRecords(image, recovery));

@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * The inspected brokers and their logs.
@@ -40,10 +39,6 @@ record Survivors(
 
     int mostReplicas() {
       return partitions.values().stream().mapToInt(Map::size).max().orElse(1);
-    }
-
-    Stream<Integer> brokerIds() {
-      return partitions.values().stream().flatMap(logs -> logs.keySet().stream());
     }
 
     /** Wall clock: the topic existed by then. */

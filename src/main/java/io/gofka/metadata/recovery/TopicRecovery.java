@@ -3,7 +3,6 @@ package io.gofka.metadata.recovery;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.InternalTopics;
-import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
@@ -32,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Corrects the topics of recovered metadata by the brokers' logs. Every log either becomes a
@@ -39,7 +39,7 @@ import java.util.UUID;
  */
 final class TopicRecovery {
   private final ClusterImage image;
-  private final long sourceTimestampMs;
+
   private final Survivors survivors;
   private final int leaderEpoch;
   private final BrokerConfig config;
@@ -51,9 +51,8 @@ final class TopicRecovery {
   /**
    * @param leaderEpoch above every leader epoch and partition epoch that may have been given out
    */
-  TopicRecovery(MetadataExport source, Survivors survivors, int leaderEpoch, Findings findings) {
-    this.image = source.image();
-    this.sourceTimestampMs = source.timestampMs();
+  TopicRecovery(ClusterImage image, Survivors survivors, int leaderEpoch, Findings findings) {
+    this.image = image;
     this.survivors = survivors;
     this.leaderEpoch = leaderEpoch;
     this.findings = findings;
@@ -101,13 +100,12 @@ final class TopicRecovery {
     adopt(name, newer.get());
   }
 
-  /** The alternative is a deleted topic whose logs were left on a broker that was down. */
-  private boolean isNewer(TopicLogs logs, TopicImage known, Map<UUID, TopicLogs> found) {
-    if (found.containsKey(known.id())) {
-      return logs.createdMs() > found.get(known.id()).createdMs();
-    }
-    return logs.createdMs() > sourceTimestampMs
-        || logs.brokerIds().anyMatch(id -> image.broker(id).filter(BrokerImage::fenced).isEmpty());
+  /**
+   * The alternative is a deleted topic whose logs were left on a broker that was down. In doubt,
+   * the topic with records wins.
+   */
+  private static boolean isNewer(TopicLogs logs, TopicImage known, Map<UUID, TopicLogs> found) {
+    return !found.containsKey(known.id()) || logs.createdMs() > found.get(known.id()).createdMs();
   }
 
   private void keep(TopicImage topic, TopicLogs logs) {
@@ -162,7 +160,9 @@ final class TopicRecovery {
       Collections.rotate(candidates, -i);
       Set<Integer> replicas = new LinkedHashSet<>(candidates);
       replicas.retainAll(logs.of(i).keySet());
-      candidates.stream().takeWhile(id -> replicas.size() < factor).forEach(replicas::add);
+      for (int next = 0; next < candidates.size() && replicas.size() < factor; next++) {
+        replicas.add(candidates.get(next));
+      }
       var state =
           new PartitionImage(List.copyOf(replicas), List.of(), PartitionImage.NO_LEADER, 0, 0);
       records.add(
@@ -188,7 +188,7 @@ final class TopicRecovery {
     possible.removeIf(id -> logs.containsKey(id) || !survivors.mayHaveLost(id, partition));
     List<Integer> complete;
     if (logs.isEmpty()) {
-      complete = replicas.stream().filter(survivors.brokers()::containsKey).toList();
+      complete = replicas.stream().filter(id -> survivors.brokers().containsKey(id)).toList();
     } else {
       var choice = LogChoice.of(logs, new LogChoice.Context(state, minIsr, possible.size()));
       complete = choice.complete();
@@ -199,7 +199,8 @@ final class TopicRecovery {
       findings.add(Finding.WITHOUT_REPLICAS, partition);
       return leaderless(replicas, replicas.size() == 1 ? replicas : List.of());
     }
-    if (possible.size() >= minIsr) {
+    List<Integer> electable = Stream.concat(state.isr().stream(), state.elr().stream()).toList();
+    if (possible.size() >= minIsr || (!electable.isEmpty() && possible.containsAll(electable))) {
       findings.add(
           hasAllLogs(logs.keySet(), state) ? Finding.AT_RISK_IF_MOVED : Finding.RECORDS_AT_RISK,
           partition);

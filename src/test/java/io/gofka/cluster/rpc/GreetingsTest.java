@@ -19,11 +19,16 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.Recovery;
+import io.gofka.metadata.raft.NodeStatus;
+import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.vertx.core.Future;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +105,28 @@ class GreetingsTest {
     assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), reply.getRefusal().getErrorCode());
     assertEquals(SENTENCE, reply.getRefusal().getMessage());
     assertEquals(List.of(SENTENCE), logged());
+  }
+
+  @Test
+  void nodeOfALaterRecoveryIsRefusedAndReplacesTheQuorumOnlyWhenThisNodeHasCalledIt() {
+    List<NodeStatus> witnesses = new CopyOnWriteArrayList<>();
+    node.call(() -> node.bus.listen(RaftAddresses.QUORUM_REPLACED, witnesses::add));
+    HelloRequest own = node.call(() -> greetings.request(""));
+    var recovery = new Recovery(1, new UUID(1, 2), 3, 4, 5, 6);
+    var status = own.getStatus().toBuilder().setNodeId("old1").setRecovery(recovery.text());
+
+    HelloReply refusal = reply(own.toBuilder().setStatus(status).build());
+    node.call(() -> node.bus.delivered(RaftAddresses.QUORUM_REPLACED));
+    assertEquals(
+        "node old1 belongs to the quorum of recovery 1-00000000, node new3 to the original quorum",
+        refusal.getRefusal().getMessage());
+    assertEquals(List.of(), witnesses);
+
+    HelloReply welcome = refusal.toBuilder().clearRefusal().setStatus(status).build();
+    ApiException refused = assertThrows(ApiException.class, () -> onReply(welcome));
+    node.call(() -> node.bus.delivered(RaftAddresses.QUORUM_REPLACED));
+    assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID, refused.errorCode());
+    assertEquals(List.of("old1"), witnesses.stream().map(NodeStatus::nodeId).toList());
   }
 
   @Test

@@ -56,7 +56,12 @@ final class ModelNode {
       Set.of("openToWrite", "replace", "rename", "delete", "syncFolder", "create");
 
   /** A record; its value is unique in the cluster. */
-  record Entry(int leaderEpoch, long value) {}
+  record Entry(int leaderEpoch, long value) {
+    @Override
+    public String toString() {
+      return leaderEpoch + ":" + value;
+    }
+  }
 
   static final class Replica {
     final List<Entry> entries = new ArrayList<>();
@@ -66,6 +71,16 @@ final class ModelNode {
 
     /** The leader epoch in which it was found to be a prefix of the leader's log. */
     int matchedInEpoch = -1;
+
+    @Override
+    public String toString() {
+      return "created "
+          + createdMs
+          + ", stored high watermark "
+          + storedHighWatermark
+          + " "
+          + entries;
+    }
   }
 
   /** The process ends in the middle of a command. */

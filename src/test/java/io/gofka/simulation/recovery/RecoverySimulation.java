@@ -3,6 +3,7 @@ package io.gofka.simulation.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.image.ClusterImage;
@@ -49,6 +50,12 @@ final class RecoverySimulation implements Clock {
   private long timestampMs = 1_700_000_000_000L;
   private Optional<Snapshot> snapshot = Optional.empty();
   private byte[] export;
+
+  /** The logs of each partition after the last disaster. */
+  private final Map<TopicIdPartition, List<List<Entry>>> survivingLogs = new HashMap<>();
+
+  /** The state and the logs of each partition at the last disaster, for failures. */
+  private final Map<TopicIdPartition, String> before = new HashMap<>();
 
   private RecoverySimulation(long seed) {
     random = new SplittableRandom(seed);
@@ -120,6 +127,18 @@ final class RecoverySimulation implements Clock {
 
   /** Two or three controllers lose their metadata. Returns the nodes that lose everything. */
   private Set<ModelNode> strike() throws IOException {
+    for (TopicIdPartition partition : cluster.partitions()) {
+      var text = new StringBuilder(partition.topicId() + " " + cluster.state(partition));
+      for (ModelNode node : nodes) {
+        node.replicas.forEach(
+            (id, replica) -> {
+              if (id.topic().equals(partition.topic()) && !replica.entries.isEmpty()) {
+                text.append("\n%s %s %s %s".formatted(node.name(), id, id.topicId(), replica));
+              }
+            });
+      }
+      before.put(partition, text.toString());
+    }
     int survivor = random.nextInt(5);
     boolean keepsCopies = random.nextBoolean();
     for (ModelNode node : nodes) {
@@ -146,6 +165,14 @@ final class RecoverySimulation implements Clock {
       emptied.add(nodes.get(random.nextInt(nodes.size())));
     }
     emptied.forEach(ModelNode::loseEverything);
+    survivingLogs.clear();
+    for (ModelNode node : nodes) {
+      node.replicas.forEach(
+          (partition, replica) ->
+              survivingLogs
+                  .computeIfAbsent(partition, key -> new ArrayList<>())
+                  .add(List.copyOf(replica.entries)));
+    }
     return emptied;
   }
 
@@ -276,18 +303,28 @@ final class RecoverySimulation implements Clock {
     } else if (strays.getOrDefault(partition, List.of()).stream()
         .anyMatch(log -> beginsWith(log, records))) {
       reach("only in a stray folder", 1);
-      assertTrue(lostBrokers > 0, partition + " has acknowledged records in a stray folder only");
+      assertTrue(
+          lostBrokers > 0,
+          () ->
+              "%s has %s in a stray folder only%n%s"
+                  .formatted(partition, records, before.get(partition)));
     } else {
       reach("lost", 1);
-      assertTrue(lostBrokers >= 2, partition + " has lost acknowledged records");
-      assertTrue(
+      assertFalse(
+          survivingLogs.getOrDefault(partition, List.of()).stream()
+              .anyMatch(log -> beginsWith(log, records)),
+          () ->
+              "%s has lost %s%n%s%n%s"
+                  .formatted(partition, records, before.get(partition), plan.findings()));
+      boolean isAnnounced =
           Stream.of(Finding.RECORDS_AT_RISK, Finding.AT_RISK_IF_MOVED)
-                  .anyMatch(
-                      risk ->
-                          plan.findings()
-                              .getOrDefault(risk, List.of())
-                              .contains(partition.toString()))
-              || !cluster.exists(partition),
+              .anyMatch(
+                  risk ->
+                      plan.findings().getOrDefault(risk, List.of()).contains(partition.toString()));
+      // With one lost broker, an unclean restart and a move have left one copy, which no plan
+      // knows.
+      assertTrue(
+          isAnnounced || lostBrokers < 2 || !cluster.exists(partition),
           "the plan doesn't announce the loss in " + partition);
     }
   }

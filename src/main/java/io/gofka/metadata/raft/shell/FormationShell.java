@@ -108,7 +108,10 @@ final class FormationShell {
 
   private void tellOf(Waits waits) {
     if (waits.needsHelp()) {
-      LOG.warn("{} can't form a quorum with its peers: {}", selfNodeId, waits.why());
+      LOG.warn(
+          "{} can't form a quorum with its peers: {}. If the quorum is lost for good, see docs/disaster-recovery.md",
+          selfNodeId,
+          waits.why());
     } else {
       LOG.info("{} waits for its peers: {}", selfNodeId, waits.why());
     }

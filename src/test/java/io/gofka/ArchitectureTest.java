@@ -215,6 +215,7 @@ class ArchitectureTest {
           "io.gofka.metadata.record",
           "io.gofka.metadata.command",
           "io.gofka.metadata.decision",
+          "io.gofka.metadata.recovery",
           "io.gofka.metadata.controller",
           "io.gofka.metadata.node");
 

@@ -8,7 +8,6 @@ import io.gofka.common.Loggers;
 import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.controller.ControllerVerticle;
 import io.gofka.metadata.image.ImageAddresses;
-import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.core.RaftSettings;
@@ -18,6 +17,7 @@ import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.raft.shell.RaftShell;
 import io.gofka.metadata.raft.storage.RaftStorage;
 import io.gofka.metadata.raft.storage.ReplicaIdentity;
+import io.gofka.metadata.record.RecoverySetting;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.ServerSettings;
@@ -81,7 +81,7 @@ final class NodeController {
             ImageAddresses.METADATA_CHANGED,
             change ->
                 formation
-                    .onClusterId(change.image().clusterId(), Recovery.in(change.image()))
+                    .onClusterId(change.image().clusterId(), RecoverySetting.in(change.image()))
                     .onFailure(cause -> LOG.debug("Already logged by the verticle", cause)));
   }
 

@@ -1,7 +1,6 @@
 package io.gofka.cli.metadata;
 
 import io.gofka.log.tier.LazyBucket;
-import io.gofka.log.tier.restore.LatestUploads;
 import io.gofka.metadata.recovery.Inspection;
 import io.gofka.metadata.recovery.MetadataExport;
 import io.gofka.metadata.recovery.RecoveryException;

@@ -1,6 +1,5 @@
 package io.gofka.cli.metadata;
 
-import io.gofka.metadata.image.Recovery;
 import io.gofka.cli.text.Printable;
 import io.gofka.metadata.recovery.RecoveryPlan;
 import io.vertx.core.json.JsonArray;

@@ -1,6 +1,5 @@
 package io.gofka.cli.metadata;
 
-import io.gofka.streams.topology.Node;
 import io.gofka.cli.PlanOptions;
 import io.gofka.metadata.recovery.RecoveryFiles;
 import io.gofka.metadata.recovery.RecoveryPlan;

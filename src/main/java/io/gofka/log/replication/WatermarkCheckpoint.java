@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * <p>It only affects how soon records can be read after a restart: a high watermark that is too low
  * is corrected by replication.
  */
-final class WatermarkCheckpoint {
+public final class WatermarkCheckpoint {
   private static final String FILE = "replication-offset-checkpoint";
   private static final String VERSION = "0";
   private static final int MAX_BYTES = 64 << 20;
@@ -37,7 +37,7 @@ final class WatermarkCheckpoint {
    * Reads the files of all shards of the previous run, whatever their number; the lowest value
    * counts where they differ. For a worker.
    */
-  static Map<TopicPartition, Long> readAll(Disk disk) throws IOException {
+  public static Map<TopicPartition, Long> readAll(Disk disk) throws IOException {
     Map<TopicPartition, Long> found = new HashMap<>();
     for (String name : disk.list(Disk.ROOT)) {
       if (name.startsWith(FILE) && !name.endsWith(LogFiles.TEMPORARY)) {

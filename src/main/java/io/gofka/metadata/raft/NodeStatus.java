@@ -2,7 +2,6 @@ package io.gofka.metadata.raft;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.gofka.metadata.image.Recovery;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.gofka.metadata.recovery;
 
 import io.gofka.common.HostPort;
-import io.gofka.metadata.image.Recovery;
+import io.gofka.metadata.raft.Recovery;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;

@@ -2,11 +2,12 @@ package io.gofka.metadata.recovery;
 
 import io.gofka.common.HostPort;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.Recovery;
+import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.Snapshot;
 import io.gofka.metadata.raft.SnapshotMeta;
 import io.gofka.metadata.raft.VoterSet;
 import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.metadata.record.RecoverySetting;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ public record RecoveryPlan(
   public record NodeStep(String digest, UUID directoryId, List<String> strayFolders) {}
 
   public Recovery recovery() {
-    return Recovery.in(image).orElseThrow();
+    return RecoverySetting.in(image).orElseThrow();
   }
 
   /** The same on all controllers, so that any of them can be elected. */

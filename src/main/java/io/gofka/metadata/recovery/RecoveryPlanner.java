@@ -6,11 +6,12 @@ import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.NodeIds;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.Voter;
 import io.gofka.metadata.raft.VoterSet;
 import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.RecoverySetting;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.metadata.recovery.RecoveryPlan.NodeStep;
 import io.gofka.platform.config.BrokerLogKeys;
@@ -230,7 +231,7 @@ public final class RecoveryPlanner {
     long term = 0;
     for (Source source : sources()) {
       ClusterImage image = source.metadata().image();
-      Recovery.in(image).ifPresent(earlier::add);
+      RecoverySetting.in(image).ifPresent(earlier::add);
       producerId = Math.max(producerId, image.nextProducerId());
       offset = Math.max(offset, source.offset());
       term = Math.max(term, source.term());
@@ -298,7 +299,7 @@ public final class RecoveryPlanner {
         new FeatureLevelRecord()
             .feature(Features.GOFKA_VERSION)
             .level(Features.FIRST_GOFKA_VERSION_WITH_RECOVERIES));
-    records.add(ToRecord.config(Recovery.RESOURCE, Recovery.KEY, Optional.of(recovery.text())));
+    records.add(RecoverySetting.record(recovery));
     records.add(
         ToRecord.config(
             ConfigResource.ALL_BROKERS,

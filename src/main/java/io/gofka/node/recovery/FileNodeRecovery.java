@@ -15,7 +15,6 @@ import io.gofka.common.Clock;
 import io.gofka.log.disk.CaseSensitiveDisk;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.partition.LogDirectory;
-import io.gofka.log.replication.LogInspection;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.raft.HardState;
 import io.gofka.metadata.raft.LogDamagedException;
@@ -139,7 +138,7 @@ public final class FileNodeRecovery implements AutoCloseable {
     for (Disk logDisk : logDisks) {
       FileRecoveryMarks.read(logDisk, FileRecoveryMarks.OF_LOGS).ifPresent(marks::add);
     }
-    LogInspection found = LogInspection.of(logDisks, clock.timestampMs());
+    FileLogInspection found = FileLogInspection.of(logDisks, clock.timestampMs());
     SortedMap<String, String> settings = new TreeMap<>();
     TOPIC_KEYS.forEach(key -> settings.put(key.name(), config.kafka().get(key).toString()));
     return new Inspection(

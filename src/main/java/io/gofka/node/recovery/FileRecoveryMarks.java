@@ -2,7 +2,7 @@ package io.gofka.node.recovery;
 
 import io.gofka.common.Loggers;
 import io.gofka.log.message.LogDirs;
-import io.gofka.metadata.image.Recovery;
+import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.shell.FileMetadataDirectory;
 import io.gofka.metadata.raft.shell.FormationVerticle;
 import io.gofka.metadata.raft.storage.IdentityFile;

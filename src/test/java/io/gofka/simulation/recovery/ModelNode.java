@@ -8,7 +8,6 @@ import io.gofka.log.partition.LogAppend;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.HardState;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.Snapshot;
@@ -16,6 +15,7 @@ import io.gofka.metadata.raft.core.RaftEffect.Persist;
 import io.gofka.metadata.raft.shell.FileMetadataDirectory;
 import io.gofka.metadata.raft.storage.IdentityFile;
 import io.gofka.metadata.raft.storage.RaftStorage;
+import io.gofka.metadata.record.RecoverySetting;
 import io.gofka.node.StartException;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
@@ -91,7 +91,9 @@ final class ModelNode {
   final int id;
   final NodeConfig config;
   final Map<TopicIdPartition, Replica> replicas =
-      new TreeMap<>(Comparator.comparing(it -> it + " " + it.topicId()));
+      new TreeMap<>(
+          Comparator.comparing(TopicIdPartition::topicId)
+              .thenComparingInt(TopicIdPartition::partition));
   boolean isUp;
   private final Clock clock;
   private MemoryDisks disks;
@@ -198,10 +200,11 @@ final class ModelNode {
       if (metadata.identity().clusterId().isEmpty()) {
         metadata =
             new FileMetadataDirectory(
-                metadata.disk(), metadata.identity().of(image.clusterId(), Recovery.in(image)));
+                metadata.disk(),
+                metadata.identity().of(image.clusterId(), RecoverySetting.in(image)));
         IdentityFile.write(metadata.disk(), metadata.identity());
       }
-      assertEquals(Recovery.in(image), metadata.identity().recovery(), name());
+      assertEquals(RecoverySetting.in(image), metadata.identity().recovery(), name());
       if (!isBroker()) {
         return List.of();
       }

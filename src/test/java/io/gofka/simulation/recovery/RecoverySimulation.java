@@ -1,9 +1,9 @@
 package io.gofka.simulation.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.image.ClusterImage;

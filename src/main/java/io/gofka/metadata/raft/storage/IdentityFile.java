@@ -1,8 +1,8 @@
 package io.gofka.metadata.raft.storage;
 
-import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.metadata.raft.NodeStatus.Standing;
+import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.VoterSet;
 import io.gofka.platform.disk.Disk;
 import io.netty.buffer.ByteBuf;

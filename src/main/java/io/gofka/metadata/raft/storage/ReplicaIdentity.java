@@ -1,7 +1,7 @@
 package io.gofka.metadata.raft.storage;
 
-import io.gofka.metadata.image.Recovery;
 import io.gofka.metadata.raft.NodeStatus.Standing;
+import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.VoterSet;
 import java.util.Collections;
 import java.util.Objects;

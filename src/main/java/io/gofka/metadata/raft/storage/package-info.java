@@ -15,7 +15,7 @@
  *   <li>{@code identity}: directory id, cluster id, standing int8 (0 new, 1 formed, 2 joined); if
  *       formed, the first voters (length int32, then as above); the directories that took part in
  *       forming the quorum: count int32, then names and ids; after a recovery, its text ({@link
- *       io.gofka.metadata.image.Recovery}).
+ *       io.gofka.metadata.raft.Recovery}).
  *   <li>{@code promise}, only of a controller without a list of the others: what it has promised
  *       while the quorum was formed ({@link io.gofka.metadata.raft.formation.AcceptorState}): the
  *       promised ballot and the one of the accepted voters, each as number int64 and proposer; the

@@ -1,4 +1,4 @@
-package io.gofka.log.replication;
+package io.gofka.node.recovery;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
@@ -9,6 +9,7 @@ import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.replication.WatermarkCheckpoint;
 import io.gofka.metadata.recovery.InspectedLog;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfig;
@@ -30,7 +31,7 @@ import java.util.TreeSet;
  *
  * @param unusableFolders damaged, or without a topic id
  */
-public record LogInspection(List<InspectedLog> logs, List<String> unusableFolders) {
+record FileLogInspection(List<InspectedLog> logs, List<String> unusableFolders) {
   private static final LogConfig SYNCED =
       LogConfig.of(
           TopicConfig.of(
@@ -44,7 +45,7 @@ public record LogInspection(List<InspectedLog> logs, List<String> unusableFolder
    *
    * @param directories with the partitions' folders
    */
-  public static LogInspection of(List<Disk> directories, long timestampMs) throws IOException {
+  static FileLogInspection of(List<Disk> directories, long timestampMs) throws IOException {
     SortedMap<String, Place> places = new TreeMap<>();
     SortedSet<String> unusable = new TreeSet<>();
     for (Disk disk : directories) {
@@ -74,7 +75,7 @@ public record LogInspection(List<InspectedLog> logs, List<String> unusableFolder
     for (Disk disk : directories) {
       disk.syncFolder(Disk.ROOT);
     }
-    return new LogInspection(logs, List.copyOf(unusable));
+    return new FileLogInspection(logs, List.copyOf(unusable));
   }
 
   private static InspectedLog inspect(Place place, long timestampMs) throws IOException {

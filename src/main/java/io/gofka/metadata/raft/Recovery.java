@@ -1,6 +1,5 @@
-package io.gofka.metadata.image;
+package io.gofka.metadata.raft;
 
-import io.gofka.platform.config.ConfigResource;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -9,21 +8,12 @@ import java.util.UUID;
  * if they have the same recovery, or none. The numbers are those at which the new quorum began, so
  * that a later recovery from older metadata begins above them.
  *
- * <p>In the metadata, it is stored as a setting under a name that no topic can have.
- *
  * @param generation 1 for the cluster's first recovery
  * @param id tells recoveries of the same generation apart
  */
 public record Recovery(
     int generation, UUID id, int leaderEpoch, long producerId, long metadataOffset, long term) {
-  public static final ConfigResource RESOURCE = ConfigResource.topic("__cluster_metadata:recovery");
-  public static final String KEY = "last";
-
   private static final int FIELDS = 6;
-
-  public static Optional<Recovery> in(ClusterImage image) {
-    return Optional.ofNullable(image.overrides(RESOURCE).get(KEY)).flatMap(Recovery::parse);
-  }
 
   /** 0 for a cluster that was never recovered. */
   public static int generationOf(Optional<Recovery> recovery) {

@@ -1,5 +1,8 @@
-package io.gofka.log.tier.restore;
+package io.gofka.cli.metadata;
 
+import io.gofka.log.tier.restore.BucketSearch;
+import io.gofka.log.tier.restore.FoundPartition;
+import io.gofka.log.tier.restore.History;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.recovery.TierRecovery;
 import io.gofka.platform.bucket.Bucket;
@@ -9,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds the last uploads of a cluster whose metadata is being recovered. Blocks on the bucket. */
-public final class LatestUploads implements TierRecovery.Uploads {
+final class LatestUploads implements TierRecovery.Uploads {
   private final BucketSearch search;
   private final Map<String, History> histories = new HashMap<>();
 
-  public LatestUploads(Bucket bucket) {
+  LatestUploads(Bucket bucket) {
     this.search = new BucketSearch(bucket);
   }
 
@@ -29,7 +32,7 @@ public final class LatestUploads implements TierRecovery.Uploads {
     }
     var at = found.pointer();
     return new TierRecovery.Found(
-        found.hasUploads()
+        !at.manifest().isEmpty()
             ? new TierPointer(
                 at.generation(), at.manifest(), at.startOffset(), at.endOffset(), at.lastEpoch())
             : TierPointer.EMPTY,

@@ -15,6 +15,7 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.BeforeStopVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.metadata.node.MetadataCopyVerticle;
 import io.gofka.metadata.node.MetadataFollowerVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.node.config.NodeConfig;
@@ -237,11 +238,7 @@ public final class GofkaNode implements RunningNode {
         .compose(next -> config.opensNodePort() ? httpOpen : Future.succeededFuture())
         .compose(next -> protocol)
         .compose(loaded -> others.connect())
-        .compose(
-            next ->
-                server.isController()
-                    ? startController()
-                    : stages.control(new MetadataFollowerVerticle(bus)))
+        .compose(next -> server.isController() ? startController() : followMetadata())
         .compose(next -> context.permissions().load())
         .compose(
             next -> stages.data(1, only -> new LoginVerticle(bus, config.kafka(), context.clock())))
@@ -257,6 +254,17 @@ public final class GofkaNode implements RunningNode {
         .loops()
         .callOnControlLoop(registration::keepControllerRegistered)
         .compose(listening -> controller.start());
+  }
+
+  private Future<Void> followMetadata() {
+    Bus bus = context.bus();
+    Future<Void> following = stages.control(new MetadataFollowerVerticle(bus));
+    return config.server().isBroker()
+        ? following.compose(
+            next ->
+                stages.control(
+                    new MetadataCopyVerticle(bus, directories.metadata().disk(), context.clock())))
+        : following;
   }
 
   private void warnOfRestrictions() {

@@ -2,6 +2,7 @@ package io.gofka.metadata.raft.storage;
 
 import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.metadata.raft.NodeStatus.Standing;
+import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.VoterSet;
 import io.gofka.platform.disk.Disk;
 import io.netty.buffer.ByteBuf;
@@ -35,6 +36,7 @@ public final class IdentityFile {
               Fields.write(out, nodeId);
               Fields.write(out, directoryId);
             });
+    identity.recovery().ifPresent(last -> Fields.write(out, last.text()));
     SealedFile.write(disk, NAME, MAGIC, List.of(out));
   }
 
@@ -58,7 +60,9 @@ public final class IdentityFile {
     for (int left = in.readInt(); left > 0; left--) {
       formedWith.put(Fields.readText(in), Fields.readId(in));
     }
-    return Optional.of(new ReplicaIdentity(directoryId, clusterId, standing, voters, formedWith));
+    Optional<Recovery> recovery = Recovery.parse(in.isReadable() ? Fields.readText(in) : "");
+    return Optional.of(
+        new ReplicaIdentity(directoryId, clusterId, standing, voters, formedWith, recovery));
   }
 
   private static void write(ByteBuf out, VoterSet voters) {

@@ -74,14 +74,13 @@ public final class Description implements Streams {
     TopicNames.check(InternalTopics.queries(name));
   }
 
-  /** With {@code java Program.java}, only the calling classes have the program's class loader. */
+  /** With {@code java Program.java}, not even the thread has the class loader of the program. */
   private static List<ClassLoader> classLoadersOfCaller() {
     ClassLoader own = Description.class.getClassLoader();
     List<ClassLoader> loaders = new ArrayList<>();
     StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
         .forEach(frame -> loaders.add(frame.getDeclaringClass().getClassLoader()));
     loaders.removeIf(loader -> loader == own);
-    loaders.add(Thread.currentThread().getContextClassLoader());
     loaders.add(own);
     return loaders.stream().filter(Objects::nonNull).distinct().toList();
   }

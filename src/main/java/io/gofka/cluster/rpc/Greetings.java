@@ -12,6 +12,7 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.NodeStatus.Standing;
@@ -119,11 +120,10 @@ public final class Greetings {
     return bus.request(RaftAddresses.NODE_STATUS, new NodeStatus.Asked());
   }
 
-  /** The level of gofka.version; 0 as long as this node doesn't know it. */
-  private Future<Integer> level() {
+  /** Empty as long as this node has no metadata. */
+  private Future<ClusterImage> image() {
     return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
-        .map(image -> (int) image.featureLevels().getOrDefault(Features.GOFKA_VERSION, (short) 0))
-        .otherwise(0);
+        .otherwise(ClusterImage.EMPTY);
   }
 
   /**
@@ -133,7 +133,7 @@ public final class Greetings {
    */
   Future<HelloReply> reply(HelloRequest greeting, String from) {
     NodeStatus other = Forms.status(greeting.getStatus());
-    return Future.all(self(), level())
+    return Future.all(self(), image())
         .map(
             known -> {
               NodeStatus self = known.resultAt(0);
@@ -155,7 +155,7 @@ public final class Greetings {
   }
 
   private static Optional<Refusal> refusal(
-      NodeStatus self, int level, NodeStatus other, HelloRequest greeting) {
+      NodeStatus self, ClusterImage image, NodeStatus other, HelloRequest greeting) {
     if (!speaksSame(greeting)) {
       return Optional.of(
           Refusals.of(
@@ -196,6 +196,7 @@ public final class Greetings {
               "nodes %s and %s formed different quorums: each knows another directory of node %s"
                   .formatted(other.nodeId(), self.nodeId(), shared.get())));
     }
+    int level = image.featureLevels().getOrDefault(Features.GOFKA_VERSION, (short) 0);
     if (greeting.getVersion() < Limits.leastVersion(level)) {
       return Optional.of(
           Refusals.of(
@@ -242,6 +243,17 @@ public final class Greetings {
     return !one.clusterId().isEmpty() && one.clusterId().equals(other.clusterId());
   }
 
+  /**
+   * Whether this node's peers or metadata have the address. A node at another address may belong to
+   * a recovered copy of the cluster, which must not stop the original.
+   */
+  private static boolean isAddressOfCluster(HostPort address, NodeStatus self, ClusterImage image) {
+    Optional<HostPort> called = Optional.of(address);
+    return self.peers().containsValue(address)
+        || image.controllers().values().stream().anyMatch(node -> node.address().equals(called))
+        || image.brokers().values().stream().anyMatch(node -> node.address().equals(called));
+  }
+
   private static Map<String, UUID> directories(NodeStatus node) {
     Map<String, UUID> directories = new TreeMap<>(node.formedWith());
     directories.put(node.nodeId(), node.directoryId());
@@ -269,7 +281,7 @@ public final class Greetings {
 
   /** Checks the answer to this node's greeting; fails when the connection can't be used. */
   Future<Void> onReply(HostPort address, String toNodeId, HelloReply reply) {
-    return Future.all(self(), level())
+    return Future.all(self(), image())
         .compose(
             known -> {
               NodeStatus self = known.resultAt(0);
@@ -281,11 +293,10 @@ public final class Greetings {
                     new ApiException(
                         ErrorCode.INVALID_REQUEST, address + ": " + unreadable.getMessage()));
               }
-              // Only for a node that this node has called: a recovered copy of the cluster may call
-              // the original.
               if (isSameCluster(self, other)
                   && Recovery.generationOf(other.recovery())
-                      > Recovery.generationOf(self.recovery())) {
+                      > Recovery.generationOf(self.recovery())
+                  && isAddressOfCluster(address, self, known.resultAt(1))) {
                 bus.announce(RaftAddresses.QUORUM_REPLACED, other);
               }
               HelloRequest greeting = asIfGreeted(reply);

@@ -11,6 +11,8 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.platform.config.BrokerLogKeys;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.NodeIdRecord;
 import java.util.ArrayList;
@@ -64,7 +66,7 @@ public final class BrokerRegistration implements Steps<Registration> {
       if (known != null && !known.fenced()) {
         records.add(ToRecord.brokerChange(known, true, known.inControlledShutdown()));
       }
-      sweep = Optional.of(new PartitionSweep(topicRules, wish(known, id)));
+      sweep = Optional.of(new PartitionSweep(topicRules, wish(image, known, id)));
       return Step.more(records);
     }
     records.addAll(sweep.get().next(image));
@@ -116,7 +118,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     };
   }
 
-  private Wish wish(BrokerImage known, int id) {
+  private Wish wish(ClusterImage image, BrokerImage known, int id) {
     OptionalLong previous = command.previousBrokerEpoch();
     boolean clean =
         known != null
@@ -127,12 +129,25 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (clean) {
       return PartitionSweep.IN_ORDER;
     }
+    // A recovery lists the replicas with the longest log as the last known ELR.
+    boolean hasLostRecoveredLogs =
+        known != null && !command.logDirs().containsAll(known.logDirs()) && isOnHold(image);
     return (topic, partition, rules) -> {
       var state = topic.partitions().get(partition);
+      if (hasLostRecoveredLogs
+          && state.replicas().size() > 1
+          && state.lastKnownElr().contains(id)) {
+        return new PartitionChange(state, rules).withLostLog(id).result();
+      }
       return state.isr().contains(id) || state.elr().contains(id)
           ? new PartitionChange(state, rules).withUncleanRestart(id).result()
           : PartitionSweep.IN_ORDER.next(topic, partition, rules);
     };
+  }
+
+  private static boolean isOnHold(ClusterImage image) {
+    return Boolean.parseBoolean(
+        image.overrides(ConfigResource.ALL_BROKERS).get(BrokerLogKeys.GOFKA_RECOVERY_HOLD.name()));
   }
 
   private Step<Registration> register(

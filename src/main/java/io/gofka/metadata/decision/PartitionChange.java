@@ -88,6 +88,12 @@ final class PartitionChange {
     return this;
   }
 
+  /** A broker has lost its log, so it isn't elected as a last known leader. */
+  PartitionChange withLostLog(int brokerId) {
+    lastKnownElr = without(lastKnownElr, id -> id == brokerId);
+    return withUncleanRestart(brokerId);
+  }
+
   /** A broker can't use its replica now: it is removed from the ISR and as leader. */
   PartitionChange withUnusable(int brokerId) {
     unusable = id -> id == brokerId;

@@ -41,7 +41,7 @@ public record InspectedLog(
 
   /**
    * The offset up to which both logs are equal (KIP-279). Records that either log has deleted were
-   * committed, and count as equal.
+   * committed, and count as equal, except to the records of a recovery that it has missed.
    */
   long commonEndOffset(InspectedLog other) {
     long common = Math.max(startOffset, other.startOffset);
@@ -49,7 +49,17 @@ public record InspectedLog(
       int epoch = start.leaderEpoch();
       common = Math.max(common, Math.min(endOf(epoch), other.endOf(epoch)));
     }
-    return Math.min(common, Math.min(endOffset, other.endOffset));
+    return Math.min(common, Math.min(comparableEndOffset(other), other.comparableEndOffset(this)));
+  }
+
+  /** The end of the records that are not from a later recovery than all of the other log's. */
+  private long comparableEndOffset(InspectedLog other) {
+    int last = other.lastEpoch();
+    return epochs.stream()
+        .filter(start -> last >= 0 && start.leaderEpoch() - last >= RecoveryPlanner.EPOCH_GAP)
+        .mapToLong(OffsetAndEpoch::offset)
+        .findFirst()
+        .orElse(endOffset);
   }
 
   boolean isPrefixOf(InspectedLog other) {

@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.NodeIds;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -92,7 +93,8 @@ public final class RecoveryPlanner {
     var topics = new TopicRecovery(image, survivors, recovery.leaderEpoch(), findings);
     image = ImageUpdate.apply(image, offset, topics.records()).image();
     List<MetadataRecord> records = TierRecovery.records(image, uploads, topics, findings);
-    records.addAll(clusterRecords(image, recovery));
+    records.addAll(brokerRecords(image, survivors));
+    records.addAll(clusterRecords(recovery));
     image = ImageUpdate.apply(image, offset, records).image();
     image.mirrors().byName().keySet().forEach(name -> findings.add(Finding.MIRRORS_PAUSED, name));
 
@@ -288,12 +290,23 @@ public final class RecoveryPlanner {
     return next;
   }
 
-  private static List<MetadataRecord> clusterRecords(ClusterImage image, Recovery recovery) {
+  /**
+   * Fences all brokers, and stores their inspected log directories: a broker that registers without
+   * them has lost the logs that the plan relies on.
+   */
+  private static List<MetadataRecord> brokerRecords(ClusterImage image, Survivors survivors) {
     List<MetadataRecord> records = new ArrayList<>();
-    image
-        .brokers()
-        .values()
-        .forEach(broker -> records.add(ToRecord.brokerChange(broker, true, false)));
+    for (BrokerImage broker : image.brokers().values()) {
+      Inspection inspected = survivors.brokers().get(broker.id());
+      records.add(
+          ToRecord.broker(broker.with(true, false))
+              .logDirs(inspected == null ? broker.logDirs() : inspected.logDirs()));
+    }
+    return records;
+  }
+
+  private static List<MetadataRecord> clusterRecords(Recovery recovery) {
+    List<MetadataRecord> records = new ArrayList<>();
     records.add(new ProducerIdsRecord().brokerId(-1).nextProducerId(recovery.producerId()));
     records.add(
         new FeatureLevelRecord()

@@ -2,6 +2,7 @@ package io.gofka.metadata.recovery;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.raft.Recovery;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,29 @@ record Survivors(
       }
     }
     return new Survivors(brokers, incomplete, topics);
+  }
+
+  /**
+   * The logs of a partition that may be elected. A log without records has no leader epoch that
+   * shows its age, so it is left out if its broker has missed a recovery of which another log has
+   * records.
+   */
+  SortedMap<Integer, InspectedLog> candidates(SortedMap<Integer, InspectedLog> logs) {
+    int lastEpoch = logs.values().stream().mapToInt(InspectedLog::lastEpoch).max().orElse(-1);
+    SortedMap<Integer, InspectedLog> candidates = new TreeMap<>(logs);
+    candidates
+        .keySet()
+        .removeIf(id -> logs.get(id).lastEpoch() < 0 && hasMissedRecoveryBefore(id, lastEpoch));
+    return candidates;
+  }
+
+  private boolean hasMissedRecoveryBefore(int brokerId, int leaderEpoch) {
+    Inspection broker = brokers.get(brokerId);
+    int generation = broker.recoveries().stream().mapToInt(Recovery::generation).max().orElse(0);
+    return !broker.clusterId().isEmpty()
+        && brokers.values().stream()
+            .flatMap(other -> other.recoveries().stream())
+            .anyMatch(it -> it.generation() > generation && it.leaderEpoch() <= leaderEpoch);
   }
 
   /** Whether a broker may have had a log of the partition that is not among the survivors. */

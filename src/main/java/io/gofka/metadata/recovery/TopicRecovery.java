@@ -190,7 +190,9 @@ final class TopicRecovery {
     if (logs.isEmpty()) {
       complete = replicas.stream().filter(id -> survivors.brokers().containsKey(id)).toList();
     } else {
-      var choice = LogChoice.of(logs, new LogChoice.Context(state, minIsr, possible.size()));
+      var choice =
+          LogChoice.of(
+              survivors.candidates(logs), new LogChoice.Context(state, minIsr, possible.size()));
       complete = choice.complete();
       chosenLogs.put(partition, choice.chosen());
       choice.diverged().forEach(id -> setAside(id, partition));

@@ -12,6 +12,7 @@ import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_T
 import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
 
 import io.gofka.common.Clock;
+import io.gofka.common.Uuids;
 import io.gofka.log.disk.CaseSensitiveDisk;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.partition.LogDirectory;
@@ -284,7 +285,8 @@ public final class FileNodeRecovery implements AutoCloseable {
     for (Disk disk : logDisks) {
       for (String folder : step.strayFolders()) {
         if (disk.isFolder(folder)) {
-          disk.rename(folder, LogDirectory.stray(folder, plan.recovery().id()));
+          // A long name is shortened, so only the id keeps the partitions apart.
+          disk.rename(folder, LogDirectory.stray(folder, Uuids.random()));
         }
       }
       FileRecoveryMarks.write(disk, FileRecoveryMarks.OF_LOGS, mark);

@@ -18,15 +18,19 @@ import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.vertx.core.Future;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -123,9 +127,37 @@ class GreetingsTest {
     assertEquals(List.of(), witnesses);
 
     HelloReply welcome = refusal.toBuilder().clearRefusal().setStatus(status).build();
-    ApiException refused = assertThrows(ApiException.class, () -> onReply(welcome));
+    HostPort peer = node.status().peers().get("other");
+    ApiException refused =
+        assertThrows(
+            ApiException.class, () -> node.call(() -> greetings.onReply(peer, "", welcome)));
     node.call(() -> node.bus.delivered(RaftAddresses.QUORUM_REPLACED));
     assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID, refused.errorCode());
+    assertEquals(List.of("old1"), witnesses.stream().map(NodeStatus::nodeId).toList());
+  }
+
+  /** Discovery also finds a copy of the cluster on which a recovery was rehearsed. */
+  @Test
+  void nodeOfALaterRecoveryReplacesTheQuorumOnlyAtAnAddressOfThisCluster() {
+    List<NodeStatus> witnesses = new CopyOnWriteArrayList<>();
+    node.call(() -> node.bus.listen(RaftAddresses.QUORUM_REPLACED, witnesses::add));
+    HelloRequest own = node.call(() -> greetings.request(""));
+    var recovery = new Recovery(1, new UUID(1, 2), 3, 4, 5, 6);
+    var status = own.getStatus().toBuilder().setNodeId("old1").setRecovery(recovery.text());
+    HelloReply answer = reply(own).toBuilder().setStatus(status).build();
+
+    assertThrows(ApiException.class, () -> onReply(answer));
+    node.call(() -> node.bus.delivered(RaftAddresses.QUORUM_REPLACED));
+    assertEquals(List.of(), witnesses);
+
+    var address = Optional.of(new HostPort("127.0.0.1", 42069));
+    var registered =
+        ToRecord.controller(
+            new ControllerImage(1, "old1", new UUID(1, 1), List.of(), address, new TreeMap<>()));
+    ClusterImage image = ImageUpdate.apply(ClusterImage.EMPTY, 1, List.of(registered)).image();
+    node.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
+    assertThrows(ApiException.class, () -> onReply(answer));
+    node.call(() -> node.bus.delivered(RaftAddresses.QUORUM_REPLACED));
     assertEquals(List.of("old1"), witnesses.stream().map(NodeStatus::nodeId).toList());
   }
 

@@ -108,7 +108,7 @@ public final class RaftAddresses {
       new Announcement<>("raft.peer-unreachable");
 
   /**
-   * A node that this node has called belongs to a later recovery of the cluster. Announced by
+   * The node at one of this cluster's addresses belongs to a later recovery. Announced by
    * RpcVerticle.
    */
   public static final Announcement<NodeStatus> QUORUM_REPLACED =

@@ -91,6 +91,8 @@ final class ClassicJoins {
     } else if (answer.errorCode() == 0) {
       accepted.put(answer.memberId(), request);
       group.onEpoch(answer.memberId(), answer.generationId());
+      group.onJoined(
+          answer.generationId(), request.groupInstanceId() != null && request.memberId().isEmpty());
       protocolName = answer.protocolName();
     }
   }

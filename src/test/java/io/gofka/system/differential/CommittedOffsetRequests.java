@@ -155,7 +155,7 @@ final class CommittedOffsetRequests implements Requests {
   }
 
   private void delete() {
-    if (group.is("PreparingRebalance")) {
+    if (group.is("PreparingRebalance") || group.hasReturnedStaticMember()) {
       Deviation.requireRow("subscriptions of the last generation");
       return;
     }

@@ -57,6 +57,13 @@ final class ConfigRequests implements Requests {
                   it.path().matches(".*configs(.synonyms)?.value")
                       && isSameValue(it.kafka().asText(), it.gofka().asText())),
           Deviation.inAnswer(
+              "a `log.retention.ms` below -1",
+              it ->
+                  it.at(ApiKeys.CREATE_TOPICS, "topics.configs.value")
+                      && it.nearest("name").equals("retention.ms")
+                      && it.kafka().asLong() < -1
+                      && it.gofka().asLong() == -1),
+          Deviation.inAnswer(
               "refuses all resources if",
               it ->
                   it.at(ApiKeys.DESCRIBE_CONFIGS, "results.errorCode")

@@ -46,6 +46,8 @@ final class ObservedGroup {
   private final Map<String, Integer> epochs = new HashMap<>();
   private String state = "Dead";
   private boolean isConsumerGroup;
+  private int generationId;
+  private boolean hasReturnedStaticMember;
 
   ObservedGroup(Session session) {
     this.session = session;
@@ -101,6 +103,17 @@ final class ObservedGroup {
 
   void onEpoch(String memberId, int epoch) {
     epochs.put(memberId, epoch);
+  }
+
+  void onJoined(int inGeneration, boolean isStaticAndNew) {
+    hasReturnedStaticMember =
+        inGeneration == generationId && (hasReturnedStaticMember || isStaticAndNew);
+    generationId = inGeneration;
+  }
+
+  /** Whether a static member has taken its old place without a new generation. */
+  boolean hasReturnedStaticMember() {
+    return hasReturnedStaticMember;
   }
 
   Sender sender(Member member) {

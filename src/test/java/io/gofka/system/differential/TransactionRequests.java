@@ -60,6 +60,13 @@ final class TransactionRequests implements Requests {
                   it.isExpected(TransactionalProducer.FALSE_REPETITION)
                       && it.at(ApiKeys.END_TXN, "errorCode")
                       && it.gofkaHas(Errors.PRODUCER_FENCED)),
+          Deviation.inState(
+              TransactionalProducer.FALSE_REPETITION,
+              it ->
+                  it.isExpected(TransactionalProducer.FALSE_REPETITION)
+                      && it.at(ApiKeys.INIT_PRODUCER_ID, "errorCode")
+                      && it.kafkaHas(Errors.NONE)
+                      && it.gofka().asText().matches("PRODUCER_FENCED|INVALID_PRODUCER_EPOCH")),
           Deviation.inAnswer(
               "that begin after the returned records",
               it ->

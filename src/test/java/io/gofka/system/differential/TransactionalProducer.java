@@ -114,6 +114,9 @@ final class TransactionalProducer {
       request
           .setProducerId(draw.mostly(drawProducerId(), -1L))
           .setProducerEpoch(draw.mostly(claimed, (short) -1));
+      if (hasEndedInThisEpoch && request.producerEpoch() == epoch - 1) {
+        session.expect(FALSE_REPETITION);
+      }
     }
     init(drawCoordinator(transactionalId), request, version);
   }

@@ -60,7 +60,9 @@ record Difference(
   /** Whether Gofka's answer has an error message with these words anywhere. */
   boolean gofkaSays(String words) {
     return parent == null
-        ? gofka.findValuesAsText("errorMessage").stream().anyMatch(it -> it.contains(words))
+        ? Stream.of("errorMessage", "acknowledgeErrorMessage")
+            .flatMap(field -> gofka.findValuesAsText(field).stream())
+            .anyMatch(it -> it.contains(words))
         : parent.gofkaSays(words);
   }
 

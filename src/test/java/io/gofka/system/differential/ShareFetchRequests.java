@@ -49,6 +49,13 @@ final class ShareFetchRequests implements Requests {
                       && it.kafka().isMissingNode()
                       && isEmptyEntry(it, it.gofka())),
           Deviation.inState(
+              "acknowledgements of records that aren't in flight",
+              it ->
+                  it.isOf(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE)
+                      && it.path().equals("errorCode")
+                      && it.kafka().asText().equals(Errors.UNKNOWN_SERVER_ERROR.name())
+                      && it.gofkaSays("has not been delivered")),
+          Deviation.inState(
               "fail as a whole for a deleted topic",
               it ->
                   it.path().equals("errorCode")

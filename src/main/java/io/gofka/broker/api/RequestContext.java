@@ -28,11 +28,19 @@ public record RequestContext(
   /**
    * A client's connection.
    *
-   * @param id unique in the process
+   * @param id unique in the process, or {@link #RELAYED_ID}
    * @param listener name of the listener it came through
    * @param local address of this node that the client has connected to
    * @param remote address of the client
    */
   public record Connection(
-      long id, String listener, InetSocketAddress local, InetSocketAddress remote) {}
+      long id, String listener, InetSocketAddress local, InetSocketAddress remote) {
+    /** For requests that a dashboard, a mirror or the node itself passes on. */
+    public static final long RELAYED_ID = -1;
+
+    /** Whether the client itself has connected from a loopback address. */
+    public boolean isDirectLoopback() {
+      return id != RELAYED_ID && remote.getAddress().isLoopbackAddress();
+    }
+  }
 }

@@ -27,9 +27,6 @@ import java.util.List;
  * those of a connection. Confined to the data loop of these handlers.
  */
 public final class RequestRelay {
-  /** No connection of a listener has this id. */
-  private static final long CONNECTION_ID = -1;
-
   private final RequestReader requests;
 
   public RequestRelay(ApiRegistry apis) {
@@ -47,7 +44,7 @@ public final class RequestRelay {
     }
     Connection connection =
         new Connection(
-            CONNECTION_ID,
+            Connection.RELAYED_ID,
             relayed.listener(),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new InetSocketAddress(relayed.host(), 0));

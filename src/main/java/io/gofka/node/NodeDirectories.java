@@ -79,9 +79,6 @@ final class NodeDirectories implements AutoCloseable {
       if (logs.isPresent()) {
         metadata = reconcile(metadata, logs.get(), whyNotToForm.isPresent());
       }
-      if (!server.isController()) {
-        data.restrictToOwner(METADATA); // Its copy of the metadata contains credentials.
-      }
       return new NodeDirectories(
           data,
           metadata,

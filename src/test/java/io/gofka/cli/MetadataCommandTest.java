@@ -29,6 +29,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,5 +142,17 @@ class MetadataCommandTest {
                 FileRecoveryMarks.reconcile(new FileMetadataDirectory(metadata, old), logs, true));
 
     assertTrue(refused.getMessage().contains("the original quorum"), refused.getMessage());
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void recoveredMetadataDirectoryHasTheModeOfAnyNewDirectory() throws IOException {
+    run(0, "plan --out @plan @inspection @export");
+
+    run(0, "recover @plan --config @node.yaml --yes");
+
+    assertEquals(
+        Files.getPosixFilePermissions(Files.createDirectory(folder.resolve("other"))),
+        Files.getPosixFilePermissions(folder.resolve("data/metadata")));
   }
 }

@@ -15,7 +15,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** The data directory of a node, locked for one process. */
@@ -185,18 +184,6 @@ public final class FileDataDirectory implements AutoCloseable {
   /** A folder in this directory. */
   public Disk folder(String name) {
     return disks.disk(path.resolve(name).toString(), reserve);
-  }
-
-  /** Takes a folder's permissions from other users, where the file system has permissions. */
-  public void restrictToOwner(String folder) {
-    try {
-      if (!disks.areInMemory()) {
-        Files.setPosixFilePermissions(
-            path.resolve(folder), PosixFilePermissions.fromString("rwx------"));
-      }
-    } catch (IOException | UnsupportedOperationException unsupported) {
-      // The folder keeps the permissions of the data directory.
-    }
   }
 
   /** Where this directory is. */

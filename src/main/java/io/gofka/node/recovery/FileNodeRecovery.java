@@ -313,7 +313,6 @@ public final class FileNodeRecovery implements AutoCloseable {
 
   private void writeMetadata(Disk disk, RecoveryPlan plan, NodeStep step) throws IOException {
     disk.create();
-    data.restrictToOwner(NEW_METADATA);
     ReplicaIdentity identity =
         ReplicaIdentity.of(step.directoryId())
             .of(plan.image().clusterId(), Optional.of(plan.recovery()));

@@ -8,7 +8,8 @@ import java.util.Optional;
  * the bucket, and for how long it has been.
  *
  * @param location of the bucket in the last finished round; empty before the first
- * @param lastMark of the last finished round. Present only when no node is older than 0.3.0.
+ * @param lastMark of the last finished round, or of round 0 after a recovery before the first
+ *     round. Present only when no node is older than 0.3.0.
  * @param quietMs a clock that advances only with rounds that find no conflict
  * @param lastClaim the waits of all objects begin again with it
  * @param foreignSigns some of the marks or uploads that reveal a copy; they stay until a claim
@@ -83,6 +84,12 @@ public record BucketOwnership(
   public BucketOwnership withClaimAfter(long round) {
     return new BucketOwnership(
         location, lastMark, quietMs, new Claim(round, quietMs), foreignSigns, lentFolders);
+  }
+
+  /** With a conflict, also before the first round: the state is stored only with a mark. */
+  public BucketOwnership paused(String sign) {
+    Optional<Mark> mark = lastMark.or(() -> Optional.of(new Mark(0, 0)));
+    return new BucketOwnership(location, mark, quietMs, lastClaim, List.of(sign), lentFolders);
   }
 
   public BucketOwnership withForeignSigns(List<String> signs) {

@@ -66,10 +66,12 @@ public final class TierRecovery {
         }
       }
     }
-    if (ownership.lastMark().isPresent()) {
+    if (ownership.lastMark().isPresent() || image.tiers().usesBucket()) {
       // The lost controllers may have committed uploads, or taken back a deleted folder.
-      records.add(TierRecords.ownership(ownership.withForeignSigns(List.of("before a recovery"))));
-      findings.add(Finding.BUCKET_PAUSED, ownership.location());
+      records.add(TierRecords.ownership(ownership.paused("before a recovery")));
+      findings.add(
+          Finding.BUCKET_PAUSED,
+          ownership.location().isEmpty() ? "folder " + image.clusterId() : ownership.location());
     }
     return records;
   }

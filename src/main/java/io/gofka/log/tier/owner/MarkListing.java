@@ -61,7 +61,7 @@ record MarkListing(Map<Mark, Long> marks, Set<LoanKey> loans) {
         || !marksThat(mark -> mark.round() >= ownership.lastRound()).isEmpty()) {
       return false;
     }
-    if (ownership.lastMark().isPresent()) {
+    if (ownership.lastRound() > 0) {
       return true;
     }
     // Release 0.2.0 has left no marks, only uploads.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.HostPort;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
@@ -19,6 +20,10 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
+import io.gofka.metadata.recovery.Inspection;
+import io.gofka.metadata.recovery.MetadataExport;
+import io.gofka.metadata.recovery.RecoveryPlanner;
+import io.gofka.metadata.recovery.TierRecovery;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.ClusterRecord;
@@ -37,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -94,6 +100,41 @@ final class BucketCluster {
     BucketCluster copy = new BucketCluster(bucket, image);
     copy.byFolder.putAll(byFolder);
     return copy;
+  }
+
+  /**
+   * Takes this cluster's metadata for an export, and recovers from it with brokers that have no
+   * logs. The plan takes no later upload. The brokers start with this release.
+   */
+  void recover() {
+    List<Inspection> nodes = List.of(emptyNode(1), emptyNode(2));
+    var export = Map.of("export", new MetadataExport(image, 0));
+    image =
+        new RecoveryPlanner(nodes, export, Set.of(), world.random())
+            .plan((folder, partition) -> new TierRecovery.Found(TierPointer.EMPTY, List.of()))
+            .image();
+    moveTo(bucket, "archive/");
+    commit(
+        ImageUpdate.apply(image, image.metadataOffset() + 1, decisions.sweep().next(image))
+            .image());
+  }
+
+  private static Inspection emptyNode(int id) {
+    return new Inspection(
+        "n" + id,
+        OptionalInt.of(id),
+        true,
+        true,
+        new HostPort("127.0.0.1", id),
+        new UUID(2, id),
+        "",
+        List.of(),
+        0,
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        List.of(),
+        new TreeMap<>());
   }
 
   void moveTo(SharedBucket next, String location) {

@@ -30,6 +30,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single situations. In each, the {@link SharedBucket} also refuses every early deletion. */
 @ExtendWith(QuietLogs.class)
@@ -416,5 +418,33 @@ class OwnerShellTest {
     assertEquals(
         Optional.of(lineage), MarkObject.decode(ByteBuffer.wrap(MarkObject.encode(lineage))));
     assertFalse(original.hasConflict());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void recoveryFromAnExportBeforeTheFirstMarkDeletesNothingUntilAClaim(boolean hasMarkedSince) {
+    if (!hasMarkedSince) {
+      original.register(
+          2, "archive/", Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2)));
+    }
+    original.create("t");
+    BucketCluster recovered = original.copy();
+    passDelays(0.01);
+    IntStream.range(0, 3).forEach(i -> original.upload("t", 10));
+    assertEquals(hasMarkedSince, original.image.tiers().ownership().lastMark().isPresent());
+    original.stop();
+
+    recovered.recover();
+    passDelays(0.01);
+    recovered.upload("t", 10);
+    passDelays(3);
+
+    assertEquals(12, bucket.uploads().size());
+    assertTrue(recovered.owner(1).problem().contains("`gofka tiered claim`"));
+    original.abandon();
+    recovered.claim();
+    passDelays(1.5);
+    assertFalse(recovered.hasConflict());
+    assertEquals(9, bucket.uploads().size(), "the lost cluster's first upload is replaced");
   }
 }

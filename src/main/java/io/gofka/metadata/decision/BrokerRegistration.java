@@ -129,14 +129,15 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (clean) {
       return PartitionSweep.IN_ORDER;
     }
-    // A recovery lists the replicas with the longest log as the last known ELR.
+    // A recovery lists the replicas with the longest log as the last known ELR, or else as the ISR.
     boolean hasLostRecoveredLogs =
         known != null && !command.logDirs().containsAll(known.logDirs()) && isOnHold(image);
     return (topic, partition, rules) -> {
       var state = topic.partitions().get(partition);
       if (hasLostRecoveredLogs
           && state.replicas().size() > 1
-          && state.lastKnownElr().contains(id)) {
+          && (state.lastKnownElr().contains(id)
+              || (!state.hasLeader() && state.isr().contains(id)))) {
         return new PartitionChange(state, rules).withLostLog(id).result();
       }
       return state.isr().contains(id) || state.elr().contains(id)

@@ -26,7 +26,7 @@ import java.util.function.IntPredicate;
  *       eligible leader replica (ELR): nothing is committed without it, so it has all committed
  *       records. When the ISR is large enough again, the ELR is cleared (KIP-966).
  *   <li>Without ELR, the ISR never becomes empty: the last replicas stay in it, even if they can't
- *       be leader for now.
+ *       be leader for now. The exception is a replica that has lost its log after a recovery.
  *   <li>A leader keeps the leadership while it is in sync. Otherwise, the first in-sync replica in
  *       the order of the assignment is elected; if there is none, the first active one in the ELR,
  *       which then is the only one in the ISR. If that satisfies min.insync.replicas, the ELR is
@@ -61,6 +61,7 @@ final class PartitionChange {
   private LeaderRecoveryState recovery;
   private Election election = Election.ANY;
   private IntPredicate uncleanlyRestarted = id -> false;
+  private IntPredicate withoutLog = id -> false;
   private IntPredicate unusable = id -> false;
   private boolean endsLeaderEpoch;
 
@@ -88,9 +89,14 @@ final class PartitionChange {
     return this;
   }
 
-  /** A broker has lost its log, so it isn't elected as a last known leader. */
+  /**
+   * A broker has lost its log, so it leaves the ISR and the last known ELR, also as their last
+   * replica.
+   */
   PartitionChange withLostLog(int brokerId) {
-    lastKnownElr = without(lastKnownElr, id -> id == brokerId);
+    withoutLog = id -> id == brokerId;
+    isr = without(isr, withoutLog);
+    lastKnownElr = without(lastKnownElr, withoutLog);
     return withUncleanRestart(brokerId);
   }
 
@@ -151,7 +157,7 @@ final class PartitionChange {
     maybeCompleteReassignment();
     if (isr.isEmpty() && !rules.elr()) {
       List<Integer> stay = without(before.isr(), id -> !replicas.contains(id));
-      isr = stay.isEmpty() ? before.isr() : stay;
+      isr = without(stay.isEmpty() ? before.isr() : stay, withoutLog);
     }
     updateElr();
     int leader = elect();

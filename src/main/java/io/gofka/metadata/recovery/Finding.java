@@ -4,7 +4,9 @@ package io.gofka.metadata.recovery;
 public enum Finding {
   LOST_NODES("Lost nodes. The recovered cluster refuses them if they come back"),
   EMPTIED_BROKERS("Brokers that are new, or have lost log directories"),
-  UNUSABLE_LOGS("Logs that are damaged or have no topic id. They are left as they are"),
+  UNUSABLE_LOGS(
+      "Logs that are damaged or have no topic id. They are kept in folders that end in -stray;"
+          + " a partition's only replica stays in place"),
   RECORDS_AT_RISK("MAY LACK ACKNOWLEDGED RECORDS, because enough replicas are lost"),
   AT_RISK_IF_MOVED(
       "May lack acknowledged records only if they were later moved to the lost or emptied brokers"),

@@ -34,7 +34,7 @@ public record RecoveryPlan(
 
   /**
    * @param digest of the node's inspection; the plan is void for a node that has changed since
-   * @param strayFolders of diverged logs, which are set aside instead of truncated
+   * @param strayFolders of diverged and unusable logs, which are set aside instead of truncated
    */
   public record NodeStep(String digest, UUID directoryId, List<String> strayFolders) {}
 

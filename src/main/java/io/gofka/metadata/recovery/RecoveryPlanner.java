@@ -2,6 +2,7 @@ package io.gofka.metadata.recovery;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
+import io.gofka.common.Uuids;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.NodeIds;
 import io.gofka.metadata.image.BrokerImage;
@@ -126,6 +127,7 @@ public final class RecoveryPlanner {
         throw new RecoveryException(
             "Two inspections are of node " + node.nodeId() + ". Give only the latest.");
       }
+      checkFolders(node);
       if (lost.contains(node.nodeId())) {
         throw new RecoveryException(
             "Node "
@@ -141,6 +143,20 @@ public final class RecoveryPlanner {
     if (nodes.stream().noneMatch(Inspection::isBroker)) {
       throw new RecoveryException(
           "No inspection is of a broker. Inspect every broker; its directories may be empty.");
+    }
+  }
+
+  /** Folders are set aside by their names, which would also take the usable log away. */
+  private static void checkFolders(Inspection node) {
+    Set<String> unusable = Set.copyOf(node.unusableFolders());
+    for (InspectedLog log : node.logs()) {
+      if (unusable.contains(log.partition().toString())) {
+        throw new RecoveryException(
+            ("Node %s has two folders %s in its log directories, and one folder is damaged or has no"
+                    + " topic id in its partition.metadata. Move that folder out of the log directory,"
+                    + " and inspect the node again.")
+                .formatted(node.nodeId(), log.partition()));
+      }
     }
   }
 
@@ -292,7 +308,8 @@ public final class RecoveryPlanner {
 
   /**
    * Fences all brokers, and stores their inspected log directories: a broker that registers without
-   * them has lost the logs that the plan relies on.
+   * them has lost the logs that the plan relies on. Brokers that have joined later are registered
+   * for that.
    */
   private static List<MetadataRecord> brokerRecords(ClusterImage image, Survivors survivors) {
     List<MetadataRecord> records = new ArrayList<>();
@@ -302,7 +319,31 @@ public final class RecoveryPlanner {
           ToRecord.broker(broker.with(true, false))
               .logDirs(inspected == null ? broker.logDirs() : inspected.logDirs()));
     }
+    survivors
+        .brokers()
+        .forEach(
+            (id, node) -> {
+              if (image.broker(id).isEmpty()) {
+                records.add(ToRecord.broker(joinedLater(id, node)));
+              }
+            });
     return records;
+  }
+
+  /** The broker adds its listeners, rack and features when it starts. */
+  private static BrokerImage joinedLater(int id, Inspection node) {
+    return new BrokerImage(
+        id,
+        node.nodeId(),
+        ToRecord.EPOCH_OF_ENTRY,
+        Uuids.ZERO,
+        List.of(),
+        Optional.of(node.address()),
+        Optional.empty(),
+        true,
+        false,
+        node.logDirs(),
+        new TreeMap<>());
   }
 
   private static List<MetadataRecord> clusterRecords(Recovery recovery) {

@@ -46,6 +46,10 @@ final class TopicRecovery {
   private final Findings findings;
   private final List<MetadataRecord> records = new ArrayList<>();
   private final Map<Integer, List<String>> strayFolders = new TreeMap<>();
+
+  /** The broker of each partition that has a single replica, by the name of its folder. */
+  private final Map<String, Integer> onlyReplicas = new HashMap<>();
+
   private final Map<TopicIdPartition, InspectedLog> chosenLogs = new HashMap<>();
 
   /**
@@ -66,7 +70,20 @@ final class TopicRecovery {
     Set<String> names = new TreeSet<>(image.topicsByName().keySet());
     names.addAll(survivors.topics().keySet());
     names.forEach(this::recover);
+    survivors.brokers().forEach(this::setAsideUnusable);
     return records;
+  }
+
+  /**
+   * These logs were not compared, so they may have records that a leader would truncate. A
+   * partition's only replica follows no leader, and stays.
+   */
+  private void setAsideUnusable(int brokerId, Inspection broker) {
+    for (String folder : broker.unusableFolders()) {
+      if (onlyReplicas.getOrDefault(folder, -1) != brokerId) {
+        strayFolders.computeIfAbsent(brokerId, id -> new ArrayList<>()).add(folder);
+      }
+    }
   }
 
   List<String> strayFolders(int brokerId) {
@@ -181,6 +198,9 @@ final class TopicRecovery {
       SortedMap<Integer, InspectedLog> logs,
       int topicMinIsr) {
     List<Integer> replicas = replicas(state, logs.keySet());
+    if (replicas.size() == 1) {
+      onlyReplicas.put(partition.toString(), replicas.get(0));
+    }
     int minIsr = Math.min(topicMinIsr, state.replicationFactor());
     // The partition may have been moved to any broker since.
     Set<Integer> possible = new TreeSet<>(survivors.incomplete());

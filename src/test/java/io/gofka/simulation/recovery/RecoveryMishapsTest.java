@@ -2,19 +2,30 @@ package io.gofka.simulation.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Clock;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.raft.Recovery;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.metadata.recovery.InspectedLog;
 import io.gofka.metadata.recovery.Inspection;
 import io.gofka.metadata.recovery.MetadataExport;
+import io.gofka.metadata.recovery.RecoveryException;
 import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.metadata.recovery.RecoveryPlan.NodeStep;
 import io.gofka.metadata.recovery.RecoveryPlanner;
 import io.gofka.node.recovery.FileNodeRecovery;
 import io.gofka.platform.disk.Disk;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.simulation.QuietLogs;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,6 +37,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Situations that the random runs of {@link RecoverySimulation} don't reach. */
 @ExtendWith(QuietLogs.class)
@@ -60,7 +73,11 @@ class RecoveryMishapsTest {
   }
 
   private RecoveryPlan plan(List<Inspection> inspected) {
-    var export = new MetadataExport(cluster.image, 0);
+    return plan(inspected, cluster.image);
+  }
+
+  private RecoveryPlan plan(List<Inspection> inspected, ClusterImage exported) {
+    var export = new MetadataExport(exported, 0);
     return new RecoveryPlanner(inspected, Map.of("export", export), Set.of(), random)
         .plan(
             (folder, index) -> {
@@ -87,6 +104,131 @@ class RecoveryMishapsTest {
     cluster.start(emptied);
 
     assertFalse(cluster.state(partition).hasLeader(), "it would truncate the other replicas");
+  }
+
+  private ClusterImage imageWith(MetadataRecord record) {
+    return ImageUpdate.apply(cluster.image, cluster.image.metadataOffset(), List.of(record))
+        .image();
+  }
+
+  private ClusterImage imageWithElr(int level) {
+    return imageWith(
+        new FeatureLevelRecord().feature(Features.ELIGIBLE_LEADER_REPLICAS).level((short) level));
+  }
+
+  private void recoverFrom(ClusterImage exported) throws IOException {
+    inspections.clear();
+    for (ModelNode node : nodes) {
+      try (FileNodeRecovery disks = node.lock()) {
+        inspections.add(disks.inspect());
+      }
+    }
+    RecoveryPlan plan = plan(inspections, exported);
+    for (ModelNode node : nodes) {
+      carryOut(node, plan);
+    }
+    cluster.continueFrom(plan.snapshot());
+  }
+
+  /** Only these brokers have the longest log; the other brokers have none. */
+  private void giveTheLogTo(Integer... brokerIds) throws IOException {
+    for (ModelNode node : nodes) {
+      var replica = new ModelNode.Replica();
+      if (List.of(brokerIds).contains(node.id)) {
+        replica.entries.addAll(cluster.acknowledged.get(partition));
+      }
+      node.replicas.put(partition, replica);
+      node.storeReplicas();
+    }
+  }
+
+  private void startEmptied(int brokerId) throws IOException {
+    cluster.node(brokerId).loseEverything();
+    cluster.start(cluster.node(brokerId));
+  }
+
+  private void assertOnlyTheBrokerWithItsLogIsElected() throws IOException {
+    startEmptied(1);
+    assertFalse(cluster.state(partition).hasLeader(), "it would truncate the other replicas");
+    cluster.start(cluster.node(2));
+    assertEquals(2, cluster.state(partition).leader());
+    assertEquals(List.of(2), cluster.state(partition).isr());
+  }
+
+  @Test
+  void emptiedBrokerIsNotElectedWithoutEligibleLeaderReplicas() throws IOException {
+    giveTheLogTo(1, 2);
+    recoverFrom(imageWithElr(0));
+
+    assertOnlyTheBrokerWithItsLogIsElected();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void partitionStaysOfflineIfItsOnlyLongestLogIsLostAfterThePlan(int elrLevel) throws IOException {
+    giveTheLogTo(1);
+    recoverFrom(imageWithElr(elrLevel));
+
+    startEmptied(1);
+    cluster.start(cluster.node(2));
+
+    assertFalse(cluster.state(partition).hasLeader());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void emptiedBrokerThatJoinedAfterTheExportIsNotElected(int elrLevel) throws IOException {
+    giveTheLogTo(1, 2);
+    cluster.image = imageWithElr(elrLevel);
+    long epoch = cluster.image.brokers().get(1).epoch();
+    recoverFrom(imageWith(new BrokerRemovalRecord().brokerId(1).brokerEpoch(epoch)));
+
+    assertOnlyTheBrokerWithItsLogIsElected();
+  }
+
+  private List<String> foldersOfThePartition(int brokerId) throws IOException {
+    return cluster.node(brokerId).disk("logs").list(Disk.ROOT).stream()
+        .filter(name -> name.startsWith(partition.toString()))
+        .map(name -> name.replaceAll("\\.[0-9a-f]{32}", ""))
+        .toList();
+  }
+
+  @Test
+  void logWithoutATopicIdIsKeptAsAStray() throws IOException {
+    giveTheLogTo(1);
+    ModelNode node = cluster.node(1);
+    node.disk("logs").delete(partition + "/partition.metadata");
+    List<Long> segments = node.segmentSizes();
+
+    recoverFrom(cluster.image);
+
+    assertEquals(List.of(partition + "-stray"), foldersOfThePartition(1));
+    assertEquals(segments, node.segmentSizes());
+  }
+
+  @Test
+  void onlyReplicaWithoutATopicIdStaysSinceNoLeaderCanTruncateIt() throws IOException {
+    giveTheLogTo(1);
+    cluster.node(1).disk("logs").delete(partition + "/partition.metadata");
+    PartitionImage state = cluster.state(partition);
+    var alone =
+        new PartitionImage(
+            List.of(1), List.of(1), 1, state.leaderEpoch() + 1, state.partitionEpoch() + 1);
+
+    recoverFrom(
+        imageWith(ToRecord.partitionChange(partition.topicId(), partition.partition(), alone)));
+
+    assertEquals(List.of(partition.toString()), foldersOfThePartition(1));
+  }
+
+  @Test
+  void planIsRefusedIfABrokerHasAPartitionBothWithAndWithoutATopicId() {
+    var log = new InspectedLog(partition, 0, 0, 5, 5, List.of(new OffsetAndEpoch(0, 0)));
+    inspections.set(0, with(inspections.get(0), List.of(), log, List.of(partition.toString())));
+
+    var refused = assertThrows(RecoveryException.class, () -> plan(inspections));
+
+    assertTrue(refused.getMessage().contains("two folders " + partition), refused.getMessage());
   }
 
   @Test
@@ -136,6 +278,11 @@ class RecoveryMishapsTest {
   }
 
   private Inspection with(Inspection node, List<Recovery> recoveries, InspectedLog log) {
+    return with(node, recoveries, log, List.of());
+  }
+
+  private Inspection with(
+      Inspection node, List<Recovery> recoveries, InspectedLog log, List<String> unusableFolders) {
     return new Inspection(
         node.nodeId(),
         node.numericId(),
@@ -149,7 +296,7 @@ class RecoveryMishapsTest {
         node.metadata(),
         node.logDirs(),
         List.of(log),
-        node.unusableFolders(),
+        unusableFolders,
         node.settings());
   }
 }

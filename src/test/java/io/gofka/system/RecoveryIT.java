@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -31,15 +32,23 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,12 +63,20 @@ class RecoveryIT {
 
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final TopicPartition LATER = new TopicPartition("later", 0);
+  private static final TopicPartition SINGLE = new TopicPartition("single", 0);
+  private static final Duration NEVER_EXPIRING = Duration.ofMinutes(15);
   private static final Map<String, String> COMMITTED = Map.of("isolation.level", "read_committed");
 
   @TempDir Path folder;
 
   private final Map<TopicPartition, List<String>> acknowledged = new LinkedHashMap<>();
+  private final List<Producer<String, String>> producers = new ArrayList<>();
   private String bootstrap;
+
+  @AfterEach
+  void closeProducers() {
+    producers.forEach(producer -> producer.close(Duration.ZERO));
+  }
 
   @Test
   void twoOfThreeControllersLoseTheirMetadata() throws Exception {
@@ -67,13 +84,33 @@ class RecoveryIT {
       cluster.start();
       bootstrap = cluster.bootstrap();
       long producerId;
+      Producer<String, String> resumed;
       try (Admin admin = KafkaClients.admin(bootstrap)) {
         awaitBrokers(admin, 3);
+        // Without an authorizer, the command gets this credential only at a loopback address.
+        var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+        get(
+            admin
+                .alterUserScramCredentials(
+                    List.of(new UserScramCredentialUpsertion("shop", scram, "secret")))
+                .all());
         gofka("metadata", "export", file("export"), "--bootstrap", bootstrap);
         create(admin, new NewTopic("orders", Map.of(0, List.of(1, 2, 3))));
+        create(admin, new NewTopic("single", Map.of(0, List.of(1))));
         writeTransaction(ORDERS);
+        var halfCommitted = begin("half-committed", NEVER_EXPIRING);
+        sendToCommit(halfCommitted, ORDERS, SINGLE);
+        var halfAborted = begin("half-aborted", NEVER_EXPIRING);
+        sendToAbort(halfAborted, ORDERS, SINGLE);
         // The survivor's metadata says that it leads, and its log lacks what follows.
         cluster.node(1).kill();
+        // Only the partition that is still online gets the markers.
+        halfCommitted.commitTransaction();
+        halfAborted.abortTransaction();
+        closeProducers();
+        awaitStable(admin, ORDERS);
+        assertEquals(TransactionState.PREPARE_COMMIT, state(admin, "half-committed"));
+        assertEquals(TransactionState.PREPARE_ABORT, state(admin, "half-aborted"));
         writeTransaction(ORDERS);
         create(admin, new NewTopic("later", Map.of(0, List.of(2, 3))));
         write(LATER);
@@ -81,7 +118,17 @@ class RecoveryIT {
             admin
                 .alterConsumerGroupOffsets("billing", Map.of(ORDERS, new OffsetAndMetadata(7)))
                 .all());
+        resumed = begin("resumed", NEVER_EXPIRING);
+        sendToCommit(resumed, ORDERS, LATER);
+        var restarted = begin("restarted", NEVER_EXPIRING);
+        sendToAbort(restarted, ORDERS, LATER);
+        restarted.close(Duration.ZERO);
         producerId = highestProducerId(admin, LATER);
+        // The results are the same if this transaction expires before the disaster.
+        var abandoned = begin("abandoned", Duration.ofSeconds(10));
+        var unused = abandoned.send(new ProducerRecord<>("orders", 0, null, "abandoned"));
+        abandoned.flush();
+        abandoned.close(Duration.ZERO);
       }
       assertTrue(
           refused("inspect", file("early"), "--config", config(cluster.node(2)))
@@ -93,9 +140,16 @@ class RecoveryIT {
       cluster.start();
 
       try (Admin admin = KafkaClients.admin(bootstrap)) {
+        assertEquals(TransactionState.ONGOING, state(admin, "restarted"));
+        assertTrue(lastStableOffset(admin, LATER) < offset(admin, LATER, OffsetSpec.latest()));
+        resumed.commitTransaction();
+        begin("restarted", NEVER_EXPIRING);
+        List.of(ORDERS, LATER, SINGLE).forEach(partition -> awaitStable(admin, partition));
         assertAllRecords();
+        // These records follow the aborted records, so a consumer has to pass over them.
         writeTransaction(ORDERS);
         write(LATER);
+        write(SINGLE);
         assertAllRecords();
         assertTrue(highestProducerId(admin, LATER) > producerId + 1_000_000);
         var offsets =
@@ -172,9 +226,10 @@ class RecoveryIT {
           () ->
               Files.exists(copy)
                   && Files.readString(copy, StandardCharsets.ISO_8859_1).contains("orders"));
+      Path ofController = cluster.node(2).dataDir().resolve("metadata");
       assertEquals(
-          "rwx------",
-          PosixFilePermissions.toString(Files.getPosixFilePermissions(copy.getParent())));
+          Files.getPosixFilePermissions(ofController),
+          Files.getPosixFilePermissions(copy.getParent()));
       broker.kill();
       loseMetadata(cluster.node(1));
       cluster.node(2).kill();
@@ -414,6 +469,57 @@ class RecoveryIT {
       }
       producer.commitTransaction();
     }
+  }
+
+  @CanIgnoreReturnValue
+  private Producer<String, String> begin(String transactionalId, Duration timeout) {
+    var producer =
+        KafkaClients.producer(
+            bootstrap,
+            Map.of(
+                "transactional.id",
+                transactionalId,
+                "transaction.timeout.ms",
+                "" + timeout.toMillis(),
+                "max.block.ms",
+                "" + LIMIT.toMillis()));
+    producers.add(producer);
+    producer.initTransactions();
+    producer.beginTransaction();
+    return producer;
+  }
+
+  private void sendToCommit(Producer<String, String> producer, TopicPartition... partitions)
+      throws Exception {
+    for (TopicPartition partition : partitions) {
+      KafkaClients.send(producer, partition, nextValues(partition));
+    }
+  }
+
+  private static void sendToAbort(Producer<String, String> producer, TopicPartition... partitions)
+      throws Exception {
+    for (TopicPartition partition : partitions) {
+      KafkaClients.send(producer, partition, KafkaClients.values("aborted-", 5));
+    }
+  }
+
+  private static TransactionState state(Admin admin, String transactionalId) throws Exception {
+    return get(admin.describeTransactions(List.of(transactionalId)).description(transactionalId))
+        .state();
+  }
+
+  private static long lastStableOffset(Admin admin, TopicPartition partition) throws Exception {
+    var options = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
+    return get(admin
+            .listOffsets(Map.of(partition, OffsetSpec.latest()), options)
+            .partitionResult(partition))
+        .offset();
+  }
+
+  private static void awaitStable(Admin admin, TopicPartition partition) {
+    Await.until(
+        "the last stable offset of " + partition + " is its end",
+        () -> lastStableOffset(admin, partition) == offset(admin, partition, OffsetSpec.latest()));
   }
 
   private List<ConsumerRecord<String, String>> read(TopicPartition partition) {

@@ -1,6 +1,5 @@
 package io.gofka.testing;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -47,9 +46,6 @@ final class ClusterExtension implements BeforeAllCallback, AfterAllCallback, Par
                 + "\"");
       }
       builder.setting(setting.substring(0, equals).strip(), setting.substring(equals + 1).strip());
-    }
-    if (!test.clusterFile().isEmpty()) {
-      builder.clusterFile(Path.of(test.clusterFile()));
     }
     return builder.start();
   }

@@ -39,7 +39,4 @@ public @interface GofkaTest {
 
   /** Settings of all brokers, by their Kafka names, such as {@code message.max.bytes=5000000}. */
   String[] settings() default {};
-
-  /** As {@link GofkaCluster.Builder#clusterFile}; a path from the working directory. */
-  String clusterFile() default "";
 }

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @InCi
-@GofkaTest(clusterFile = ClusterFileTest.FILE)
 class ClusterFileTest {
-  static final String FILE = "src/test/resources/io/gofka/testing/cluster.yaml";
+  private static final String FILE = "src/test/resources/io/gofka/testing/cluster.yaml";
 
   @Test
-  void fileForThreeBrokersWorksWithOneNode(GofkaCluster cluster) throws Exception {
-    cluster.send("orders", "a", "1");
-    assertEquals(1, cluster.records("orders").size());
-    try (Admin admin = Admin.create(new HashMap<>(cluster.clientSettings()));
+  void fileForThreeBrokersWorksWithOneNode() throws Exception {
+    try (GofkaCluster cluster = GofkaCluster.builder().clusterFile(Path.of(FILE)).start();
+        Admin admin = Admin.create(new HashMap<>(cluster.clientSettings()));
         var subjects = URI.create(cluster.registryUrl() + "/subjects").toURL().openStream()) {
+      cluster.send("orders", "a", "1");
+      assertEquals(1, cluster.records("orders").size());
       assertEquals(
           4,
           admin

@@ -128,7 +128,6 @@ final class DamagedCluster implements AutoCloseable {
   void start() throws Exception {
     Files.writeString(files.resolve("lines.txt"), "a\nb\n");
     Files.writeString(files.resolve("password.txt"), "a long password\n");
-    Files.writeString(files.resolve("lone.yaml"), "topics:\n  lone:\n    partitions: 2\n");
     Files.writeString(files.resolve("applied.yaml"), "topics:\n  applied:\n    partitions: 1\n");
     Files.writeString(files.resolve("order.avsc"), "\"string\"");
     source.prepare();

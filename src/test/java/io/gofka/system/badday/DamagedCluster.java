@@ -118,6 +118,11 @@ final class DamagedCluster implements AutoCloseable {
             .with("transaction.state.log.replication.factor", "1")
             .with("transaction.state.log.min.isr", "1")
             .with("log.retention.check.interval.ms", "1000");
+    if (situation == Situation.NO_BUCKET) {
+      settings =
+          settings.allowingInLog(
+              "can't be read from the bucket.* (hasn't answered|haven't arrived) in time");
+    }
     for (var setting : bucket.settings().entrySet()) {
       settings = settings.with(setting.getKey(), setting.getValue());
     }

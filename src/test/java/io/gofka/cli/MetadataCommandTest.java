@@ -20,6 +20,8 @@ import io.gofka.node.recovery.FileRecoveryMarks;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.FileDisk;
 import io.gofka.simulation.QuietLogs;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +31,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,7 +145,7 @@ class MetadataCommandTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @Needs(Need.UNIX)
   void recoveredMetadataDirectoryHasTheModeOfAnyNewDirectory() throws IOException {
     run(0, "plan --out @plan @inspection @export");
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.disk.FileDisks;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,11 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisabledOnOs(OS.WINDOWS)
+@Needs(Need.UNIX)
 class NodeDirectoriesTest {
   /** A container that gets another user id at its next start needs the group's permissions. */
   @Test

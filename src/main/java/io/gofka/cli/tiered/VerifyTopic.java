@@ -25,9 +25,7 @@ import picocli.CommandLine.Parameters;
     abbreviateSynopsis = true)
 final class VerifyTopic implements Callable<Integer> {
   /** A check can take hours, so a broker's restart or a short outage must not end it. */
-  private static final int MAX_RETRIES = 4;
-
-  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
+  private static final Duration MAX_OUTAGE = Duration.ofSeconds(30);
 
   @Mixin private ClientConnection connection;
 
@@ -63,12 +61,7 @@ final class VerifyTopic implements Callable<Integer> {
     var call = Call.of(request, VerifyVerticle.MAX_PAGE_MS);
     boolean hasBegun = !request.folder().isEmpty();
     return tools
-        .askOnce(call)
-        .invoke(VerifyTopic::requireNoError)
-        .onFailure(cause -> hasBegun && isTemporary(cause))
-        .retry()
-        .withBackOff(FIRST_BACKOFF)
-        .atMost(MAX_RETRIES)
+        .askThroughOutage(call, VerifyTopic::requireNoError, hasBegun ? MAX_OUTAGE : Duration.ZERO)
         .onFailure()
         .transform(VerifyTopic::withRemedy)
         .await()
@@ -80,13 +73,6 @@ final class VerifyTopic implements Callable<Integer> {
       throw new ApiException(
           ErrorCode.of(answer.errorCode()), String.valueOf(answer.errorMessage()));
     }
-  }
-
-  private static boolean isTemporary(Throwable cause) {
-    return cause instanceof ApiException refused
-        ? refused.errorCode().retriable()
-        : Failures.original(cause) instanceof ClientException failure
-            && failure.kind().isTemporary();
   }
 
   private static Throwable withRemedy(Throwable cause) {

@@ -20,6 +20,7 @@ import io.gofka.protocol.message.MetadataRequest;
 import io.gofka.protocol.message.MetadataResponse;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -131,10 +132,28 @@ public final class AdminCalls {
    * another attempt wouldn't cure.
    */
   public <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt) {
+    return repeat(api, attempt, (long) MAX_TIMEOUTS * timeoutMs());
+  }
+
+  /**
+   * The same for a slow attempt: the time for further attempts begins when the first has failed.
+   */
+  public <R> Future<R> repeatThroughOutage(
+      ApiKey api, Supplier<Future<R>> attempt, Duration outage) {
+    return attempt
+        .get()
+        .recover(
+            cause ->
+                !outage.isZero() && isTemporary(api, cause)
+                    ? repeat(api, attempt, outage.toMillis())
+                    : Future.failedFuture(cause));
+  }
+
+  private <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt, long limitMs) {
     return cluster.repeat(
         attempt,
         cause -> isTemporary(api, cause),
-        (long) MAX_TIMEOUTS * timeoutMs(),
+        limitMs,
         cluster.retryPauses(RETRY_MS, MAX_RETRY_MS));
   }
 

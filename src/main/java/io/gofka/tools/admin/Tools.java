@@ -13,6 +13,7 @@ import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Fault;
+import io.gofka.common.ApiException;
 import io.gofka.protocol.ApiMessage;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Administration beyond {@link Admin}, by subject: {@code tools.acls().create(added)}. Any thread
@@ -195,6 +198,28 @@ public final class Tools {
   /** Sends a request to any broker, once. The caller checks the error code. */
   public <R extends ApiMessage> Uni<R> askOnce(Call<R> call) {
     return cluster.loop().uniWithCause(() -> cluster.askOnce(call));
+  }
+
+  /**
+   * Sends a slow request that may safely be sent twice, and repeats it after a temporary failure.
+   *
+   * @param check throws an {@link ApiException} for an answer with an error
+   * @param outage how long the request is repeated, from its first failure on
+   */
+  public <R extends ApiMessage> Uni<R> askThroughOutage(
+      Call<R> call, Consumer<R> check, Duration outage) {
+    Supplier<Future<R>> attempt =
+        () ->
+            cluster
+                .askOnce(call)
+                .map(
+                    answer -> {
+                      check.accept(answer);
+                      return answer;
+                    });
+    return cluster
+        .loop()
+        .uniWithCause(() -> calls.repeatThroughOutage(call.key(), attempt, outage));
   }
 
   /** Fails the requests that have no answer yet. Call it on the client's event loop. */

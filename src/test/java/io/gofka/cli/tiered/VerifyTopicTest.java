@@ -1,0 +1,88 @@
+package io.gofka.cli.tiered;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.connection.ScriptedCluster;
+import io.gofka.common.ErrorCode;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.VerifyTierRequest;
+import io.gofka.protocol.message.VerifyTierResponse;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The topic has one partition with two pages. */
+class VerifyTopicTest {
+  private static final VerifyTierResponse FIRST_PAGE = pageUpTo(10);
+  private static final VerifyTierResponse LAST_PAGE = pageUpTo(20);
+
+  private final Vertx vertx = Vertx.vertx();
+  private final CommandLineCalls calls = new CommandLineCalls();
+  private ScriptedCluster nodes;
+
+  @AfterEach
+  void stop() {
+    vertx.close().await();
+  }
+
+  private static VerifyTierResponse pageUpTo(long offset) {
+    return new VerifyTierResponse()
+        .folder("t")
+        .partitionCount(1)
+        .nextOffset(offset)
+        .endOffset(20)
+        .objectCount(3);
+  }
+
+  private static VerifyTierResponse refusal(ErrorCode error) {
+    return new VerifyTierResponse().errorCode(error.code()).errorMessage("refused by the test");
+  }
+
+  private int verifyWith(VerifyTierResponse... answers) throws Exception {
+    Queue<VerifyTierResponse> remaining = new ConcurrentLinkedQueue<>(List.of(answers));
+    nodes =
+        new ScriptedCluster(
+            vertx,
+            1,
+            (nodeId, asked) -> asked.key() == ApiKey.VERIFY_TIER ? remaining.poll() : null);
+    String bootstrap = nodes.node(1).address().toString();
+    return calls.run(List.of("tiered", "verify", "t", "--bootstrap", bootstrap, "--timeout=3600"));
+  }
+
+  private List<Long> askedOffsets() {
+    return nodes.received(ApiKey.VERIFY_TIER).stream()
+        .map(it -> ((VerifyTierRequest) it.asked().request()).fromOffset())
+        .toList();
+  }
+
+  @Test
+  void checkGoesOnAtTheSamePageAfterATemporaryError() throws Exception {
+    VerifyTierResponse timedOut = refusal(ErrorCode.REQUEST_TIMED_OUT);
+
+    assertEquals(0, verifyWith(FIRST_PAGE, timedOut, timedOut, LAST_PAGE), calls.err::toString);
+
+    assertEquals(List.of(0L, 10L, 10L, 10L), askedOffsets());
+    assertTrue(calls.out.toString().contains("of 6 objects"), calls.out::toString);
+  }
+
+  @Test
+  void temporaryErrorOfTheFirstPageEndsTheCheck() throws Exception {
+    assertEquals(1, verifyWith(refusal(ErrorCode.REQUEST_TIMED_OUT), FIRST_PAGE, LAST_PAGE));
+
+    assertEquals(List.of(0L), askedOffsets());
+  }
+
+  @Test
+  void lastingErrorEndsTheCheck() throws Exception {
+    assertEquals(
+        1, verifyWith(FIRST_PAGE, refusal(ErrorCode.TOPIC_AUTHORIZATION_FAILED), LAST_PAGE));
+
+    assertEquals(List.of(0L, 10L), askedOffsets());
+    assertTrue(calls.err.toString().contains("refused by the test"), calls.err::toString);
+  }
+}

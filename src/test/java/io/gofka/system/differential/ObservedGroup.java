@@ -30,6 +30,8 @@ final class ObservedGroup {
   /** The longest session that brokers allow. No timeout of a member may expire. */
   static final int TIMEOUT_MS = 1_800_000;
 
+  private static final int NO_GENERATION = -1;
+
   /**
    * @param instanceId null for a dynamic member
    */
@@ -46,7 +48,7 @@ final class ObservedGroup {
   private final Map<String, Integer> epochs = new HashMap<>();
   private String state = "Dead";
   private boolean isConsumerGroup;
-  private int generationId;
+  private int generationId = NO_GENERATION;
   private boolean hasReturnedStaticMember;
 
   ObservedGroup(Session session) {
@@ -163,6 +165,9 @@ final class ObservedGroup {
     formerMembers.addAll(members(it -> !present.contains(it)));
     members.retainAll(present);
     pendingIds.removeIf(this::has);
+    if (members.isEmpty()) {
+      generationId = NO_GENERATION; // Kafka may give the next member an earlier generation again.
+    }
     if (!isConsumerGroup
         && classic.protocolType().isEmpty()
         && pendingIds.isEmpty()

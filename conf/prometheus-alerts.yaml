@@ -35,7 +35,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Broker {{ $labels.node_id }} is down or cut off from the controllers."
-          description: "Start it again. Unregister a broker that is gone for good."
+          description: "Start it again. If it is gone for good, run `gofka cluster remove`."
       - alert: GofkaNoActiveController
         expr: job:gofka:monitored unless on (job) gofka_controller_active == 1
         for: 1m

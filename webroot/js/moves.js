@@ -35,11 +35,12 @@ export class Moves {
 
   #run(run, active) {
     const [level, word] = run.state === 'DONE' && run.problems.length ? ['warn', 'partly done'] : words[run.state];
-    return html`<div class="bar"><b>${run.title}</b>${stateWord(level, word)}<span>${meter(run.moved / run.partitions)}${count(run.moved)} of ${plural(run.partitions, 'partition')}</span><span class="quiet small">by ${run.by}</span>
+    return html`<div class="bar"><b>${run.title}</b>${stateWord(level, word)}${run.partitions ? html`<span>${meter(run.moved / run.partitions)}${count(run.moved)} of ${plural(run.partitions, 'partition')}</span>` : nothing}<span class="quiet small">by ${run.by}</span>
         ${active ? html`<button class="btn tiny push" type="button" ?disabled=${run.state === 'STOPPING'} @click=${() => this.#command('moves.stop', { plan: run.plan })}>Cancel the rest</button>`
           : html`<button class="btn bare tiny push" type="button" @click=${() => { sessionStorage.setItem(CLOSED, run.plan); this.#draw(); }}>Hide</button>`}</div>
+      ${run.step ? html`<p>${run.step}.</p>` : nothing}
       ${active ? html`<p class="quiet small">It goes on when this page is closed. After a cancellation, each partition is at its old or its new place.</p>` : nothing}
-      ${run.problems.map(problem => html`<p class="small">${problem}</p>`)}
+      ${[...run.problems, ...run.notes].map(line => html`<p class="small">${line}</p>`)}
       ${run.throttleLeft && this.#state.throttles ? note('warn', 'The throttle was not removed:', run.throttleLeft) : nothing}`;
   }
 

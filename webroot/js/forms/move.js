@@ -14,11 +14,11 @@ const change = (before, after) => (before === after ? before : `${before} → ${
 const table = (label, head, rows) => html`<div class="planned" tabindex="0" role="group" aria-label=${label}><table><thead><tr>${head.map(text => html`<th>${text}</th>`)}</tr></thead>
   <tbody>${rows.map(cells => html`<tr>${cells.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody></table></div>`;
 
-const brokers = plan => table('Brokers', ['Broker', 'Leaders', 'Replicas', 'Size'], plan.brokers.map(({ id, rack, state, before, after }) => [
+export const brokers = plan => table('Brokers', ['Broker', 'Leaders', 'Replicas', 'Size'], plan.brokers.map(({ id, rack, state, before, after }) => [
   html`${id} <span class="quiet">${[rack, state === 'balanced' ? '' : state].filter(Boolean).join(', ')}</span>`,
   change(count(before.leaders), count(after.leaders)), change(count(before.replicas), count(after.replicas)), change(size(before.bytes), size(after.bytes))]));
 
-const moves = (plan, elects) => html`${table('Partitions', elects ? ['Partition', 'Leader', 'Preferred'] : ['Partition', 'From', 'To', 'To copy'],
+export const moves = (plan, elects) => html`${table('Partitions', elects ? ['Partition', 'Leader', 'Preferred'] : ['Partition', 'From', 'To', 'To copy'],
     plan.moves.map(move => (elects ? [brief(move.partition), move.leader, move.to[0]] : [brief(move.partition), move.from.join(', '), move.to.join(', '), size(move.bytes)])))}
   ${plan.partitions > plan.moves.length ? html`<p class="quiet small">and ${count(plan.partitions - plan.moves.length)} more</p>` : nothing}`;
 

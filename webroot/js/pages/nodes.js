@@ -87,7 +87,7 @@ function detail(name, node) {
   if (!node.known) return note('warn', `There is no node ${name}.`, 'It may have left the cluster. Choose one from the list.');
   return html`<div class="cols">
       <section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">The node does not answer.</p>`}</section>
-      <section class="panel"><header><h2>This node</h2>${node.broker ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
+      <section class="panel"><header class="wraps"><h2>This node</h2>${node.broker ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${node.broker || node.controller ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
     </div>
     ${node.clients ? connections(node.clients) : nothing}
     ${node.pushed ? pushed(node.pushed) : nothing}`;

@@ -23,6 +23,8 @@ import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.metadata.raft.RaftReport;
+import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.platform.bucket.BucketAddress;
@@ -62,6 +64,9 @@ final class NodeRegistration {
   private boolean registering;
   private ClusterImage image = ClusterImage.EMPTY;
   private volatile OptionalLong onlyBrokerEpoch = OptionalLong.empty();
+
+  /** Whether this process has been a voter. */
+  private volatile boolean hasVoted;
 
   /** Null before the first registration, and while the controller registers again. */
   private final AtomicReference<RegisteredController> registeredController =
@@ -185,7 +190,8 @@ final class NodeRegistration {
 
   /**
    * Registers the controller again whenever it has been unregistered, as Kafka does: features may
-   * only be raised to levels that all running controllers support.
+   * only be raised to levels that all running controllers support. A controller that is being
+   * removed stays unregistered.
    */
   Future<Void> keepControllerRegistered() {
     return bus.listen(ImageAddresses.METADATA_CHANGED, change -> maybeRegisterControllerAgain());
@@ -198,10 +204,10 @@ final class NodeRegistration {
     }
     // An announced image can be older than the registration; the current image can't.
     bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .compose(current -> needsRegistration(last.id(), current))
         .onSuccess(
-            current -> {
-              if (!current.controllers().containsKey(last.id())
-                  && registeredController.compareAndSet(last, null)) {
+            needed -> {
+              if (needed && registeredController.compareAndSet(last, null)) {
                 LOG.warn(
                     "Controller {} was unregistered while it runs, so it registers again."
                         + " To remove it, stop it first",
@@ -210,6 +216,25 @@ final class NodeRegistration {
                     .onFailure(
                         cause -> LOG.error("Controller {} can't register again", last.id(), cause));
               }
+            });
+  }
+
+  /** A controller is being removed if its vote was taken, or its broker was unregistered. */
+  private Future<Boolean> needsRegistration(int id, ClusterImage current) {
+    boolean registered = current.controllers().containsKey(id);
+    if (registered && hasVoted) {
+      return Future.succeededFuture(false);
+    }
+    boolean brokerGone = config.server().isBroker() && !current.brokers().containsKey(id);
+    return bus.request(RaftAddresses.RAFT_REPORT, new RaftReport.Asked())
+        .map(
+            report -> {
+              boolean votes =
+                  report.quorum().voters().voters().containsKey(config.server().nodeId());
+              if (votes) {
+                hasVoted = true;
+              }
+              return !registered && (votes || !(hasVoted || brokerGone));
             });
   }
 

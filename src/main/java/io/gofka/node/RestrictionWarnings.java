@@ -10,10 +10,11 @@ import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicPolicyKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Says when the active controller may not follow the rules for topics or the cordon in a node's
- * file, and when the hold of a recovery is still in force.
+ * file, and when the hold of a recovery or a cordon from before the start is still in force.
  */
 final class RestrictionWarnings {
   private RestrictionWarnings() {}
@@ -30,6 +31,7 @@ final class RestrictionWarnings {
           "Retention, compaction and mirrors are on hold after a recovery. Check the settings of the topics, then run: gofka configs unset broker all "
               + hold);
     }
+    image.numericId(nodeId).ifPresent(id -> storedCordon(id, image).ifPresent(warnings::add));
     List<String> restrictions = new ArrayList<>(TopicPolicyKeys.setIn(own));
     if (!isController && !restrictions.isEmpty()) {
       warnings.add(
@@ -52,5 +54,16 @@ final class RestrictionWarnings {
               .formatted(earlier, restrictions));
     }
     return warnings;
+  }
+
+  /** The cordon of a removed broker outlasts its registration. */
+  private static Optional<String> storedCordon(int id, ClusterImage image) {
+    String key = CORDONED_LOG_DIRS.name();
+    return Optional.ofNullable(image.overrides(ConfigResource.broker(id)).get(key))
+        .filter("*"::equals)
+        .map(
+            all ->
+                "Broker %s is cordoned, so it gets no new replicas. To lift the cordon, run: gofka configs unset broker %s %s"
+                    .formatted(id, id, key));
   }
 }

@@ -129,7 +129,7 @@ class GofkaCommandTest {
           configs orders x  | 'orders' has no settings; write for instance 'gofka configs topic orders'
           cluster blance    | There is no command 'gofka cluster blance'; did you mean 'gofka cluster balance'?
           help servr        | There is no command 'gofka servr'; did you mean 'gofka server'?
-          help cluster x    | There is no command 'gofka cluster x'; available are add-controller, remove-controller, balance, elect-leaders, help
+          help cluster x    | There is no command 'gofka cluster x'; available are add-controller, remove-controller, remove, balance, elect-leaders, help
           a.yaml            | Unexpected argument: 'a.yaml'; did you mean 'gofka server --config a.yaml'?
           server a.properties | Unexpected argument: 'a.properties'; did you mean 'gofka server --config a.properties'?
           -b a:1 topics     | Unknown option: '-b'; write it after the command, as in 'gofka topics -b'

@@ -104,6 +104,8 @@ class RequiredPermissionsTest {
         moves.plan FIGURES: DESCRIBE all
         moves.start COMMAND: ALTER CLUSTER kafka-cluster, DESCRIBE all
         moves.stop COMMAND: ALTER CLUSTER kafka-cluster, DESCRIBE all
+        nodes.removal FIGURES: DESCRIBE all
+        nodes.remove COMMAND: ALTER CLUSTER kafka-cluster, DESCRIBE all, ALTER_CONFIGS CLUSTER kafka-cluster
         record RECORDS: READ TOPIC t
         record-times FIGURES: DESCRIBE all
         record.batch RECORDS: READ TOPIC t

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.support.Hang;
@@ -13,13 +14,16 @@ import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.ControllerIdNotRegisteredException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,6 +77,33 @@ class UnregisteredControllerTest {
     var refused =
         assertThrows(ExecutionException.class, () -> get(admin.unregisterController(2).all()));
     assertInstanceOf(ControllerIdNotRegisteredException.class, refused.getCause());
+  }
+
+  @Test
+  void removedControllerStaysUnregisteredUntilItGetsAVoteAgain() throws Exception {
+    observer.with("kafka.listeners", "CONTROLLER://127.0.0.1:0");
+    TestNode.startAll(List.of(voter, observer.with("server.roles", "controller")));
+    gofka("add-controller", "2");
+    gofka("remove", "2", "--yes");
+    get(voter.admin().createTopics(List.of(new NewTopic("later", 1, (short) 1))).all());
+    var current = new ImageAddresses.CurrentImage();
+    Await.until(
+        "the removed controller has a later change",
+        () ->
+            await(observer.running().bus().request(ImageAddresses.METADATA_IMAGE, current))
+                .topic("later")
+                .isPresent());
+    assertEquals(Set.of(1), controllers().keySet());
+
+    gofka("add-controller", "2");
+    Await.until("controller 2 is registered again", () -> controllers().containsKey(2));
+  }
+
+  private void gofka(String... subcommand) {
+    List<String> words = new ArrayList<>(List.of("cluster", "--bootstrap", voter.address()));
+    words.addAll(List.of(subcommand));
+    CommandLineCalls command = new CommandLineCalls();
+    assertEquals(0, command.run(words), command.err::toString);
   }
 
   private Map<Integer, ControllerImage> controllers() throws Exception {

@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ClusterCommand.AddController.class,
       ClusterCommand.RemoveController.class,
+      RemoveCommand.class,
       BalanceCommand.class,
       ElectLeaders.class,
       HelpCommand.class
@@ -293,7 +294,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
   @Command(
       name = "remove-controller",
-      description = "Remove a controller from the voters, before you shut it down for good.")
+      description = "Remove a controller from the voters. 'remove' removes the whole node.")
   static final class RemoveController implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private Voter voter;

@@ -101,14 +101,14 @@ public final class GoalRunner {
     RunPrinter printer = new RunPrinter(settings, this::tell, Clock.SYSTEM);
     BalanceRun run = new BalanceRun(tools, settings, printer);
     CountDownLatch over = new CountDownLatch(1);
-    try (CtrlC hook = new CtrlC(() -> stop(run, over))) {
+    try (CtrlC hook = new CtrlC(() -> stop(run::stop, over))) {
       int exit;
       try {
         exit = Math.max(print(run.carryOut(proposal.plan())), failOnObstacles());
       } catch (ApiException | GofkaException failure) {
         exit = connection.fail(connection.error(failure)); // Before Ctrl-C may end the process.
       }
-      return Math.max(exit, failOnThrottles(printer.throttlesLeft()));
+      return Math.max(exit, failOnThrottles(connection, printer.throttlesLeft()));
     } finally {
       over.countDown();
     }
@@ -147,7 +147,7 @@ public final class GoalRunner {
             new CommandError("IMPOSSIBLE", String.join(separator, proposal.obstacles())));
   }
 
-  private int failOnThrottles(Set<String> reasons) {
+  static int failOnThrottles(ClientConnection connection, Set<String> reasons) {
     return reasons.isEmpty()
         ? 0
         : connection.fail(
@@ -157,8 +157,9 @@ public final class GoalRunner {
                     .formatted(String.join("; ", reasons), CANCEL)));
   }
 
-  private static void stop(BalanceRun run, CountDownLatch over) {
-    run.stop();
+  /** For Ctrl-C: stops a run, and waits until it is over. */
+  static void stop(Runnable stopRun, CountDownLatch over) {
+    stopRun.run();
     try {
       if (!over.await(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
         System.err.println("Moves and their throttle may remain; " + CANCEL + " removes them.");

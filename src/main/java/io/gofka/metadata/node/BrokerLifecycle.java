@@ -24,7 +24,10 @@ import java.util.random.RandomGenerator;
  *                         three fifths of the session timeout, counted from when the last answered
  *                         one was sent
  * FENCED, ACTIVE → REGISTERING   the controller doesn't know it, or knows a later registration
- * any         → STOPPING  its owner wants it to stop
+ * FENCED, ACTIVE → UNREGISTERED  it has served, and was unregistered when it had no replicas: it is
+ *                         being removed, so only its next process registers again
+ * UNREGISTERED → STOPPED  its owner wants it to stop
+ * any other   → STOPPING  its owner wants it to stop
  * STOPPING    → STOPPED   the controller lets it go, doesn't do so in time, has not answered for
  *                         that time (so it is fenced anyway, or soon), or doesn't know it
  * REGISTERING → FAILED    it is refused for good, or at first for too long
@@ -39,6 +42,7 @@ public final class BrokerLifecycle {
     REGISTERING,
     FENCED,
     ACTIVE,
+    UNREGISTERED,
     STOPPING,
     STOPPED,
     FAILED
@@ -102,6 +106,7 @@ public final class BrokerLifecycle {
   private State state = State.REGISTERING;
   private Optional<Registration> registration = Optional.empty();
   private boolean everRegistered;
+  private boolean everActive;
   private boolean ready;
   private boolean registering;
   private boolean registerAgain;
@@ -118,6 +123,7 @@ public final class BrokerLifecycle {
   private boolean silent;
 
   private long refusedSinceMs = NEVER;
+  private long unknownSinceMs = NEVER;
   private long stopAtMs = NEVER;
   private long patientUntilMs = NEVER;
 
@@ -204,6 +210,7 @@ public final class BrokerLifecycle {
     }
     registration = Optional.of(accepted);
     everRegistered = true;
+    unknownSinceMs = NEVER;
     backoff.reset();
     answeredSentMs = nowMs;
     if (registerAgain) {
@@ -291,6 +298,15 @@ public final class BrokerLifecycle {
     return effects;
   }
 
+  /** This node's image says that the broker was unregistered, and that it has no replicas. */
+  List<Effect> onRemoved() {
+    List<Effect> effects = new ArrayList<>();
+    if (everActive && (state == State.FENCED || state == State.ACTIVE)) {
+      become(State.UNREGISTERED, effects);
+    }
+    return effects;
+  }
+
   private boolean hasOwnRegistration() {
     return registration.filter(own -> metadataOffset >= own.brokerEpoch()).isPresent();
   }
@@ -314,6 +330,7 @@ public final class BrokerLifecycle {
       return effects;
     }
     backoff.reset();
+    unknownSinceMs = NEVER;
     nextMs = Math.max(nowMs, beatSentMs + settings.heartbeatIntervalMs());
     if (reply.fenced()) {
       silent = false;
@@ -353,13 +370,28 @@ public final class BrokerLifecycle {
         code == ErrorCode.STALE_BROKER_EPOCH || code == ErrorCode.BROKER_ID_NOT_REGISTERED;
     if (unknown && state == State.STOPPING) {
       become(State.STOPPED, effects); // It isn't registered, so it may stop at once.
-    } else if (unknown) {
+    } else if (unknown && !awaitsImage(code, nowMs)) {
       become(State.REGISTERING, effects);
       register(effects);
     } else {
+      if (unknown) {
+        unknownSinceMs = Math.min(unknownSinceMs, nowMs);
+        become(State.FENCED, effects);
+        silent = false;
+      }
       nextMs = nowMs + Math.min(backoff.nextMs(), settings.heartbeatIntervalMs());
     }
     return effects;
+  }
+
+  /**
+   * The controller's answer can overtake the image that tells whether the broker is being removed.
+   * The broker waits for that image for one session timeout.
+   */
+  private boolean awaitsImage(ErrorCode code, long nowMs) {
+    return code == ErrorCode.BROKER_ID_NOT_REGISTERED
+        && fencedInImage.isPresent()
+        && nowMs - Math.min(unknownSinceMs, nowMs) < settings.sessionTimeoutMs();
   }
 
   private boolean isAwaited(long number) {
@@ -373,6 +405,7 @@ public final class BrokerLifecycle {
     List<Effect> effects = new ArrayList<>();
     switch (state) {
       case STOPPING, STOPPED, FAILED -> {}
+      case UNREGISTERED -> become(State.STOPPED, effects);
       case REGISTERING -> {
         if (registration.isEmpty() && !registering) {
           become(State.STOPPED, effects);
@@ -403,8 +436,9 @@ public final class BrokerLifecycle {
       state = next;
       silent = false;
       leads = next == State.ACTIVE || (leads && next == State.STOPPING);
+      everActive |= next == State.ACTIVE;
       effects.add(new StateChanged(next));
-      if (next == State.STOPPED || next == State.FAILED) {
+      if (next == State.UNREGISTERED || next == State.STOPPED || next == State.FAILED) {
         nextMs = NEVER;
         stopAtMs = NEVER;
         patientUntilMs = NEVER;

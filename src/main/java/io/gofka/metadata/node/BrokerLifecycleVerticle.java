@@ -232,6 +232,18 @@ public final class BrokerLifecycleVerticle extends ImageVerticle {
                         .filter(broker -> broker.epoch() == own.brokerEpoch()))
             .map(BrokerImage::fenced);
     perform(lifecycle.onImage(image.metadataOffset(), fenced, nowMs()));
+    if (lifecycle.registration().filter(own -> isRemoved(own, image)).isPresent()) {
+      perform(lifecycle.onRemoved());
+    }
+  }
+
+  /** An image before the epoch, which is the offset of the registration, says nothing about it. */
+  private static boolean isRemoved(Registration own, ClusterImage image) {
+    return image.metadataOffset() >= own.brokerEpoch()
+        && !image.brokers().containsKey(own.brokerId())
+        && image.topicsByName().values().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .noneMatch(partition -> partition.replicas().contains(own.brokerId()));
   }
 
   /**
@@ -295,6 +307,10 @@ public final class BrokerLifecycleVerticle extends ImageVerticle {
       LOG.warn(
           "No active controller has answered in time{}; broker {} continues to lead its partitions",
           silence.isEmpty() ? "" : " (" + silence + ")",
+          who);
+    } else if (state == State.UNREGISTERED) {
+      LOG.warn(
+          "Broker {} was removed from the cluster. Stop this node; if it starts again, it registers again",
           who);
     } else {
       LOG.info("Broker {} is {}", who, state.name().toLowerCase(Locale.ROOT));

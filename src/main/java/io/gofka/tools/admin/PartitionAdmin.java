@@ -82,6 +82,11 @@ public final class PartitionAdmin {
                         }));
   }
 
+  /** Bytes of each replica in a log directory, by the ids of the brokers that answer. */
+  public Uni<Map<TopicPartition, Map<Integer, Long>>> replicaSizes() {
+    return cluster.loop().uniWithCause(() -> directories.sizes(Optional.empty()));
+  }
+
   /** The ids of the brokers that take no new replicas. */
   public Uni<Set<Integer>> cordonedBrokers() {
     return cordons().map(all -> all.keySet().stream().filter(all::get).collect(Collectors.toSet()));

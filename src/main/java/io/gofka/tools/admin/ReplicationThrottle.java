@@ -1,6 +1,7 @@
 package io.gofka.tools.admin;
 
 import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
@@ -17,12 +18,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Limits the rate at which partitions are copied during a move, with Kafka's settings for it
@@ -93,6 +96,16 @@ public final class ReplicationThrottle {
   private static void put(
       SortedMap<String, SortedSet<String>> replicas, String topic, String replica) {
     replicas.computeIfAbsent(topic, name -> new TreeSet<>()).add(replica);
+  }
+
+  /** Whether a topic's throttle names a replica on this broker. */
+  public static boolean names(TopicSettings topic, int brokerId) {
+    return Stream.of(LEADER_REPLICAS, FOLLOWER_REPLICAS)
+        .map(topic.settings()::get)
+        .filter(Objects::nonNull)
+        .flatMap(replicas -> replicas.setting().value().stream())
+        .flatMap(replicas -> Stream.of(replicas.split(",", -1)))
+        .anyMatch(replica -> replica.strip().endsWith(":" + brokerId));
   }
 
   /** Completes with the brokers that could not be reached, which keep their rate. */

@@ -73,6 +73,10 @@ public final class Tools {
     return new Voters(cluster, nodes());
   }
 
+  public Registrations registrations() {
+    return new Registrations(cluster);
+  }
+
   public PartitionAdmin partitions() {
     return new PartitionAdmin(cluster, parts.directories());
   }

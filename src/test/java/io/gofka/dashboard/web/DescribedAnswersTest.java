@@ -42,6 +42,7 @@ class DescribedAnswersTest {
   private static final String LAST_REQUESTS =
       """
       DELETE /moves
+      DELETE /nodes/{node}
       DELETE /groups/{group}
       DELETE /schemas/{subject}
       DELETE /topics/{topic}/records
@@ -59,6 +60,8 @@ class DescribedAnswersTest {
           "orders-value",
           "broker",
           "all",
+          "node",
+          "7",
           "user",
           "ann",
           "partition",

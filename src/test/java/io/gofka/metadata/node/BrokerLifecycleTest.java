@@ -238,6 +238,9 @@ class BrokerLifecycleTest {
       BrokerLifecycleTest other = new BrokerLifecycleTest();
       other.becomeActive();
       other.tickToNextBeat();
+      if (code == ErrorCode.BROKER_ID_NOT_REGISTERED) {
+        other.broker.onImage(71, Optional.empty(), other.nowMs);
+      }
       assertEquals(
           List.of(new StateChanged(State.REGISTERING), new Register()),
           other.broker.onNoAnswer(4, code, other.nowMs));
@@ -360,6 +363,44 @@ class BrokerLifecycleTest {
       broker.onTick(nowMs);
     }
     assertEquals(askedMs + LEASE_MS, nowMs);
+  }
+
+  @Test
+  void removedBrokerDoesNotRegisterAgainAlsoIfTheControllerAnswersBeforeTheImageComes() {
+    becomeActive();
+    tickToNextBeat();
+    assertEquals(
+        List.of(new StateChanged(State.FENCED)),
+        broker.onNoAnswer(4, ErrorCode.BROKER_ID_NOT_REGISTERED, nowMs));
+    assertEquals(BrokerLease.NONE, broker.lease());
+    tickToNextBeat();
+    broker.onImage(72, Optional.empty(), nowMs);
+    assertEquals(List.of(new StateChanged(State.UNREGISTERED)), broker.onRemoved());
+
+    assertEquals(List.of(), broker.onNoAnswer(5, ErrorCode.BROKER_ID_NOT_REGISTERED, nowMs));
+    assertEquals(List.of(), broker.onChanged(nowMs));
+    assertEquals(Long.MAX_VALUE, broker.nextDeadlineMs());
+    assertEquals(List.of(new StateChanged(State.STOPPED)), broker.onShutdown(nowMs));
+  }
+
+  @Test
+  void unknownBrokerWaitsForItsImageForOneSessionTimeout() {
+    becomeActive();
+    tickToNextBeat();
+    broker.onNoAnswer(4, ErrorCode.BROKER_ID_NOT_REGISTERED, nowMs);
+    nowMs += SESSION_MS - 1;
+    broker.onTick(nowMs);
+    assertEquals(List.of(), broker.onNoAnswer(5, ErrorCode.BROKER_ID_NOT_REGISTERED, nowMs));
+    tickToNextBeat();
+    assertEquals(
+        List.of(new StateChanged(State.REGISTERING), new Register()),
+        broker.onNoAnswer(6, ErrorCode.BROKER_ID_NOT_REGISTERED, nowMs));
+  }
+
+  @Test
+  void brokerThatIsUnregisteredWhileItStartsGoesOnStarting() {
+    becomeReady();
+    assertEquals(List.of(), broker.onRemoved());
   }
 
   @Test

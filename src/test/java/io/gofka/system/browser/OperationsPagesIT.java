@@ -21,11 +21,15 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** Replicas, leaders and the settings of brokers are changed in the page and by commands. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OperationsPagesIT {
   private static final String RATE = "follower.replication.throttled.rate";
 
@@ -159,6 +163,26 @@ class OperationsPagesIT {
     BROWSER.see("throttle is set");
     gofka("cluster balance --cancel");
     BROWSER.seeNot("throttle is set");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE) // The other tests need three nodes.
+  void nodeIsRemovedInItsOwnPageWhenNoTopicNeedsIt() throws Exception {
+    create("wide", 1, 2, 3);
+    create("narrow", 3);
+    open(3, "/nodes");
+    BROWSER.click(Kind.LINK, "Broker 3");
+    BROWSER.see("gofka-3");
+    BROWSER.click(Kind.LINK, "Remove it");
+    BROWSER.see("Too few brokers would be left for replication factor 3 of wide-0");
+
+    gofka("topics delete wide --yes");
+    BROWSER.reload();
+    BROWSER.see("Remove controller 3 from the voters");
+    BROWSER.see("narrow-0");
+    BROWSER.click(Kind.BUTTON, "Remove node 3");
+    BROWSER.see("Node 3 is removed. Stop it if it still runs.");
+    Await.until("two brokers are left", () -> admin.describeCluster().nodes().get().size() == 2);
   }
 
   private static void startSlowMove(int node) {

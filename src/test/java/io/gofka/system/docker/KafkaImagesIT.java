@@ -82,6 +82,9 @@ class KafkaImagesIT {
         address + " (id: 1 rack: null)", container.output("kafka-broker-api-versions" + ann));
     assertNotEquals(
         0, container.exec("kafka-broker-api-versions" + as("PLAIN", "ann", "x")).exitCode());
+    var unregister = container.exec("kafka-cluster unregister --id 4" + ann);
+    assertEquals(1, unregister.exitCode());
+    assertTrue(unregister.err().contains("use 'gofka cluster remove 4'"), unregister.err());
     container.output("nc -z 127.0.0.1 " + port + " && nc -vw1 127.0.0.1 " + port + " -z");
     assertEquals(1, container.exec("nc -z 127.0.0.1 " + Ports.free()).exitCode());
   }

@@ -23,10 +23,16 @@ import io.gofka.platform.security.ResourceType;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalancePlan;
 import io.gofka.tools.balance.BalancePlan.Move;
+import io.gofka.tools.balance.BalanceRun;
 import io.gofka.tools.balance.BalanceRun.Settings;
 import io.gofka.tools.balance.Cancellation;
 import io.gofka.tools.balance.Proposal;
 import io.gofka.tools.balance.Survey;
+import io.gofka.tools.removal.Refusal;
+import io.gofka.tools.removal.RemovalPlan;
+import io.gofka.tools.removal.RemovalPlanner;
+import io.gofka.tools.removal.RemovalRun;
+import io.gofka.tools.removal.RemovalSurvey;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -36,10 +42,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Previews, starts and cancels moves of replicas and leaders. A node has one run at a time. */
+/**
+ * Previews, starts and cancels moves of replicas and leaders, and the removal of nodes. A node has
+ * one run at a time.
+ */
 public final class MoveArea implements Area {
   /** Beyond this, the oldest preview is forgotten. */
   private static final int MAX_PREVIEWS = 16;
@@ -50,6 +61,12 @@ public final class MoveArea implements Area {
   private static final String NOT_STARTED = "Nothing was started. ";
   private static final Permission MOVE =
       Permission.onCluster(Operation.ALTER).and(Permission.DESCRIBE_ALL);
+
+  private static final Field THROTTLE =
+      Field.optional(
+          "throttle", Field.Type.WHOLE, "MiB per second and broker, 0 for no limit; 50.");
+  private static final Field NODE =
+      Field.required("node", Field.Type.WHOLE, "Numeric id of the node.");
 
   private record Previewed(MoveRequest request, BalancePlan plan) {}
 
@@ -78,8 +95,7 @@ public final class MoveArea implements Area {
     List<Field> toStart =
         List.of(
             Field.required("plan", Field.Type.TEXT, "From the preview with the same fields."),
-            Field.optional(
-                "throttle", Field.Type.WHOLE, "MiB per second and broker, 0 for no limit; 50."));
+            THROTTLE);
     return List.of(
         new Call(
             "moves.plan",
@@ -117,7 +133,28 @@ public final class MoveArea implements Area {
                 .and(Permission.onEvery(ResourceType.TOPIC, Operation.ALTER_CONFIGS)),
             "Cancels all moves in the cluster, also those of other tools, and removes all throttles.",
             List.of(),
-            this::cancelAll));
+            this::cancelAll),
+        new Call(
+            "nodes.removal",
+            "GET",
+            "/nodes/{node}/removal",
+            Access.FIGURES,
+            Permission.DESCRIBE_ALL,
+            "Previews the removal of a node from the cluster.",
+            List.of(NODE),
+            asked ->
+                planRemoval(asked, "There is no plan.")
+                    .map(RemovalPreview::of)
+                    .map(RecordJson::of)),
+        new Call(
+            "nodes.remove",
+            "DELETE",
+            "/nodes/{node}",
+            Access.COMMAND,
+            MOVE.and(Permission.onCluster(Operation.ALTER_CONFIGS)),
+            "Starts to remove a node from the cluster. The view moves has the progress.",
+            List.of(NODE, THROTTLE),
+            this::remove));
   }
 
   private <T> Future<T> ask(Caller caller, String undone, Function<Tools, Uni<T>> question) {
@@ -146,30 +183,96 @@ public final class MoveArea implements Area {
   private Future<JsonObject> start(Arguments wanted) {
     String id = wanted.text("plan");
     MoveRequest request = MoveRequest.of(wanted);
-    long throttle = wanted.optionalWhole("throttle").orElse(Settings.DEFAULT_THROTTLE_MIB);
-    if (throttle < 0 || throttle > Settings.MAX_THROTTLE_MIB) {
-      throw Refused.badRequest(NOT_STARTED + "The throttle is MiB per second, or 0 for no limit.");
-    }
+    Settings settings = settings(wanted);
     Previewed previewed = previews.get(id);
     if (previewed == null || !previewed.request().equals(request)) {
       throw new Refused(NOT_STARTED + "This node doesn't have that preview. Look at a new one.");
     }
-    requirePossible(previewed.plan());
-    if (throttle > 0) {
-      requireThrottlePermissions(wanted.caller(), previewed.plan());
+    BalancePlan plan = previewed.plan();
+    requirePossible(plan);
+    if (settings.limited()) {
+      requireThrottlePermissions(wanted.caller(), plan);
     }
+    previews.remove(id);
+    return Future.succeededFuture(
+        launch(
+            id,
+            request.title(),
+            wanted,
+            plan,
+            (tools, shell) -> new Job.Moves(new BalanceRun(tools, settings, shell), plan)));
+  }
+
+  private Future<RemovalPlan> planRemoval(Arguments asked, String undone) {
+    long node = asked.whole("node");
+    if (node < 0 || node > Integer.MAX_VALUE) {
+      throw Refused.badRequest("node is the numeric id of a node, not " + node + ".");
+    }
+    return ask(asked.caller(), undone, tools -> RemovalSurvey.of(tools, (int) node))
+        .compose(survey -> context.vertx().executeBlocking(() -> RemovalPlanner.plan(survey)));
+  }
+
+  /** Needs no preview, because the run plans again before each step. */
+  private Future<JsonObject> remove(Arguments wanted) {
+    Settings settings = settings(wanted);
+    return planRemoval(wanted, NOT_STARTED.strip()).map(plan -> remove(wanted, plan, settings));
+  }
+
+  private JsonObject remove(Arguments wanted, RemovalPlan plan, Settings settings) {
+    if (!plan.refusals().isEmpty()) {
+      throw new Refused(
+          NOT_STARTED
+              + plan.refusals().stream().map(Refusal::message).collect(Collectors.joining(" ")));
+    }
+    requireNoRun();
+    if (settings.limited()) {
+      requireThrottlePermissions(wanted.caller(), plan.drain().plan());
+    }
+    return launch(
+        UUID.randomUUID().toString(),
+        "Remove node " + plan.nodeId(),
+        wanted,
+        plan.drain().plan(),
+        (tools, shell) ->
+            new Job.Removal(new RemovalRun(tools, plan.nodeId(), settings, shell, shell)));
+  }
+
+  private static Settings settings(Arguments wanted) {
+    long throttle = wanted.optionalWhole("throttle").orElse(Settings.DEFAULT_THROTTLE_MIB);
+    if (throttle < 0 || throttle > Settings.MAX_THROTTLE_MIB) {
+      throw Refused.badRequest(NOT_STARTED + "The throttle is MiB per second, or 0 for no limit.");
+    }
+    return Settings.ofMib(Settings.DEFAULT_BATCH, throttle);
+  }
+
+  private JsonObject launch(
+      String id,
+      String title,
+      Arguments wanted,
+      BalancePlan plan,
+      BiFunction<Tools, RunShell, Job> job) {
     // The callers' shared clients can be closed at any time.
     Gofka own =
         new ClientBuilder(context.cluster().bootstrapServers())
             .security(ClientSecurity.through(context.relay().apply(wanted.caller())))
             .connect();
-    Settings settings = Settings.ofMib(Settings.DEFAULT_BATCH, throttle);
-    previews.remove(id);
     run =
         Optional.of(
-            new RunShell(id, request.title(), wanted.by(), previewed.plan(), settings, own));
+            new RunShell(
+                id,
+                title,
+                wanted.by(),
+                plan.moves().size(),
+                own,
+                shell -> job.apply(Tools.of(own), shell)));
     run.get().start();
-    return Future.succeededFuture(show());
+    return show();
+  }
+
+  private void requireNoRun() {
+    if (run.filter(RunShell::isActive).isPresent()) {
+      throw new Refused(NOT_STARTED + "Another plan is running. Wait for it, or cancel it.");
+    }
   }
 
   private void requirePossible(BalancePlan plan) {
@@ -177,9 +280,7 @@ public final class MoveArea implements Area {
     if (plan.moves().isEmpty()) {
       throw new Refused(NOT_STARTED + "The plan changes nothing.");
     }
-    if (run.filter(RunShell::isActive).isPresent()) {
-      throw new Refused(NOT_STARTED + "Another plan is running. Wait for it, or cancel it.");
-    }
+    requireNoRun();
     int moving = MovesState.moving(image);
     if (moving > 0 && !plan.moves().stream().allMatch(Move::isElection)) {
       throw new Refused(

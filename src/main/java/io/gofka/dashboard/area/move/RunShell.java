@@ -2,20 +2,20 @@ package io.gofka.dashboard.area.move;
 
 import io.gofka.client.Gofka;
 import io.gofka.common.Loggers;
-import io.gofka.tools.admin.Tools;
-import io.gofka.tools.balance.BalancePlan;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.BalanceRun;
+import io.gofka.tools.removal.RemovalPlan;
+import io.gofka.tools.removal.RemovalRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.slf4j.Logger;
 
-/** Carries out one plan on a thread of its own, which takes minutes or hours. Thread-safe. */
-final class RunShell implements BalanceRun.Listener {
+/** Carries out one job on a thread of its own, which takes minutes or hours. Thread-safe. */
+final class RunShell implements BalanceRun.Listener, RemovalRun.Listener {
   private static final Logger LOG = Loggers.of(RunShell.class);
-  private static final int MAX_PROBLEMS_SHOWN = 20;
 
   /** A run goes from RUNNING, through STOPPING if it is cancelled, to one of the others. */
   enum State {
@@ -30,6 +30,8 @@ final class RunShell implements BalanceRun.Listener {
    * @param moved of {@code partitions}; while it runs, including those that were refused
    * @param problems the first partitions that were not moved, or why the run has failed
    * @param throttleLeft why a throttle may not have been removed
+   * @param step the current step of a node's removal
+   * @param notes what the user should know or do after the run
    */
   record Progress(
       String plan,
@@ -39,41 +41,47 @@ final class RunShell implements BalanceRun.Listener {
       int moved,
       int partitions,
       List<String> problems,
-      Optional<String> throttleLeft) {}
+      Optional<String> throttleLeft,
+      Optional<String> step,
+      List<String> notes) {}
 
   private final String id;
   private final String title;
   private final String by;
-  private final BalancePlan plan;
   private final Gofka client;
-  private final BalanceRun run;
+  private final Job job;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private State state = State.RUNNING;
+  private int partitions;
   private int begun;
   private int moved;
   private List<String> problems = List.of();
   private Optional<String> throttleLeft = Optional.empty();
+  private Optional<String> step = Optional.empty();
+  private List<String> notes = List.of();
 
   /**
+   * @param partitions number of those that are to be moved
    * @param client acts as the user; closed at the end
+   * @param job makes a job that tells this shell its progress
    */
   RunShell(
       String id,
       String title,
       String by,
-      BalancePlan plan,
-      BalanceRun.Settings settings,
-      Gofka client) {
+      int partitions,
+      Gofka client,
+      Function<RunShell, Job> job) {
     this.id = id;
     this.title = title;
     this.by = by;
-    this.plan = plan;
+    this.partitions = partitions;
     this.client = client;
-    this.run = new BalanceRun(Tools.of(client), settings, this);
+    this.job = job.apply(this);
   }
 
   void start() {
-    LOG.info("{}: {} starts to change {} partitions", title, by, plan.moves().size());
+    LOG.info("{}: {} starts to change {} partitions", title, by, progress().partitions());
     Thread thread = new Thread(this::carryOut, "gofka-moves");
     thread.setDaemon(true);
     thread.start();
@@ -81,32 +89,28 @@ final class RunShell implements BalanceRun.Listener {
 
   private void carryOut() {
     try (client) {
-      BalanceRun.Outcome outcome = run.carryOut(plan);
-      end(
-          outcome.stopped() ? State.STOPPED : State.DONE,
-          outcome.moved(),
-          outcome.refused().entrySet().stream()
-              .limit(MAX_PROBLEMS_SHOWN)
-              .map(each -> each.getKey() + ": " + each.getValue())
-              .toList());
+      end(job.carryOut());
     } catch (RuntimeException | InterruptedException failure) {
-      end(State.FAILED, progress().moved(), List.of("" + failure.getMessage()));
+      List<String> why = List.of("" + failure.getMessage());
+      end(new Job.Ending(State.FAILED, progress().moved(), why, List.of()));
     } finally {
       ended.complete(null);
     }
   }
 
-  private synchronized void end(State last, int changed, List<String> why) {
-    state = last;
-    moved = changed;
-    problems = why;
-    LOG.info("{}: {} after {} of {} partitions {}", title, last, moved, plan.moves().size(), why);
+  private synchronized void end(Job.Ending ending) {
+    state = ending.state();
+    moved = ending.moved();
+    problems = ending.problems();
+    notes = ending.notes();
+    step = Optional.empty();
+    LOG.info("{}: {} after {} of {} partitions {}", title, state, moved, partitions, problems);
   }
 
   /** Completes when the moves under way are cancelled, and the throttle is removed. */
   synchronized CompletionStage<Void> stop() {
     state = state == State.RUNNING ? State.STOPPING : state;
-    run.stop();
+    job.stop();
     return ended;
   }
 
@@ -115,7 +119,16 @@ final class RunShell implements BalanceRun.Listener {
   }
 
   synchronized Progress progress() {
-    return new Progress(id, title, by, state, moved, plan.moves().size(), problems, throttleLeft);
+    return new Progress(
+        id, title, by, state, moved, partitions, problems, throttleLeft, step, notes);
+  }
+
+  @Override
+  public synchronized void onStep(RemovalPlan plan) {
+    step = Optional.of(plan.text(plan.next()));
+    moved = begun;
+    partitions = begun + plan.drain().plan().moves().size();
+    LOG.info("{}: {}", title, step.get());
   }
 
   @Override

@@ -1,0 +1,45 @@
+package io.gofka.tools.admin;
+
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.Cluster;
+import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.message.UnregisterBrokerRequest;
+import io.gofka.protocol.message.UnregisterControllerRequest;
+import io.smallrye.mutiny.Uni;
+import java.util.function.Consumer;
+
+/** Unregisters nodes. Each request is sent only once. */
+public final class Registrations {
+  private final Cluster cluster;
+
+  Registrations(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** The cluster doesn't check whether the broker still has replicas. */
+  public Uni<Void> removeBroker(int id) {
+    var call = Call.of(new UnregisterBrokerRequest().brokerId(id));
+    return send(call, answer -> AdminCalls.check(answer.errorCode(), answer.errorMessage()));
+  }
+
+  /** The cluster refuses that for a voter. */
+  public Uni<Void> removeController(int id) {
+    var call = Call.of(new UnregisterControllerRequest().controllerId(id));
+    return send(call, answer -> AdminCalls.check(answer.errorCode(), answer.errorMessage()));
+  }
+
+  private <R extends ApiMessage> Uni<Void> send(Call<R> call, Consumer<R> check) {
+    return cluster
+        .loop()
+        .uniWithCause(
+            () ->
+                cluster
+                    .askOnce(call)
+                    .map(
+                        answer -> {
+                          check.accept(answer);
+                          return null;
+                        }));
+  }
+}

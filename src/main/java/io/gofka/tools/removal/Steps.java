@@ -1,0 +1,38 @@
+package io.gofka.tools.removal;
+
+import io.gofka.common.TopicPartition;
+import java.util.Map;
+
+/** What a {@link RemovalRun} does with the cluster. All methods but {@link #stop} block. */
+interface Steps {
+  /** What a step has led to. */
+  sealed interface Result {}
+
+  /** The cluster has accepted the change, or the wait is over for now. */
+  record Taken() implements Result {}
+
+  /** The cluster was in that state already. */
+  record Needless() implements Result {}
+
+  /** The cluster has no way to take the step. */
+  record Unsupported(String why) implements Result {}
+
+  /**
+   * @param unmoved with the reasons
+   * @param cancelled by {@link #stop}, or by another client
+   */
+  record Moved(int partitions, Map<TopicPartition, String> unmoved, boolean cancelled)
+      implements Result {}
+
+  /** Reads the cluster, and plans what is left to do. */
+  RemovalPlan plan();
+
+  /** Takes the plan's next step. */
+  Result take(RemovalPlan plan) throws InterruptedException;
+
+  /** Gives the cluster time to change. */
+  void pause() throws InterruptedException;
+
+  /** Cancels the moves of a drain. From any thread. */
+  void stop();
+}

@@ -10,6 +10,7 @@ public record Principal(String type, String name) {
   private static final String USER = "User";
   private static final String MIRROR = "Mirror";
   private static final String CLUSTER_FILE = "ClusterFile";
+  private static final String BALANCER = "Balancer";
 
   /** A client without authentication. */
   public static final Principal ANONYMOUS = new Principal(USER, "ANONYMOUS");
@@ -49,9 +50,14 @@ public record Principal(String type, String name) {
     return new Principal(CLUSTER_FILE, nodeId);
   }
 
+  /** The broker that keeps the cluster balanced. No client can have this identity either. */
+  public static Principal ofBalancer(int brokerId) {
+    return new Principal(BALANCER, Integer.toString(brokerId));
+  }
+
   /** Whether this is a part of a node, which may do everything. */
   public boolean isPartOfNode() {
-    return isMirror() || type.equals(CLUSTER_FILE);
+    return isMirror() || type.equals(CLUSTER_FILE) || type.equals(BALANCER);
   }
 
   public boolean isMirror() {

@@ -9,6 +9,7 @@ import io.gofka.client.facade.ClientBuilder;
 import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.report.ReportLinks;
 import io.gofka.common.Loggers;
+import io.gofka.common.Principal;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.vertx.core.Context;
@@ -40,7 +41,7 @@ final class ClientConnector implements MirrorLinks.Connector {
 
   @Override
   public MirrorLinks connect(MirrorImage mirror) {
-    return new ClientLinks(source(mirror), ownCluster.connect(mirror.name()));
+    return new ClientLinks(source(mirror), ownCluster.connect(Principal.ofMirror(mirror.name())));
   }
 
   @Override

@@ -20,18 +20,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes the mirrors' clients of this cluster. They use no listener, so they need no login and no
+ * Makes the clients with which mirrors and self-balancing reach this cluster. They use no listener, so they need no login and no
  * quota holds them back: requests reach the brokers' handlers over the event bus, or over the
  * connections between nodes. Confined to one event loop.
  *
  * @param links empty if this node has no connections to others
  */
-record OwnCluster(BrokerContext broker, ClientLoop loop, Optional<ReportLinks> links) {
+public record OwnCluster(BrokerContext broker, ClientLoop loop, Optional<ReportLinks> links) {
   /** Short, because the next round repeats what has failed. */
   private static final int TIMEOUT_MS = 10_000;
 
-  Cluster connect(String mirror) {
-    Principal principal = Principal.ofMirror(mirror);
+  public Cluster connect(Principal principal) {
     ClientBuilder client =
         new ClientBuilder(ClientEndpoint.withoutListener(broker.brokerId()).toString())
             .security(
@@ -62,7 +61,7 @@ record OwnCluster(BrokerContext broker, ClientLoop loop, Optional<ReportLinks> l
     return Future.failedFuture(to.host() + " has no address for other nodes");
   }
 
-  Future<Void> close() {
+  public Future<Void> close() {
     return links.map(ReportLinks::close).orElse(Future.succeededFuture());
   }
 }

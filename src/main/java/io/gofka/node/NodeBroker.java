@@ -3,6 +3,7 @@ package io.gofka.node;
 import static io.gofka.platform.config.BrokerClusterKeys.CONTROLLED_SHUTDOWN_ENABLE;
 import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
 
+import io.gofka.balancing.BalancingVerticle;
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
 import io.gofka.broker.validation.ValidationVerticle;
@@ -238,6 +239,7 @@ final class NodeBroker {
                         new SharePartitionsVerticle(
                             bus, at, shards, brokerId, kafka, node.clock(), sharePartitions)),
             () -> stages.control(new InternalTopicGrowthVerticle(bus, brokerId, kafka)),
+            () -> stages.page(new BalancingVerticle(bus, brokerId, shards, kafka, others.links())),
             () ->
                 stages.data(1, only -> new TelemetryVerticle(bus, kafka.get(TELEMETRY_MAX_BYTES))),
             () -> stages.data(1, only -> new ShareSessionVerticle(bus, shards, kafka)),

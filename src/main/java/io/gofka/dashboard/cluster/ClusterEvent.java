@@ -46,6 +46,8 @@ public record ClusterEvent(
     SETTINGS_CHANGED,
     /** A mirror was created or removed, or a topic of it was stopped or promoted. */
     MIRROR_CHANGED,
+    /** A decision of self-balancing. */
+    BALANCING,
     GROUP_CHANGED,
     TRANSACTION_HANGS,
     FAULT_BEGUN,

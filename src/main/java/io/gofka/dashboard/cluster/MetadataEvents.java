@@ -3,6 +3,7 @@ package io.gofka.dashboard.cluster;
 import static io.gofka.dashboard.cluster.ClusterEvent.Type.MIRROR_CHANGED;
 
 import io.gofka.dashboard.cluster.ClusterEvent.Level;
+import io.gofka.metadata.image.BalancingImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
@@ -28,6 +29,8 @@ import java.util.function.Function;
 final class MetadataEvents {
   /** More topics at once are only counted. */
   private static final int MOST_BY_NAME = 3;
+
+  private static final ConfigResource BALANCING = ConfigResource.topic(BalancingImage.NAME);
 
   private final EventLog log;
   private final PartitionMoves moves;
@@ -62,6 +65,17 @@ final class MetadataEvents {
     }
     for (ConfigResource resource : change.changedConfigs()) {
       settings(before, change, resource, atMs);
+    }
+    if (change.changedConfigs().contains(BALANCING)) {
+      balancing(before, change.image(), atMs);
+    }
+  }
+
+  private void balancing(ClusterImage before, ClusterImage after, long atMs) {
+    Optional<BalancingImage.Event> event = BalancingImage.in(after).event();
+    if (event.isPresent() && !event.equals(BalancingImage.in(before).event())) {
+      Level level = event.get().warning() ? Level.WARN : Level.INFO;
+      log.add(atMs, ClusterEvent.Type.BALANCING, level, event.get().text(), new JsonObject());
     }
   }
 
@@ -227,6 +241,9 @@ final class MetadataEvents {
     Set<String> names = new TreeSet<>(old.keySet());
     names.addAll(now.keySet());
     names.removeIf(name -> Objects.equals(old.get(name), now.get(name)));
+    if (change.changedConfigs().contains(BALANCING)) { // Its throttles belong to its own events.
+      names.removeIf(name -> name.contains(".replication.throttled."));
+    }
     if (names.isEmpty()) {
       return;
     }

@@ -21,6 +21,7 @@ import io.gofka.protocol.message.AlterPartitionReply;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsResponse;
 import io.gofka.protocol.message.AskToStopCommand;
+import io.gofka.protocol.message.BalanceStepCommand;
 import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.BeginRoundReply;
 import io.gofka.protocol.message.CreateAclsRequest;
@@ -355,6 +356,14 @@ public final class Commands {
           0,
           () -> Form.of(RaiseSchemaIdCommand::read),
           () -> null);
+
+  /**
+   * Carry out one decision of self-balancing. INVALID_UPDATE_VERSION if it is based on outdated
+   * metadata, so repeating it does no harm; UNSUPPORTED_VERSION while a node is too old.
+   */
+  public static final Command<BalanceStepCommand, Void> BALANCE_STEP =
+      ofNodes(
+          FIRST_OWN + 14, "BalanceStep", 0, () -> Form.of(BalanceStepCommand::read), () -> null);
 
   private Commands() {}
 

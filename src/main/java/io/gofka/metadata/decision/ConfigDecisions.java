@@ -204,6 +204,7 @@ public final class ConfigDecisions {
       records.addAll(TopicPolicy.following(image, resource, after));
       TopicPolicy.checkDefaults(image, holds, resource, after);
       records.addAll(Cordons.following(image, resource, after));
+      records.addAll(BalancingSettings.following(image, resource, after));
     }
     records.addAll(RecordLimit.following(image, resource, after));
     return records;

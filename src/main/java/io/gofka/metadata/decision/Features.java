@@ -71,6 +71,7 @@ public final class Features {
 
   static final short FIRST_GOFKA_VERSION_WITH_TOPIC_POLICY = 3;
   static final short FIRST_GOFKA_VERSION_WITH_CORDONS = 3;
+  static final short FIRST_GOFKA_VERSION_WITH_BALANCING = 3;
   public static final short FIRST_GOFKA_VERSION_WITH_RECOVERIES = 3;
 
   private static final SortedMap<String, VersionRange> SUPPORTED =

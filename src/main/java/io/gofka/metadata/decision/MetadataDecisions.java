@@ -106,6 +106,9 @@ public final class MetadataDecisions {
     decide(Commands.FINISH_ROUND, RoundDecisions::finish);
     decide(Commands.RAISE_SCHEMA_ID, SchemaIdDecisions::raise);
     decide(
+        Commands.BALANCE_STEP,
+        (image, command) -> new BalanceStep(clusterConfig, image, command).decide());
+    decide(
         Commands.RESTORE_TOPIC,
         (image, command) -> RestoreDecisions.restore(image, command, topics, random));
   }

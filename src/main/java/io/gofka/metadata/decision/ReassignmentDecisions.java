@@ -120,6 +120,13 @@ final class ReassignmentDecisions {
     topicRules
         .policy(image, partition.topic())
         .checkReplicationFactor(Optional.of((long) original.size()), target.size());
+    return reassigned(state, change, target);
+  }
+
+  /** The state at the start of a reassignment that is allowed; empty when nothing changes. */
+  static Optional<PartitionImage> reassigned(
+      PartitionImage state, PartitionChange change, List<Integer> target) {
+    List<Integer> original = withoutAll(state.replicas(), state.addingReplicas());
     // Replicas that only an earlier reassignment wanted are removed like old ones: they may be in
     // sync by now, or even leader.
     List<Integer> adding = withoutAll(target, original);

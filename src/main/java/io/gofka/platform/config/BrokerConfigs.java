@@ -36,6 +36,7 @@ public final class BrokerConfigs {
           BrokerLogKeys.CLEANER_KEYS,
           BrokerClusterKeys.ELECTION_KEYS,
           BrokerClusterKeys.REPLICATION_KEYS,
+          BalancingKeys.SECTION,
           BrokerGroupKeys.TRANSACTION_KEYS,
           BrokerGroupKeys.QUOTA_KEYS,
           BrokerGroupKeys.COORDINATOR_KEYS,
@@ -141,12 +142,13 @@ public final class BrokerConfigs {
 
   /**
    * Whether a name may belong to another release or to a plug-in: it is no setting of this release
-   * or of Kafka, no misspelled rule for topics, and no setting of Gofka without its prefix.
+   * or of Kafka, no misspelled rule for topics or setting of self-balancing, and no setting of Gofka without its prefix.
    */
   static boolean isUnknown(String name) {
     return definition(name).type() == ConfigType.UNKNOWN
         && !RefusedKeys.isRefused(name)
         && !TopicPolicyKeys.hasPrefix(name)
+        && !BalancingKeys.hasPrefix(name)
         && KEYS.find("gofka." + name).isEmpty();
   }
 

@@ -48,11 +48,14 @@ public final class TopicPolicyKeys {
   }
 
   private static ConfigKey<NamePattern> pattern(String name, String documentation) {
+    return add(ofPattern(PREFIX + name), documentation);
+  }
+
+  /** A setting that selects topics by their names. */
+  static KeyBuilder<NamePattern> ofPattern(String name) {
     var rule =
         new ValueRule("a regular expression (RE2), not empty", text -> isPattern((String) text));
-    return add(
-        KeyBuilder.ofText(PREFIX + name, null, rule).as(text -> new NamePattern(text, "topics")),
-        documentation);
+    return KeyBuilder.ofText(name, null, rule).as(text -> new NamePattern(text, "topics"));
   }
 
   private static boolean isPattern(String text) {

@@ -34,26 +34,26 @@ public final class BalancePlanner {
 
   private final Layout layout;
 
-  private BalancePlanner(ClusterLoad load) {
-    this.layout = new Layout(load);
+  BalancePlanner(Layout layout) {
+    this.layout = layout;
   }
 
   public static BalancePlan plan(ClusterLoad load) {
-    BalancePlanner planner = new BalancePlanner(load);
+    BalancePlanner planner = new BalancePlanner(new Layout(load));
     var before = planner.layout.shares();
     if (!planner.layout.sharing().isEmpty()) {
       planner.emptyThoseThatLeave();
       planner.spreadOverRacks();
       planner.evenReplicas();
       planner.evenBytes();
-      new LeaderBalance(planner.layout).even();
+      new LeaderBalance(planner.layout).even(Integer.MAX_VALUE);
     }
     return new BalancePlan(planner.layout.moves(), before, planner.layout.shares());
   }
 
   // ---- Drained brokers
 
-  private void emptyThoseThatLeave() {
+  void emptyThoseThatLeave() {
     for (int partition = 0; partition < layout.size(); partition++) {
       for (int id : List.copyOf(layout.replicas(partition))) {
         Broker broker = layout.broker(id);
@@ -66,13 +66,13 @@ public final class BalancePlanner {
   }
 
   /** The broker with the least load that may take the replica; racks count first. */
-  private Optional<Broker> bestFor(int partition, Broker from) {
+  Optional<Broker> bestFor(int partition, Broker from) {
     if (layout.isFixed(partition)) {
       return Optional.empty();
     }
     String topic = layout.topic(partition);
     return layout.sharing().stream()
-        .filter(to -> !to.partitions.contains(partition))
+        .filter(to -> layout.mayTake(partition, to))
         .min(
             Comparator.comparingInt(
                     (Broker to) ->
@@ -83,7 +83,7 @@ public final class BalancePlanner {
                 .thenComparingInt(Broker::id));
   }
 
-  private void spreadOverRacks() {
+  void spreadOverRacks() {
     for (int partition = 0; partition < layout.size(); partition++) {
       while (maybeUseAnotherRack(partition)) {
         // Each iteration adds one rack, so the loop ends.
@@ -112,8 +112,8 @@ public final class BalancePlanner {
 
   // ---- Numbers of replicas
 
-  private void evenReplicas() {
-    while (maybeMoveSome()) {
+  void evenReplicas() {
+    while (!layout.isAtLimit() && maybeMoveSome()) {
       // Each iteration reduces the sum of squares, so the loop ends.
     }
   }
@@ -131,7 +131,8 @@ public final class BalancePlanner {
         // searching all partitions for each single move would take long.
         ReplicaTransfer handover = new ReplicaTransfer(layout, from, to);
         int moved = 0;
-        while (moved <= difference / 4 && handover.maybeMoveOne()) {
+        int wanted = Math.min(difference / 4 + 1, layout.maxToGive(from));
+        while (moved < wanted && handover.maybeMoveOne()) {
           moved++;
         }
         if (moved > 0) {

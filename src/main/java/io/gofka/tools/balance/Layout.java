@@ -30,6 +30,9 @@ final class Layout {
     long bytes;
     int leaders;
 
+    /** How much it may still get; negative if it gets no replica, however small. */
+    private long roomBytes = Long.MAX_VALUE;
+
     Broker(Member member) {
       this.member = member;
     }
@@ -60,10 +63,22 @@ final class Layout {
   private final SortedMap<Integer, Broker> brokers = new TreeMap<>();
   private final List<Broker> sharing;
   private final int racks;
+  private final Optional<StepLimits> limits;
+
+  /** Under limits, the partitions that have got their one new replica. */
+  private final Set<Integer> moved = new HashSet<>();
 
   Layout(ClusterLoad load) {
+    this(load, Optional.empty());
+  }
+
+  Layout(ClusterLoad load, Optional<StepLimits> limits) {
+    this.limits = limits;
     before = load.partitions();
     load.brokers().forEach(member -> brokers.put(member.id(), new Broker(member)));
+    if (limits.isPresent()) {
+      brokers.forEach((id, it) -> it.roomBytes = limits.get().roomBytes().getOrDefault(id, -1L));
+    }
     sharing = brokers.values().stream().filter(Broker::shares).toList();
     racks = (int) sharing.stream().map(broker -> broker.member.rack()).distinct().count();
     for (int partition = 0; partition < before.size(); partition++) {
@@ -99,7 +114,30 @@ final class Layout {
   }
 
   boolean isFixed(int partition) {
-    return before.get(partition).fixed();
+    return before.get(partition).fixed()
+        || (limits.isPresent() && (isAtLimit() || moved.contains(partition)));
+  }
+
+  /** Whether no further replica may be moved. */
+  boolean isAtLimit() {
+    return limits.isPresent() && moved.size() >= limits.get().maxMoves();
+  }
+
+  /**
+   * How many replicas a broker should give at once. Under limits it stops at the mean, because it
+   * may not be allowed to get a replica back.
+   */
+  int maxToGive(Broker from) {
+    if (limits.isEmpty()) {
+      return Integer.MAX_VALUE;
+    }
+    double mean = sharing.stream().mapToInt(Broker::replicas).average().orElseThrow();
+    return Math.max(1, from.replicas() - (int) Math.ceil(mean));
+  }
+
+  /** Whether a broker has room for a replica, and has none of that partition yet. */
+  boolean mayTake(int partition, Broker to) {
+    return bytes(partition) <= to.roomBytes && !to.partitions.contains(partition);
   }
 
   String topic(int partition) {
@@ -116,8 +154,8 @@ final class Layout {
    */
   boolean mayMove(int partition, Broker from, Broker to) {
     return !isFixed(partition)
+        && mayTake(partition, to)
         && from.partitions.contains(partition)
-        && !to.partitions.contains(partition)
         && missingRacks(partition, Optional.of(from), Optional.of(to))
             <= missingRacks(partition, Optional.empty(), Optional.empty());
   }
@@ -150,6 +188,10 @@ final class Layout {
     add(partition, to);
     if (place == 0) {
       lead(partition, to, 1);
+    }
+    if (limits.isPresent()) {
+      moved.add(partition);
+      brokers.get(to).roomBytes -= bytes(partition);
     }
   }
 

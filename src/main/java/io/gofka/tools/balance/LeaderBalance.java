@@ -19,18 +19,19 @@ import java.util.Optional;
  */
 final class LeaderBalance {
   private final Layout layout;
+  private int handovers;
 
   LeaderBalance(Layout layout) {
     this.layout = layout;
   }
 
-  void even() {
-    while (maybeHandOver()) {
+  void even(int maxHandovers) {
+    while (handovers < maxHandovers && maybeHandOver(maxHandovers - handovers)) {
       // Each iteration reduces the sum of squares, so the loop ends.
     }
   }
 
-  private boolean maybeHandOver() {
+  private boolean maybeHandOver(int maxHandovers) {
     List<Broker> most = new ArrayList<>(layout.sharing());
     most.sort(Comparator.comparingInt((Broker it) -> -it.leaders).thenComparingInt(Broker::id));
     int fewest = most.get(most.size() - 1).leaders;
@@ -43,7 +44,9 @@ final class LeaderBalance {
         // Uses a path for several partitions while that is only a part of the excess, because
         // searching a path is expensive.
         int difference = from.leaders - way.get(way.size() - 1).leaders;
-        for (int given = 0; given <= difference / 4 && mayGo(way); given++) {
+        int wanted = Math.min(difference / 4 + 1, maxHandovers);
+        for (int given = 0; given < wanted && mayGo(way); given++) {
+          handovers++;
           for (int i = 0; i + 1 < way.size(); i++) {
             layout.makeLeader(best(way.get(i), way.get(i + 1)).orElseThrow(), way.get(i + 1).id());
           }

@@ -56,6 +56,11 @@ final class ReplicaTransfer {
     if (best == null) {
       return false;
     }
+    if (!layout.mayMove(movable.get(best).element(), from, to)) { // Earlier moves used the limits.
+      movable.values().forEach(all -> all.removeIf(it -> !layout.mayMove(it, from, to)));
+      movable.values().removeIf(Deque::isEmpty);
+      return maybeMoveOne();
+    }
     layout.move(movable.get(best).remove(), from.id(), to.id());
     if (movable.get(best).isEmpty()) {
       movable.remove(best);

@@ -17,6 +17,10 @@ import io.gofka.protocol.message.AlterPartitionReply;
 import io.gofka.protocol.message.AlterPartitionReply.AlterPartitionReplyPartition;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import io.gofka.protocol.message.BalanceStepCommand;
+import io.gofka.protocol.message.BalanceStepCommand.EndedMove;
+import io.gofka.protocol.message.BalanceStepCommand.PinnedPartition;
+import io.gofka.protocol.message.BalanceStepCommand.StartedMove;
 import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.BeginRoundReply;
 import io.gofka.protocol.message.BeginRoundReply.IssuedMark;
@@ -164,6 +168,7 @@ class CommandBytesTest {
                 .timestampMs(5)
                 .periodMs(-1)),
         arguments("update-mirror", Commands.UPDATE_MIRROR, mirrorUpdate()),
+        arguments("balance-step", Commands.BALANCE_STEP, balanceStep()),
         arguments(
             "update-tiers",
             Commands.UPDATE_TIERS,
@@ -212,6 +217,20 @@ class CommandBytesTest {
                             .startOffset(3)
                             .endOffset(4)
                             .lastEpoch(5)))));
+  }
+
+  private static BalanceStepCommand balanceStep() {
+    return new BalanceStepCommand()
+        .brokerId(1)
+        .previousStep(2)
+        .conditions("c")
+        .starts(List.of(new StartedMove().topicId(TOPIC).partition(3).partitionEpoch(4).replicas(List.of(5))))
+        .endings(List.of(new EndedMove().topicId(TOPIC).partition(6).partitionEpoch(7).replicas(List.of(8))))
+        .bytesPerSecond(9)
+        .balancedBrokers(List.of(10))
+        .pinned(List.of(new PinnedPartition().topicId(TOPIC).partition(11)))
+        .event("e")
+        .warning(true);
   }
 
   private static UpdateMirrorCommand mirrorUpdate() {

@@ -120,7 +120,7 @@ class CommandsTest {
   @Test
   void allConstantsAreCommandsOfThisRelease() {
     assertEquals(commands().size(), Commands.all().size());
-    assertEquals(33, commands().size());
+    assertEquals(34, commands().size());
     assertEquals(Optional.empty(), Commands.of(32_000));
   }
 

@@ -71,7 +71,7 @@ final class EventView implements View {
   private static String subject(ClusterEvent.Type type) {
     return switch (type) {
       case FAULT_BEGUN, FAULT_ENDED -> "faults";
-      case LEADERS_MOVED, LEADERS_LOST, COPIES_BEHIND, COPIES_IN_SYNC -> "partitions";
+      case LEADERS_MOVED, LEADERS_LOST, COPIES_BEHIND, COPIES_IN_SYNC, BALANCING -> "partitions";
       case GROUP_CHANGED, TRANSACTION_HANGS -> "clients";
       case TOPIC_CREATED, TOPIC_CHANGED, TOPIC_DELETED, SETTINGS_CHANGED, MIRROR_CHANGED ->
           "settings";

@@ -1,0 +1,243 @@
+package io.gofka.balancing;
+
+import io.gofka.balancing.BatchReview.Ending;
+import io.gofka.balancing.ClusterWatch.Hold;
+import io.gofka.balancing.ClusterWatch.Urgency;
+import io.gofka.balancing.NextBatch.Batch;
+import io.gofka.common.Counts;
+import io.gofka.common.PartitionId;
+import io.gofka.metadata.image.BalancingImage;
+import io.gofka.metadata.image.BalancingImage.Move;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.BalancingKeys;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.BalanceStepCommand;
+import io.gofka.protocol.message.BalanceStepCommand.EndedMove;
+import io.gofka.protocol.message.BalanceStepCommand.PinnedPartition;
+import io.gofka.protocol.message.BalanceStepCommand.StartedMove;
+import io.gofka.tools.balance.BalancePlan;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The decisions of self-balancing, for as long as one broker acts. In each round it reviews the
+ * running batch of moves. Without a batch, it starts the next batch if the cluster is calm.
+ *
+ * <p>Pure, confined to one thread at a time; times are monotonic.
+ */
+public final class Balancer {
+  /** A batch that takes longer is told as a warning. */
+  private static final long SLOW_BATCH_MS = 3_600_000;
+
+  /** What the caller has to do. */
+  public sealed interface Action {}
+
+  /** Nothing, until the next round. */
+  public record Wait() implements Action {}
+
+  /** Read the disks, and repeat the round with them. */
+  public record ReadDisks() implements Action {}
+
+  /** Send a command to the controller, and call {@link #onFailed} if that fails. */
+  public record Send(BalanceStepCommand step) implements Action {}
+
+  private final int brokerId;
+  private final ClusterWatch watch;
+  private final Pins pins = new Pins();
+  private long nextCheckMs;
+  private long batchBeganMs;
+  private boolean isFreeingDisk;
+
+  /** The lasting condition that was told last, so that it is told once. */
+  private String told = "";
+
+  public Balancer(int brokerId, long nowMs) {
+    this.brokerId = brokerId;
+    this.watch = new ClusterWatch(nowMs);
+    this.nextCheckMs = nowMs;
+    this.batchBeganMs = nowMs;
+  }
+
+  /**
+   * @param config this broker's settings under the image
+   * @param disks present only after {@link ReadDisks}
+   */
+  public Action onRound(
+      ClusterImage image, BrokerConfig config, Optional<DiskUsage> disks, long nowMs) {
+    return new Round(image, BalancerSettings.of(config), disks, nowMs).decide();
+  }
+
+  /** The last step was refused, or its outcome is unknown. */
+  public void onFailed() {
+    told = "";
+  }
+
+  /** One decision, and the step that it builds. */
+  private final class Round {
+    private final ClusterImage image;
+    private final BalancerSettings settings;
+    private final Optional<DiskUsage> disks;
+    private final long nowMs;
+    private final BalancingImage stored;
+    private final BalanceStepCommand step = new BalanceStepCommand();
+    private final Set<Integer> balanced = new TreeSet<>();
+    private final Set<PartitionId> pinned = new TreeSet<>();
+
+    Round(ClusterImage image, BalancerSettings settings, Optional<DiskUsage> disks, long nowMs) {
+      this.image = image;
+      this.settings = settings;
+      this.disks = disks;
+      this.nowMs = nowMs;
+      this.stored = BalancingImage.in(image);
+    }
+
+    Action decide() {
+      watch.onImage(image, stored, nowMs);
+      Set<PartitionId> movedByOthers = watch.takeMovedByOthers();
+      if (settings.enabled()) {
+        balanced.addAll(stored.balancedBrokers());
+        balanced.removeIf(id -> !image.brokers().containsKey(id) || watch.cordoned().contains(id));
+        pinned.addAll(pins.update(image, stored.pinned(), movedByOthers));
+      }
+      Optional<Hold> hold = watch.hold(settings, nowMs);
+      // A move without a leader stays, because its new replica may be all that is left. It must not
+      // delay other moves.
+      List<Move> unfinished = stored.runningIn(image);
+      List<Move> running = unfinished.stream().filter(this::hasLeader).toList();
+      if (running.isEmpty() && unfinished.size() < stored.moves().size()) {
+        return finishBatch();
+      }
+      if (disks.isPresent()) {
+        nextCheckMs = nowMs + settings.checkIntervalMs();
+      } else if (nowMs >= nextCheckMs && (hold.isEmpty() || !running.isEmpty())) {
+        return new ReadDisks();
+      }
+      if (!running.isEmpty()) {
+        review(running, hold);
+      } else if (hold.isPresent()) {
+        tellOf(hold.get());
+      } else {
+        disks.ifPresent(this::plan);
+      }
+      boolean changes =
+          !step.event().isEmpty()
+              || !balanced.equals(stored.balancedBrokers())
+              || !pinned.equals(stored.pinned())
+              || (!running.isEmpty() && stored.bytesPerSecond() != settings.bytesPerSecond());
+      return changes ? send() : new Wait();
+    }
+
+    private boolean hasLeader(Move move) {
+      return BalancingImage.stateOf(move.partition(), image).orElseThrow().hasLeader();
+    }
+
+    /** With this step, the controller elects the new preferred leaders and lifts the throttle. */
+    private Action finishBatch() {
+      long pauseMs = Math.min(settings.deleteDelayMs(), SLOW_BATCH_MS) + settings.checkIntervalMs();
+      nextCheckMs = nowMs + (isFreeingDisk ? pauseMs : 0);
+      return send();
+    }
+
+    private void review(List<Move> running, Optional<Hold> hold) {
+      var review =
+          new BatchReview(
+              image, settings, hold, watch.dead(settings, nowMs), watch.cordoned(), disks);
+      List<Ending> endings = running.stream().flatMap(it -> review.endingOf(it).stream()).toList();
+      if (!endings.isEmpty()) {
+        endings.forEach(this::end);
+        tell(
+            "Self-balancing stops %s, because %s."
+                .formatted(
+                    Counts.of(endings.size(), "move"),
+                    Wording.some(endings.stream().map(Ending::reason).distinct().toList())));
+      } else if (nowMs - batchBeganMs >= SLOW_BATCH_MS) {
+        tellOnce(
+            "The moves of self-balancing have taken more than %s. If they don't catch up with the producers, raise %s."
+                .formatted(Wording.duration(SLOW_BATCH_MS), BalancingKeys.THROTTLE.name()),
+            true);
+      }
+    }
+
+    private void end(Ending ending) {
+      step.endings()
+          .add(
+              new EndedMove()
+                  .topicId(ending.move().partition().topicId())
+                  .partition(ending.move().partition().partition())
+                  .partitionEpoch(ending.state().partitionEpoch())
+                  .replicas(ending.replicas()));
+    }
+
+    private void tellOf(Hold hold) {
+      if (hold.urgency() == Urgency.ROUTINE) {
+        told = "";
+      } else {
+        boolean warning = hold.urgency() == Urgency.WARNING;
+        tellOnce("Self-balancing waits, because " + hold.reason() + ".", warning);
+      }
+    }
+
+    private void plan(DiskUsage usage) {
+      Set<Integer> dead = watch.dead(settings, nowMs);
+      NextBatch next = new NextBatch(image, settings, usage, dead, watch.cordoned());
+      Set<Integer> newBrokers = new TreeSet<>(next.targets());
+      newBrokers.removeAll(balanced);
+      Optional<Batch> batch = next.choose(newBrokers, pinned);
+      if (batch.isPresent()) {
+        start(batch.get());
+      } else if (!newBrokers.isEmpty() && !watch.hasLaggingReplicas()) {
+        balanced.addAll(newBrokers);
+        tell("Self-balancing has nothing more to move to " + Wording.brokers(newBrokers) + ".");
+      } else {
+        tellOnce(String.join(" ", next.obstacles()), true);
+      }
+    }
+
+    private void start(Batch batch) {
+      for (BalancePlan.Move move : batch.moves()) {
+        TopicImage topic = image.topicsByName().get(move.partition().topic());
+        int index = move.partition().partition();
+        step.starts()
+            .add(
+                new StartedMove()
+                    .topicId(topic.id())
+                    .partition(index)
+                    .partitionEpoch(topic.partitions().get(index).partitionEpoch())
+                    .replicas(move.to()));
+      }
+      if (batch.rule() == NextBatch.Rule.REPLACE) {
+        balanced.removeAll(watch.dead(settings, nowMs)); // If they return, they are new.
+      }
+      isFreeingDisk = batch.rule() == NextBatch.Rule.FREE_DISK;
+      batchBeganMs = nowMs;
+      tell(NextBatch.describe(batch));
+    }
+
+    private void tell(String event) {
+      told = "";
+      step.event(event);
+    }
+
+    private void tellOnce(String condition, boolean warning) {
+      if (!condition.equals(told)) {
+        told = condition;
+        step.event(condition).warning(warning);
+      }
+    }
+
+    private Send send() {
+      for (PartitionId pin : pinned) {
+        step.pinned().add(new PinnedPartition().topicId(pin.topicId()).partition(pin.partition()));
+      }
+      return new Send(
+          step.brokerId(brokerId)
+              .previousStep(stored.step())
+              .conditions(BalancingImage.conditionsOf(image))
+              .bytesPerSecond(settings.bytesPerSecond())
+              .balancedBrokers(List.copyOf(balanced)));
+    }
+  }
+}

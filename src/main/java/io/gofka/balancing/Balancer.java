@@ -186,8 +186,14 @@ public final class Balancer {
       Set<Integer> newBrokers = new TreeSet<>(next.targets());
       newBrokers.removeAll(balanced);
       Optional<Batch> batch = next.choose(newBrokers, pinned);
+      List<Integer> silent =
+          image.brokers().keySet().stream()
+              .filter(id -> image.isActive(id) && !usage.brokers().containsKey(id))
+              .toList();
       if (batch.isPresent()) {
         start(batch.get());
+      } else if (!silent.isEmpty()) {
+        tellOnce("Self-balancing gets no disk usage from " + Wording.brokers(silent) + ".", true);
       } else if (!newBrokers.isEmpty() && !watch.hasLaggingReplicas()) {
         balanced.addAll(newBrokers);
         tell("Self-balancing has nothing more to move to " + Wording.brokers(newBrokers) + ".");

@@ -94,7 +94,8 @@ final class BalancerShell {
     } else if (!step.event().isEmpty()) {
       LOG.info("{}", step.event());
     }
-    step.starts().forEach(it -> log(image, it.topicId(), it.partition(), "moves to", it.replicas()));
+    step.starts()
+        .forEach(it -> log(image, it.topicId(), it.partition(), "moves to", it.replicas()));
     step.endings()
         .forEach(it -> log(image, it.topicId(), it.partition(), "stays on", it.replicas()));
     lastFailure = "";

@@ -55,7 +55,8 @@ record BatchReview(
    */
   private static boolean mayDrop(PartitionImage state, int brokerId) {
     return !state.isr().contains(brokerId)
-        && (!state.elr().contains(brokerId) || state.isr().size() + state.elr().size() > state.replicationFactor());
+        && (!state.elr().contains(brokerId)
+            || state.isr().size() + state.elr().size() > state.replicationFactor());
   }
 
   private Optional<String> objection(Move move, int added) {

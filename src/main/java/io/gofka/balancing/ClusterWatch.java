@@ -25,7 +25,9 @@ import java.util.stream.Collectors;
  * <p>Pure, confined to one thread; times are monotonic.
  */
 final class ClusterWatch {
-  /** A replica that is out of sync for longer no longer counts as a part of its broker's restart. */
+  /**
+   * A replica that is out of sync for longer no longer counts as a part of its broker's restart.
+   */
   private static final long MAX_CATCH_UP_MS = 3_600_000;
 
   /** How much a reason to wait matters to an operator. */

@@ -17,10 +17,11 @@ final class Wording {
 
   /** The first few items, and how many more there are. */
   static String some(Collection<?> items) {
+    int count = items.size() > MAX_NAMED + 1 ? MAX_NAMED : items.size();
     String named =
-        items.stream().limit(MAX_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
-    return items.size() > MAX_NAMED
-        ? named + " and " + Counts.text(items.size() - MAX_NAMED) + " more"
+        items.stream().limit(count).map(String::valueOf).collect(Collectors.joining(", "));
+    return items.size() > count
+        ? named + " and " + Counts.text(items.size() - count) + " more"
         : named;
   }
 

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes the clients with which mirrors and self-balancing reach this cluster. They use no listener, so they need no login and no
- * quota holds them back: requests reach the brokers' handlers over the event bus, or over the
- * connections between nodes. Confined to one event loop.
+ * Makes the clients with which mirrors and self-balancing reach this cluster. They use no listener,
+ * so they need no login and no quota holds them back: requests reach the brokers' handlers over the
+ * event bus, or over the connections between nodes. Confined to one event loop.
  *
  * @param links empty if this node has no connections to others
  */

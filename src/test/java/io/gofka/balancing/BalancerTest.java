@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,7 @@ class BalancerTest {
   private final ModelCluster cluster = new ModelCluster(1);
   private final Map<Integer, ModelBroker> processes = new HashMap<>();
   private final List<String> events = new ArrayList<>();
+  private Supplier<DiskUsage> disks = cluster::disks;
   private boolean copies = true;
   private long nowMs;
 
@@ -75,10 +77,7 @@ class BalancerTest {
   private Optional<BalanceStepCommand> round() {
     nowMs += 1_000;
     int id = cluster.activeBrokers().get(0);
-    return processes
-        .get(id)
-        .round(cluster.image(), cluster::disks, nowMs)
-        .map(ModelBroker.Decided::step);
+    return processes.get(id).round(cluster.image(), disks, nowMs).map(ModelBroker.Decided::step);
   }
 
   private void run(int seconds) {
@@ -147,6 +146,20 @@ class BalancerTest {
     assertEquals(Map.of(1, 3, 2, 3, 3, 3, 4, 3), count(state -> List.of(state.leader())));
     assertLastEvent("nothing more to move to broker 4");
     assertNoThrottle();
+  }
+
+  @Test
+  void newBrokerGetsItsShareOnceTheSizesOfTheReplicasAreKnown() {
+    balancedCluster(3, 12, 2);
+    start(4, "");
+    disks = () -> new DiskUsage(Map.of(4, cluster.disks().brokers().get(4)));
+    run(LONG);
+    assertEquals(List.of("Self-balancing gets no disk usage from brokers 1, 2, 3."), events);
+
+    disks = cluster::disks;
+    run(LONG);
+
+    assertEquals(6, replicas().get(4));
   }
 
   @Test

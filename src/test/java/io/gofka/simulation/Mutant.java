@@ -25,7 +25,7 @@ public record Mutant(String bug, String file, String snippet, String replacement
    * @throws IllegalStateException when the snippet isn't there once: the code has changed, and the
    *     mutant has to follow
    */
-  String source() {
+  public String source() {
     String source;
     try {
       source = Files.readString(SOURCES.resolve(file));

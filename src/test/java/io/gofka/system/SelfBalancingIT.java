@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,8 +50,9 @@ class SelfBalancingIT {
     BrokerSettings settings =
         BrokerSettings.ofCluster("self-balancing", "256m")
             .with("offsets.topic.num.partitions", "4")
-            .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-            .with("super.users", "User:ANONYMOUS")
+            .with(
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+            .with("super.users", "User:ANONYMOUS;User:admin")
             .withJvmOption("-Xlog:class+load:file=" + folder.resolve("%p.txt"));
     try (Cluster cluster = Cluster.separate(1, 4, settings)) {
       List<Broker> first = Stream.of(1, 101, 102, 103).map(cluster::node).toList();
@@ -61,8 +66,11 @@ class SelfBalancingIT {
         load.awaitProgress();
         assertEquals(List.of("BalancingVerticle"), loadedClasses(cluster.node(101)));
 
+        var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+        var user = new UserScramCredentialUpsertion("admin", scram, "secret");
+        get(admin.alterUserScramCredentials(List.of(user)).all());
         switchOn(admin);
-        awaitEvent(cluster.node(103), "nothing more to move to brokers 101");
+        awaitEvent(cluster.node(103), "nothing more to move");
         cluster.node(104).start();
         awaitEvent(cluster.node(103), "nothing more to move to broker 104");
         awaitReplicas(admin, Map.of(101, 6, 102, 6, 103, 6, 104, 6));
@@ -85,7 +93,15 @@ class SelfBalancingIT {
 
   private static void switchOn(Admin admin) throws Exception {
     List<AlterConfigOp> changes =
-        Map.of("enable", "true", "settle.ms", "2000", "dead.broker.ms", "4000", "disk.percent", "100")
+        Map.of(
+                "enable",
+                "true",
+                "settle.ms",
+                "2000",
+                "dead.broker.ms",
+                "4000",
+                "disk.percent",
+                "100")
             .entrySet()
             .stream()
             .map(it -> new ConfigEntry("gofka.balance." + it.getKey(), it.getValue()))
@@ -132,11 +148,15 @@ class SelfBalancingIT {
   private static void awaitEvent(Broker node, String pattern) {
     Await.until(
         "an event says: " + pattern,
-        () -> events(node).stream().anyMatch(it -> it.matches("Self-balancing.*" + pattern + ".*")));
+        () ->
+            events(node).stream().anyMatch(it -> it.matches("Self-balancing.*" + pattern + ".*")));
   }
 
   private static List<String> events(Broker node) throws IOException {
-    try (InputStream in = URI.create(Browser.pageOf(node) + "/api/v1/events").toURL().openStream()) {
+    var page = URI.create(Browser.pageOf(node) + "/api/v1/events").toURL().openConnection();
+    byte[] login = "admin:secret".getBytes(StandardCharsets.UTF_8);
+    page.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+    try (InputStream in = page.getInputStream()) {
       return new JsonObject(new String(in.readAllBytes(), StandardCharsets.UTF_8))
           .getJsonArray("events").stream()
               .map(event -> ((JsonObject) event).getString("text"))

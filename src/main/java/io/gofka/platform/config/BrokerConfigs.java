@@ -142,7 +142,8 @@ public final class BrokerConfigs {
 
   /**
    * Whether a name may belong to another release or to a plug-in: it is no setting of this release
-   * or of Kafka, no misspelled rule for topics or setting of self-balancing, and no setting of Gofka without its prefix.
+   * or of Kafka, no misspelled rule for topics or setting of self-balancing, and no setting of
+   * Gofka without its prefix.
    */
   static boolean isUnknown(String name) {
     return definition(name).type() == ConfigType.UNKNOWN

@@ -224,8 +224,16 @@ class CommandBytesTest {
         .brokerId(1)
         .previousStep(2)
         .conditions("c")
-        .starts(List.of(new StartedMove().topicId(TOPIC).partition(3).partitionEpoch(4).replicas(List.of(5))))
-        .endings(List.of(new EndedMove().topicId(TOPIC).partition(6).partitionEpoch(7).replicas(List.of(8))))
+        .starts(
+            List.of(
+                new StartedMove()
+                    .topicId(TOPIC)
+                    .partition(3)
+                    .partitionEpoch(4)
+                    .replicas(List.of(5))))
+        .endings(
+            List.of(
+                new EndedMove().topicId(TOPIC).partition(6).partitionEpoch(7).replicas(List.of(8))))
         .bytesPerSecond(9)
         .balancedBrokers(List.of(10))
         .pinned(List.of(new PinnedPartition().topicId(TOPIC).partition(11)))

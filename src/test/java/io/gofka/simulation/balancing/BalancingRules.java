@@ -99,8 +99,7 @@ final class BalancingRules {
             });
     incoming.forEach(
         (id, bytes) ->
-            require(
-                bytes <= room(decided.disks().orElseThrow(), id), "fills the disk of %s", id));
+            require(bytes <= room(decided.disks().orElseThrow(), id), "fills the disk of %s", id));
     if (!decided.step().starts().isEmpty()) {
       require(operatorMoves.isEmpty(), "started moves during an operator's %s", operatorMoves);
       require(isEnabled(before), "started moves while it is switched off");
@@ -220,6 +219,7 @@ final class BalancingRules {
         .orElseThrow();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod")
   static void require(boolean condition, String violation, Object... values) {
     if (!condition) {
       throw new AssertionError("Self-balancing: " + violation.formatted(values));

@@ -8,6 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BalancingImage;
+import io.gofka.metadata.image.BrokerDirectories;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.config.ConfigResource;
@@ -156,6 +157,9 @@ public final class BalancingSimulation {
   }
 
   private void createTopic(String name) {
+    if (BrokerDirectories.openBrokers(cluster.image()).size() < cluster.image().brokers().size()) {
+      return;
+    }
     int factor = pick(List.of(1, 2, 2, 3, 3, 3));
     List<List<Integer>> replicas = new ArrayList<>();
     for (int partitions = 2 + random.nextInt(8); partitions > 0; partitions--) {
@@ -257,7 +261,7 @@ public final class BalancingSimulation {
       return;
     }
     int id = pick(cluster.activeBrokers());
-    int kind = random.nextInt(16);
+    int kind = random.nextInt(17);
     trace("trouble " + kind + " with broker " + id);
     switch (kind) {
       case 0, 1 -> start(++lastBrokerId);
@@ -266,13 +270,15 @@ public final class BalancingSimulation {
       case 4 -> stopFor(id, 50 + random.nextInt(60));
       case 5 -> someBrokers(2 + random.nextInt(2)).forEach(it -> stopFor(it, 100));
       case 6 -> fallSilent(pick(List.of(id, cluster.activeBrokers().get(0))));
-      case 7, 8 -> cluster.setOtherBytes(id, random.nextInt(90_000));
+      case 7 -> cluster.setOtherBytes(id, random.nextInt(90_000));
+      case 8 -> fillTheTargetOfAMove();
       case 9 -> freezeView(cluster.activeBrokers().get(0), 5 + random.nextInt(60));
       case 10 -> delaysUntil = second + 60;
       case 11 -> reassignByHand();
       case 12 -> cordon(id);
       case 13 -> switchOff();
       case 14 -> fallBehind();
+      case 15 -> createTopic("later" + second);
       default -> loseAReplicaAtTheEndOfAMove();
     }
     if (kind == 9 || kind == 10) { // Something must change that the balancer doesn't know of.
@@ -313,7 +319,8 @@ public final class BalancingSimulation {
     if (stop(id) && random.nextInt(4) == 0) {
       after(
           random.nextInt(100),
-          () -> cluster.ask(Commands.UNREGISTER_BROKER, new UnregisterBrokerRequest().brokerId(id)));
+          () ->
+              cluster.ask(Commands.UNREGISTER_BROKER, new UnregisterBrokerRequest().brokerId(id)));
     }
   }
 
@@ -368,6 +375,12 @@ public final class BalancingSimulation {
     List<TopicPartition> moving =
         all.stream().filter(it -> cluster.state(it).isReassigning()).toList();
     return pick(moving.isEmpty() || random.nextInt(4) == 0 ? all : moving);
+  }
+
+  private void fillTheTargetOfAMove() {
+    for (int id : cluster.state(somePartition()).addingReplicas()) {
+      cluster.setOtherBytes(id, 85_000);
+    }
   }
 
   private void fallBehind() {

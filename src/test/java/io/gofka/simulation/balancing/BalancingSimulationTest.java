@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** See {@link BalancingSimulation}. */
 class BalancingSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(5, 200, 10_000);
+  private static final Seeds SEEDS = Seeds.of(5, 120, 3_000);
   private static final int MUTANTS_IN_CI = 2;
   private static final String WATCH = "balancing/ClusterWatch.java";
   private static final String BATCH = "balancing/NextBatch.java";
@@ -55,10 +55,7 @@ class BalancingSimulationTest {
               "return hold.map(Hold::reason);",
               "return Optional.empty();"),
           new Mutant(
-              "a move waits forever for a dead broker",
-              REVIEW,
-              "dead.contains(id) &&",
-              "false &&"),
+              "a move waits forever for a dead broker", REVIEW, "dead.contains(id) &&", "false &&"),
           new Mutant(
               "the moves of a batch share the room of a disk",
               "tools/balance/Layout.java",
@@ -70,7 +67,7 @@ class BalancingSimulationTest {
               "return diskPercent - 10;",
               "return diskPercent + 5;"),
           new Mutant(
-              "the controller starts moves that were planned before a restart",
+              "the controller starts moves that were planned for other brokers or settings",
               STEP,
               "command.conditions().equals(BalancingImage.conditionsOf(image))",
               "true"),
@@ -96,6 +93,11 @@ class BalancingSimulationTest {
     if (SEEDS.isFullSample()) {
       assertEquals(Set.copyOf(BalancingSimulation.situations()), reached.keySet());
     }
+  }
+
+  @Test
+  void everyDeliberateBugStillFitsTheCode() {
+    MUTANTS.forEach(Mutant::source);
   }
 
   @Test

@@ -115,7 +115,10 @@ public final class ModelCluster {
                 Optional.empty(),
                 rack,
                 List.of(),
-                image.broker(id).map(it -> OptionalLong.of(it.epoch())).orElse(OptionalLong.empty()),
+                image
+                    .broker(id)
+                    .map(it -> OptionalLong.of(it.epoch()))
+                    .orElse(OptionalLong.empty()),
                 BrokerDirectories.addedTo(
                     Features.supported(), List.of(DIRECTORY), CordonedDirs.NONE))));
     setFenced(id, false);

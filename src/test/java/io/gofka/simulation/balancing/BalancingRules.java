@@ -1,5 +1,6 @@
 package io.gofka.simulation.balancing;
 
+import com.google.errorprone.annotations.FormatMethod;
 import io.gofka.balancing.DiskUsage;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.BrokerDirectories;
@@ -219,7 +220,7 @@ final class BalancingRules {
         .orElseThrow();
   }
 
-  @SuppressWarnings("AnnotateFormatMethod")
+  @FormatMethod
   static void require(boolean condition, String violation, Object... values) {
     if (!condition) {
       throw new AssertionError("Self-balancing: " + violation.formatted(values));

@@ -34,6 +34,11 @@ body:
       description: The output of `gofka cluster`, how the nodes run (archive, container, Kubernetes, embedded), and the settings that you changed.
       render: text
   - type: textarea
+    id: bundle
+    attributes:
+      label: Bundle
+      description: Attach the archive of `gofka doctor --bundle report.zip`. It has no secrets or records, but the names of hosts, users, topics and groups.
+  - type: textarea
     id: logs
     attributes:
       label: Logs

@@ -25,6 +25,7 @@ const pages = [
   [/^\/nodes\/(?<node>[^/]+)$/, 'nodes'],
   [/^\/raft$/, 'raft'],
   [/^\/security$/, 'security'],
+  [/^\/doctor$/, 'doctor'],
   [/^\/chaos$/, 'chaos'],
   [/^\/manual\/?$/, 'manual'],
   [/^\/manual\/(?<page>[a-z-]+)$/, 'manual'],

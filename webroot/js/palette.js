@@ -4,7 +4,7 @@ import { call } from './feed.js';
 
 const pages = [
   ['Now', '/'], ['Flow', '/flow'], ['Events', '/events'], ['Topics', '/topics'], ['Schemas', '/schemas'], ['Groups', '/groups'],
-  ['Transactions', '/transactions'], ['Nodes', '/nodes'], ['Raft', '/raft'], ['Security', '/security'], ['Chaos', '/chaos'], ['Manual', '/manual'],
+  ['Transactions', '/transactions'], ['Nodes', '/nodes'], ['Raft', '/raft'], ['Security', '/security'], ['Doctor', '/doctor'], ['Chaos', '/chaos'], ['Manual', '/manual'],
 ].map(([name, path]) => ({ name, kind: 'page', path }));
 
 const actions = [

@@ -16,6 +16,7 @@ const icons = {
   nodes: svg`<rect x="2" y="2.5" width="12" height="4.5" rx="1.2"/><rect x="2" y="9" width="12" height="4.5" rx="1.2"/><path d="M4.8 4.8h.01M4.8 11.3h.01"/>`,
   raft: svg`<circle cx="8" cy="3.5" r="1.8"/><circle cx="3.3" cy="12" r="1.8"/><circle cx="12.7" cy="12" r="1.8"/><path d="m7.1 5.2-3 5.1M8.9 5.2l3 5.1M5.2 12h5.6"/>`,
   security: svg`<rect x="3" y="7" width="10" height="7" rx="1.5"/><path d="M5.2 7V5a2.8 2.8 0 0 1 5.6 0v2"/>`,
+  doctor: svg`<path d="M6 2h4v4h4v4h-4v4H6v-4H2V6h4z"/>`,
   chaos: svg`<path d="M13.8 6.2A6.1 6.1 0 0 0 3.7 3.7M2.2 9.8a6.1 6.1 0 0 0 10.1 2.5M9 4.8 6.8 8h2.6L7.2 11.2"/>`,
   search: svg`<circle cx="7" cy="7" r="4.7"/><path d="m10.6 10.6 3.7 3.7"/>`,
   pause: svg`<path d="M5.5 3.5v9M10.5 3.5v9"/>`,

@@ -14,6 +14,7 @@ import io.gofka.cli.completion.CompletionCommand;
 import io.gofka.cli.config.ConfigsCommand;
 import io.gofka.cli.consume.ConsumeCommand;
 import io.gofka.cli.demo.DemoCommand;
+import io.gofka.cli.doctor.DoctorCommand;
 import io.gofka.cli.group.GroupsCommand;
 import io.gofka.cli.metadata.MetadataCommand;
 import io.gofka.cli.mirror.MirrorCommand;
@@ -61,6 +62,7 @@ enum CommandList {
   COMPLETION(CompletionCommand.class, CompletionCommand.SUMMARY),
   CLUSTER(ClusterCommand.class, ClusterCommand.SUMMARY),
   BROKERS(BrokersCommand.class, BrokersCommand.SUMMARY),
+  DOCTOR(DoctorCommand.class, DoctorCommand.SUMMARY),
   METADATA(MetadataCommand.class, MetadataCommand.SUMMARY),
   CERTS(CertsCommand.class, CertsCommand.SUMMARY),
   DEMO(DemoCommand.class, DemoCommand.SUMMARY),

@@ -1,7 +1,7 @@
 package io.gofka.cli;
 
 /** The version of this program. */
-final class Version {
+public final class Version {
   private Version() {}
 
   /** The version in the jar's manifest. */
@@ -11,7 +11,7 @@ final class Version {
   }
 
   /** One line for {@code gofka version}. */
-  static String line() {
+  public static String line() {
     return "gofka "
         + number()
         + " (Java "

@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.area.doctor.DoctorArea;
 import io.gofka.dashboard.area.event.EventArea;
 import io.gofka.dashboard.area.figures.FiguresArea;
 import io.gofka.dashboard.area.flow.FlowArea;
@@ -33,7 +34,8 @@ final class Areas {
             new GroupArea(context),
             new TransactionArea(context),
             new FlowArea(context),
-            new SecurityArea(context));
+            new SecurityArea(context),
+            new DoctorArea(context));
     return Stream.concat(own.stream(), extension.areas(context).stream()).toList();
   }
 }

@@ -152,6 +152,11 @@ public final class Dashboard implements Handler<HttpServerRequest> {
         : load().compose(shell -> shell.ownLags().measure(groups));
   }
 
+  /** Whether the HTTP server needs a login now. */
+  public LoginRule loginRule() {
+    return logins().rule();
+  }
+
   private LoginsShell logins() {
     if (logins == null) {
       LoginRule rule =

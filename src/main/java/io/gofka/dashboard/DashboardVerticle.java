@@ -1,5 +1,7 @@
 package io.gofka.dashboard;
 
+import io.gofka.broker.api.cluster.DescriptionAddresses;
+import io.gofka.broker.api.cluster.DescriptionAddresses.DescribeSelf;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.report.PassedCall;
@@ -65,6 +67,10 @@ public final class DashboardVerticle extends ImageVerticle {
     return switch (call.name()) {
       case PassedCall.KAFKA_REQUEST ->
           bus.request(NetworkAddresses.RELAYED_REQUEST, call.request());
+      case PassedCall.DESCRIBE ->
+          bus.request(DescriptionAddresses.DESCRIBE_SELF, new DescribeSelf(false));
+      case PassedCall.DESCRIBE_IN_DETAIL ->
+          bus.request(DescriptionAddresses.DESCRIBE_SELF, new DescribeSelf(true));
       case Registries.PASSED_CALL -> dashboard.answerForRegistry(call.request());
       default -> dashboard.load().compose(loaded -> loaded.cluster().answer(call));
     };

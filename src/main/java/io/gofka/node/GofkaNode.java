@@ -204,7 +204,7 @@ public final class GofkaNode implements RunningNode {
   private Future<Void> startAll() {
     return startParts(others.load(), http.open())
         .compose(next -> measureResources())
-        .compose(next -> http.serve(broker.initialSync(), broker.registry()))
+        .compose(next -> http.serve(broker.initialSync(), broker.registry(), context.clock()))
         .onSuccess(opened -> page = opened)
         .mapEmpty();
   }

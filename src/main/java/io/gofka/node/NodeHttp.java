@@ -6,6 +6,7 @@ import io.gofka.broker.api.cluster.HttpAddresses;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
 import io.gofka.cluster.rpc.RpcSettings;
+import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.tls.FileTls;
@@ -22,6 +23,7 @@ import io.gofka.node.config.HttpEndpoint;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.RegistryKeys;
+import io.gofka.node.description.DescriptionVerticle;
 import io.gofka.node.metrics.HttpSettings;
 import io.gofka.node.metrics.InitialSync;
 import io.gofka.node.metrics.MetricsVerticle;
@@ -39,6 +41,7 @@ import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -201,7 +204,8 @@ final class NodeHttp {
    * @param sync empty when there are no other brokers to be in sync with
    * @param registry empty on a node that is no broker
    */
-  Future<Optional<URI>> serve(Optional<InitialSync> sync, Optional<Registry> registry) {
+  Future<Optional<URI>> serve(
+      Optional<InitialSync> sync, Optional<Registry> registry, Clock clock) {
     dashboard =
         new Dashboard(
             vertx,
@@ -213,6 +217,7 @@ final class NodeHttp {
             () -> new ChaosExtension(config.get(NodeKeys.CHAOS_ENABLED), processes));
     return stages
         .page(new DashboardVerticle(bus, dashboard, otherNodes))
+        .compose(started -> describeNode(sync, clock))
         .compose(
             started ->
                 config
@@ -226,25 +231,33 @@ final class NodeHttp {
                     : serve(opened.get(), sync));
   }
 
+  private Future<Void> describeNode(Optional<InitialSync> sync, Clock clock) {
+    OptionalInt port = opened.stream().mapToInt(server -> server.verticle.actualPort()).findFirst();
+    var known =
+        new DescriptionVerticle.Http(port, allowsCommands(), dashboard::loginRule, parts(sync));
+    return stages.page(new DescriptionVerticle(bus, config, clock, known, otherNodes));
+  }
+
+  private MetricsVerticle.Parts parts(Optional<InitialSync> sync) {
+    return new MetricsVerticle.Parts(
+        config.server().isBroker() ? shards.count() : 0,
+        sync,
+        dashboard::handleIfForRegistry,
+        config.get(NodeKeys.VISUALIZER_ENABLED) ? Optional.of(dashboard) : Optional.empty(),
+        dashboard::lags);
+  }
+
   private Future<Optional<URI>> serve(Server server, Optional<InitialSync> sync) {
     stages.begin().add(server.deployed); // So it stops first.
     if (config.get(NodeKeys.VISUALIZER_ENABLED) || config.get(NodeKeys.HTTP_METRICS_LOGIN)) {
       warnOfRefusedLogins();
     }
-    int count = config.server().isBroker() ? shards.count() : 0;
-    Optional<Dashboard> page =
-        Optional.of(dashboard).filter(all -> config.get(NodeKeys.VISUALIZER_ENABLED));
+    MetricsVerticle.Parts parts = parts(sync);
     return server
         .verticle
-        .serve(
-            new MetricsVerticle.Parts(
-                count,
-                sync,
-                dashboard::handleIfForRegistry,
-                page.map(handler -> handler),
-                dashboard::lags))
+        .serve(parts)
         .compose(serving -> tellRegistry(server.verticle.actualPort()))
-        .map(serving -> page.map(enabled -> page(server.verticle.actualPort())));
+        .map(serving -> parts.dashboard().map(enabled -> page(server.verticle.actualPort())));
   }
 
   private Future<Void> tellRegistry(int port) {

@@ -4,7 +4,7 @@
  *
  * <p>{@code admin} sends administrative requests, {@code balance} plans and runs moves of replicas,
  * and {@code inspect} searches, filters and exports records. {@code clusterfile} makes a cluster
- * match a file. {@code schema}, {@code streams} and {@code tiered} have what a command and its page
- * share.
+ * match a file. {@code doctor} checks a connection and a cluster. {@code schema}, {@code streams}
+ * and {@code tiered} have what a command and its page share.
  */
 package io.gofka.tools;

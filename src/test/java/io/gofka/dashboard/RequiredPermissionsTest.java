@@ -85,6 +85,7 @@ class RequiredPermissionsTest {
         broker.configure COMMAND: ALTER_CONFIGS CLUSTER kafka-cluster
         broker.settings FIGURES: DESCRIBE_CONFIGS CLUSTER kafka-cluster
         clock FIGURES: nothing
+        doctor FIGURES: DESCRIBE all
         events FIGURES: DESCRIBE all
         faults.begin COMMAND: chaos.users, DESCRIBE all
         faults.undo COMMAND: chaos.users, DESCRIBE all

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.Clock;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.node.config.NodeConfigReader;
@@ -50,7 +51,7 @@ class NodeHttpTest {
     return stages
         .control(new MetadataVerticle(bus))
         .compose(next -> http.open(ports))
-        .compose(opened -> http.serve(Optional.empty(), Optional.empty()));
+        .compose(opened -> http.serve(Optional.empty(), Optional.empty(), Clock.SYSTEM));
   }
 
   @Test

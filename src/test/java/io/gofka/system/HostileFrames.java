@@ -5,6 +5,7 @@ import io.gofka.protocol.WireWriter;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
+import io.gofka.protocol.message.DescribeNodesRequest;
 import io.gofka.protocol.message.DescribeTiersRequest;
 import io.gofka.protocol.message.ExportMetadataRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
@@ -139,6 +140,8 @@ final class HostileFrames {
             Map.entry(ApiKey.VERIFY_TIER, new VerifyTierRequest().topic(name).partition(step)),
             Map.entry(ApiKey.CLAIM_BUCKET, new ClaimBucketRequest().timeoutMs(step)),
             Map.entry(ApiKey.EXPORT_METADATA, new ExportMetadataRequest()),
+            Map.entry(
+                ApiKey.DESCRIBE_NODES, new DescribeNodesRequest().detailsOf(name).timeoutMs(step)),
             Map.entry(ApiKey.DESCRIBE_TIERS, new DescribeTiersRequest().topic(name)),
             Map.entry(ApiKey.RESTORE_TOPIC, new RestoreTopicRequest().source(name).timeoutMs(step)),
             Map.entry(ApiKey.DESCRIBE_MIRRORS, new DescribeMirrorsRequest().name(name)),

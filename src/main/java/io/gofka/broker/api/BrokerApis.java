@@ -4,6 +4,7 @@ import static io.gofka.platform.config.BrokerNetworkKeys.FETCH_MAX_BYTES;
 import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS;
 
 import io.gofka.broker.api.cluster.ClaimBucketHandler;
+import io.gofka.broker.api.cluster.DescribeNodesHandler;
 import io.gofka.broker.api.cluster.DescribeTiersHandler;
 import io.gofka.broker.api.cluster.ExportMetadataHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
@@ -123,6 +124,7 @@ public final class BrokerApis {
     apis.register(ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(broker));
     apis.register(ApiKey.CLAIM_BUCKET, new ClaimBucketHandler(broker));
     apis.register(ApiKey.EXPORT_METADATA, new ExportMetadataHandler(broker));
+    apis.register(ApiKey.DESCRIBE_NODES, new DescribeNodesHandler(broker));
     apis.register(ApiKey.DESCRIBE_TIERS, new DescribeTiersHandler(broker));
     apis.register(ApiKey.RESTORE_TOPIC, new RestoreTopicHandler(broker));
     apis.register(ApiKey.VERIFY_TIER, new VerifyTierHandler(broker));

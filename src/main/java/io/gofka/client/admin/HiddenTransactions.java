@@ -18,7 +18,7 @@ import java.util.List;
  * <p>The permission for an id depends only on the ACL patterns that apply to it. So it is enough to
  * try each literal name, one id for each prefix, and one id to which neither applies.
  */
-final class HiddenTransactions {
+public final class HiddenTransactions {
   // Codes of the wire.
   private static final byte ANY = 1;
   private static final byte TRANSACTIONAL_ID = 5;
@@ -32,12 +32,12 @@ final class HiddenTransactions {
 
   private final AdminCalls calls;
 
-  HiddenTransactions(AdminCalls calls) {
+  public HiddenTransactions(AdminCalls calls) {
     this.calls = calls;
   }
 
   /** Fails if an id is hidden, or if the user may not read the ACLs. */
-  Future<Void> requireNone() {
+  public Future<Void> requireNone() {
     var request =
         new DescribeAclsRequest()
             .resourceTypeFilter(TRANSACTIONAL_ID)

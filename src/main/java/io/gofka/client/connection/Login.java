@@ -77,7 +77,7 @@ public record Login(
   }
 
   /** The mechanisms to choose from, the strongest first. PLAIN sends the password itself. */
-  List<String> mechanisms(boolean isEncrypted) {
+  public List<String> mechanisms(boolean isEncrypted) {
     int usable = MECHANISMS.indexOf(isEncrypted ? BEARER : PLAIN);
     return mechanism.map(List::of).orElse(MECHANISMS.subList(0, usable));
   }

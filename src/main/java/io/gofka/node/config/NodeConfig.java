@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param references with the node's config providers, for files that the node itself names
  */
 public record NodeConfig(
-    ConfigValues values,
+    NodeValues values,
     ServerSettings server,
     HttpEndpoint http,
     LoginSettings login,

@@ -94,7 +94,8 @@ public final class NodeValues implements ConfigValues {
     return setting(byAlias ? alias.name() : NodeConfigReader.KAFKA + kafkaName);
   }
 
-  Collection<Setting> all() {
+  /** With their secrets. */
+  public Collection<Setting> all() {
     return settings.values();
   }
 

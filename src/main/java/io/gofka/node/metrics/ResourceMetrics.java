@@ -2,6 +2,7 @@ package io.gofka.node.metrics;
 
 import io.gofka.platform.disk.Disks;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -10,17 +11,19 @@ import java.util.TreeMap;
  * The node's version, and the metrics that warn before a resource runs out.
  *
  * @param disks by directory; without directories whose disk has failed
+ * @param silentDisks the directories whose disk has failed or hangs
  * @param certificateEnds by the listener or setting that uses the certificate
  * @param files empty where the JVM doesn't count open files
  */
-record ResourceMetrics(
+public record ResourceMetrics(
     String version,
     Map<String, Disks.Space> disks,
+    List<String> silentDisks,
     Map<String, Instant> certificateEnds,
     long failedLogins,
     Optional<OpenFiles> files) {
 
-  record OpenFiles(long count, long limit) {}
+  public record OpenFiles(long count, long limit) {}
 
   String text() {
     MetricsText text = new MetricsText();

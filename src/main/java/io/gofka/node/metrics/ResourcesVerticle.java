@@ -23,10 +23,11 @@ import java.util.function.Supplier;
 
 /** Measures disks, certificates, logins and open files for each scrape. */
 public final class ResourcesVerticle extends BusVerticle {
-  record MeasureResources() {}
+  /** Request for {@link #RESOURCES_MEASURE}. */
+  public record MeasureResources() {}
 
   /** Asks for the current figures. Answered by this verticle. */
-  static final Address<MeasureResources, ResourceMetrics> RESOURCES_MEASURE =
+  public static final Address<MeasureResources, ResourceMetrics> RESOURCES_MEASURE =
       new Address<>("node.measure-resources");
 
   /** A disk that hangs for longer is reported with its last figures. */
@@ -72,7 +73,12 @@ public final class ResourcesVerticle extends BusVerticle {
         .map(
             open ->
                 new ResourceMetrics(
-                    version(), Map.copyOf(spaces), certificateEnds(), audit.failedLogins(), open));
+                    version(),
+                    Map.copyOf(spaces),
+                    silentDisks(),
+                    certificateEnds(),
+                    audit.failedLogins(),
+                    open));
   }
 
   private Future<?> measureDisk(String directory) {
@@ -85,6 +91,10 @@ public final class ResourcesVerticle extends BusVerticle {
       measurements.put(directory, latest);
     }
     return latest;
+  }
+
+  private List<String> silentDisks() {
+    return directories.stream().filter(path -> !measurements.get(path).succeeded()).toList();
   }
 
   private Map<String, Instant> certificateEnds() {

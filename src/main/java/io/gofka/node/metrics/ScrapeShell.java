@@ -37,19 +37,19 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Asks all parts of the node for their figures, and writes the text of {@code /metrics}. */
-final class ScrapeShell {
+public final class ScrapeShell {
   private final Context context;
   private final Bus bus;
   private final MetricsVerticle.Parts parts;
   private Future<?> previous = Future.succeededFuture();
 
-  ScrapeShell(Context context, Bus bus, MetricsVerticle.Parts parts) {
+  public ScrapeShell(Context context, Bus bus, MetricsVerticle.Parts parts) {
     this.context = context;
     this.bus = bus;
     this.parts = parts;
   }
 
-  Future<String> text() {
+  public Future<String> text() {
     Future<ClusterImage> image =
         bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
             .otherwise(ClusterImage.EMPTY); // A node that only shows the dashboard.

@@ -9,10 +9,12 @@ import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.AdminParts;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.DescribedSetting;
+import io.gofka.client.admin.HiddenTransactions;
 import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Fault;
+import io.gofka.common.HostPort;
 import io.gofka.protocol.ApiMessage;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
@@ -23,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Administration beyond {@link Admin}, by subject: {@code tools.acls().create(added)}. Any thread
@@ -117,6 +121,11 @@ public final class Tools {
     return admin.reachableTransactions();
   }
 
+  /** Fails unless {@link #transactions} shows this user all transactional ids. */
+  public Uni<Void> requireAllTransactionalIds() {
+    return cluster.loop().uniWithCause(() -> new HiddenTransactions(calls).requireNone());
+  }
+
   /**
    * For a client that a person waits for: its operations end at a {@link Fault}, and name it. Call
    * it before the first operation.
@@ -195,6 +204,35 @@ public final class Tools {
   /** Sends a request to any broker, once. The caller checks the error code. */
   public <R extends ApiMessage> Uni<R> askOnce(Call<R> call) {
     return cluster.loop().uniWithCause(() -> cluster.askOnce(call));
+  }
+
+  /** Sends a request to one broker, once. The caller checks the error code. */
+  public <R extends ApiMessage> Uni<R> askBroker(int brokerId, Call<R> call) {
+    return cluster.loop().uniWithCause(() -> calls.send(brokerId, call));
+  }
+
+  /**
+   * Asks the node at one address, with this client's TLS and login, on a connection of its own.
+   *
+   * @param question gets a cluster that knows only this address
+   */
+  public <T> Uni<T> atAddress(
+      HostPort address, Duration limit, Function<Cluster, Future<T>> question) {
+    return cluster
+        .loop()
+        .uniWithCause(
+            () -> {
+              Cluster single = new Cluster(cluster.loop(), List.of(address), cluster.settings());
+              return question
+                  .apply(single)
+                  .timeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+                  .eventually(single::close);
+            });
+  }
+
+  /** After this time without an answer, a broker counts as missing; see {@link #watchForFaults}. */
+  public Duration patience() {
+    return Duration.ofMillis(cluster.faults().patienceMs(Integer.MAX_VALUE));
   }
 
   /** Fails the requests that have no answer yet. Call it on the client's event loop. */

@@ -53,6 +53,7 @@ class MonitoringPageTest {
                 + new ResourceMetrics(
                         "1",
                         Map.of("/a", new Disks.Space(1, 1)),
+                        List.of(),
                         Map.of("SSL", Instant.EPOCH),
                         1,
                         Optional.of(new ResourceMetrics.OpenFiles(1, 1)))

@@ -588,6 +588,11 @@ ClaimBucket:
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+DescribeNodes:
+  request: {}
+  asks: [DESCRIBE_CONFIGS CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 ExportMetadata:
   request: {}
   asks: [ALTER CLUSTER kafka-cluster]

@@ -10,4 +10,10 @@ import io.vertx.core.buffer.Buffer;
 public record PassedCall(String name, Buffer request) {
   /** The call whose request is a {@link io.gofka.broker.network.RelayedRequest} instead. */
   public static final String KAFKA_REQUEST = "kafka.request";
+
+  /** The call that is answered with the bytes of the node's DescribeNodesResponse. */
+  public static final String DESCRIBE = "node.describe";
+
+  /** The same with the node's settings, metrics and threads. */
+  public static final String DESCRIBE_IN_DETAIL = "node.describe-in-detail";
 }

@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.node;
 
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.ReportedDisk;
+import io.gofka.tools.doctor.cluster.DiskChecks;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -14,9 +15,6 @@ import java.util.Locale;
  * @param rest what else is to be known
  */
 record NodesSentence(String said, String rest) {
-  /** A disk is worth a word when less than this part is free. */
-  private static final double SCARCE = 0.2;
-
   private static final double GB = 1e9;
 
   private record Fullest(String node, ReportedDisk disk) {}
@@ -66,7 +64,7 @@ record NodesSentence(String said, String rest) {
             fullest ->
                 String.format(
                     Locale.ROOT,
-                    fullest.disk().freePart() < SCARCE
+                    fullest.disk().freePart() < DiskChecks.SCARCE
                         ? "The disk of %s is nearly full: %.0f\u00a0GB are left."
                         : "The fullest disk, that of %s, has %.0f\u00a0GB left.",
                     fullest.node().toLowerCase(Locale.ROOT),

@@ -1,0 +1,55 @@
+package io.gofka.cli.doctor;
+
+import io.gofka.cli.text.Printable;
+import io.gofka.tools.doctor.Diagnosis;
+import io.gofka.tools.doctor.Finding;
+import io.gofka.tools.doctor.Finding.Status;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/** A diagnosis for people: a line for each finding, and its remedy below it. */
+final class DiagnosisText {
+  private static final String LINE = "  %-11s  %-20s  %s";
+
+  private DiagnosisText() {}
+
+  static String of(Diagnosis diagnosis) {
+    List<String> lines = new ArrayList<>(List.of("Connection"));
+    List<String> skipped = new ArrayList<>();
+    boolean isInCluster = false;
+    for (Finding finding : diagnosis.findings()) {
+      if (finding.equals(Finding.skipped(finding.check()))) {
+        skipped.add(finding.check().isOfCluster() ? "the cluster" : finding.check().title());
+        continue;
+      }
+      if (finding.check().isOfCluster() && !isInCluster) {
+        isInCluster = true;
+        lines.addAll(List.of("", "Cluster"));
+      }
+      lines.add(
+          LINE.formatted(
+              word(finding.status()), finding.check().title(), Printable.of(finding.text())));
+      finding
+          .remedy()
+          .ifPresent(it -> lines.add(LINE.formatted("", "", "Remedy: " + Printable.of(it))));
+    }
+    lines.add("");
+    lines.add(
+        skipped.isEmpty()
+            ? diagnosis.summary()
+            : "Not checked after this failure: "
+                + String.join(", ", new LinkedHashSet<>(skipped))
+                + ".");
+    return String.join(System.lineSeparator(), lines);
+  }
+
+  private static String word(Status status) {
+    return switch (status) {
+      case OK -> "ok";
+      case NOT_CHECKED -> "not checked";
+      case WARNING -> "WARNING";
+      case FAILURE -> "FAILURE";
+    };
+  }
+}

@@ -1,0 +1,144 @@
+package io.gofka.node.description;
+
+import static io.gofka.platform.config.BrokerAclKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gofka.cluster.rpc.report.ReportAddresses;
+import io.gofka.common.Clock;
+import io.gofka.common.HostPort;
+import io.gofka.dashboard.login.LoginRule;
+import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.NodeValues;
+import io.gofka.node.config.Setting;
+import io.gofka.node.metrics.ResourceMetrics;
+import io.gofka.node.metrics.ResourcesVerticle;
+import io.gofka.node.metrics.ScrapeShell;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.disk.Disks;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedNodeSetting;
+import io.gofka.protocol.message.DescribeNodesResponse.KnownVisualizer;
+import io.gofka.tools.doctor.Runtimes;
+import io.gofka.tools.doctor.SecretValues;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** Describes this node. */
+final class OwnDescription {
+  /** Longer values are cut, so that every value fits into a string of the protocol. */
+  private static final int MAX_VALUE_CHARS = 4_000;
+
+  /** Metrics and threads together fit into one message between nodes. */
+  private static final int MAX_TEXT_BYTES = 8 * 1024 * 1024;
+
+  private static final long METRICS_TIMEOUT_MS = 10_000;
+
+  private final Context context;
+  private final Bus bus;
+  private final NodeConfig config;
+  private final Clock clock;
+  private final DescriptionVerticle.Http http;
+
+  OwnDescription(
+      Context context, Bus bus, NodeConfig config, Clock clock, DescriptionVerticle.Http http) {
+    this.context = context;
+    this.bus = bus;
+    this.config = config;
+    this.clock = clock;
+    this.http = http;
+  }
+
+  Future<DescribedNode> describe(boolean withDetails) {
+    long beganMs = clock.nowMs();
+    DescribedNode node = new DescribedNode().timestampMs(clock.timestampMs());
+    LoginRule logins = http.logins().get();
+    node.name(config.server().nodeId())
+        .platform(Runtimes.describe())
+        .hasAuthorizer(logins.hasAuthorizer())
+        .allowsWithoutAcl(logins.config().get(ALLOW_EVERYONE_IF_NO_ACL_FOUND))
+        .allowsCommands(http.allowsCommands())
+        .allowsChaos(config.get(NodeKeys.CHAOS_ENABLED))
+        .ports(OwnPorts.of(config, logins.config(), http.port(), logins.isRequired()));
+    return bus.request(
+            ResourcesVerticle.RESOURCES_MEASURE, new ResourcesVerticle.MeasureResources())
+        .compose(resources -> addVisualizers(addResources(node, resources)))
+        .compose(done -> withDetails ? addDetails(node) : Future.succeededFuture())
+        .map(done -> node.durationMs(clock.nowMs() - beganMs));
+  }
+
+  private static DescribedNode addResources(DescribedNode node, ResourceMetrics resources) {
+    Map<String, Disks.Space> disks = new TreeMap<>(resources.disks());
+    resources.silentDisks().forEach(path -> disks.put(path, new Disks.Space(-1, -1)));
+    disks.forEach((path, space) -> node.directories().add(directory(path, space)));
+    resources
+        .certificateEnds()
+        .forEach(
+            (user, end) ->
+                node.certificates()
+                    .add(new DescribedCertificate().usedBy(user).validUntilMs(end.toEpochMilli())));
+    return node.release(resources.version());
+  }
+
+  private static DescribedDirectory directory(String path, Disks.Space space) {
+    return new DescribedDirectory()
+        .path(path)
+        .totalBytes(space.totalBytes())
+        .usableBytes(space.usableBytes());
+  }
+
+  private Future<?> addVisualizers(DescribedNode node) {
+    return bus.request(ReportAddresses.VISUALIZERS, new ReportAddresses.Visualizers())
+        .otherwise(Map.of()) // The node has no connections to other nodes.
+        .map(
+            known ->
+                node.visualizers(
+                    known.entrySet().stream()
+                        .map(each -> visualizer(each.getKey(), each.getValue()))
+                        .toList()));
+  }
+
+  private static KnownVisualizer visualizer(String name, HostPort address) {
+    return new KnownVisualizer().name(name).host(address.host()).port(address.port());
+  }
+
+  /** The threads matter most when a part of the node is stuck, so they don't wait for metrics. */
+  private Future<?> addDetails(DescribedNode node) {
+    node.settings(config.values().all().stream().map(OwnDescription::withoutSecrets).toList());
+    return Future.join(
+        context
+            .executeBlocking(ThreadDump::text, false)
+            .map(threads -> node.threads(bytes(threads))),
+        new ScrapeShell(context, bus, http.metrics())
+            .text()
+            .timeout(METRICS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+            .otherwise(cause -> "# A part of the node doesn't answer: " + cause + "\n")
+            .map(metrics -> node.metrics(bytes(metrics))));
+  }
+
+  private static DescribedNodeSetting withoutSecrets(Setting setting) {
+    String kafkaName = setting.key().replaceFirst("^kafka\\.", "");
+    boolean isSensitive =
+        !kafkaName.equals(setting.key())
+            && !NodeValues.KAFKA_NODE_SETTINGS.contains(kafkaName)
+            && BrokerConfigs.isSensitive(kafkaName);
+    String value =
+        isSensitive ? SecretValues.HIDDEN : SecretValues.shown(setting.key(), setting.value());
+    return new DescribedNodeSetting()
+        .name(setting.key())
+        .value(value.substring(0, Math.min(value.length(), MAX_VALUE_CHARS)));
+  }
+
+  private static ByteBuf bytes(String text) {
+    byte[] all = text.getBytes(UTF_8);
+    return Unpooled.wrappedBuffer(all, 0, Math.min(all.length, MAX_TEXT_BYTES));
+  }
+}

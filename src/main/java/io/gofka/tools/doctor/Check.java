@@ -1,0 +1,37 @@
+package io.gofka.tools.doctor;
+
+/** The subjects of findings, in the order in which they are checked. */
+public enum Check {
+  NAME("Name"),
+  PORT("Port"),
+  TLS("TLS"),
+  LOGIN("Login"),
+  ADVERTISED_ADDRESSES("Advertised addresses"),
+  TOPIC("Topic"),
+  GROUP("Group"),
+
+  NODES("Nodes"),
+  REPLICAS("Replicas"),
+  RACKS("Racks"),
+  MIN_INSYNC_REPLICAS("min.insync.replicas"),
+  DISKS("Disks"),
+  CERTIFICATES("Certificates"),
+  CLOCKS("Clocks"),
+  TRANSACTIONS("Transactions"),
+  VERSIONS("Versions"),
+  ACCESS("Access");
+
+  private final String title;
+
+  Check(String title) {
+    this.title = title;
+  }
+
+  public String title() {
+    return title;
+  }
+
+  public boolean isOfCluster() {
+    return compareTo(NODES) >= 0;
+  }
+}

@@ -1,0 +1,69 @@
+package io.gofka.tools.doctor.cluster;
+
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
+import io.gofka.tools.doctor.Cause;
+import io.gofka.tools.doctor.Check;
+import io.gofka.tools.doctor.Finding;
+import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Judges the disks of the data and log directories. */
+public final class DiskChecks {
+  /** A disk counts as nearly full when less than this part is free. */
+  public static final double SCARCE = 0.2;
+
+  private static final double CRITICAL = 0.05;
+
+  private DiskChecks() {}
+
+  static List<Finding> disks(ClusterFacts facts) {
+    Verdict verdict = new Verdict(Check.DISKS);
+    Map<String, Double> freeParts = new TreeMap<>();
+    for (LogDirectory directory : verdict.use(facts.directories())) {
+      String place = directory.path() + " on node " + directory.brokerId();
+      if (directory.isOffline()) {
+        verdict.fail(
+            Cause.DIRECTORY_OFFLINE,
+            "The log directory " + place + " is offline.",
+            "Repair or replace its disk; the broker's log has the error.");
+      } else if (directory.totalBytes() > 0) {
+        freeParts.put(place, (double) directory.usableBytes() / directory.totalBytes());
+      } else {
+        verdict.gap("The free space of " + place + " is unknown.");
+      }
+    }
+    // Only these descriptions have the directories of the metadata.
+    for (DescribedNode node : verdict.use(facts.describedNodes())) {
+      for (DescribedDirectory directory : node.directories()) {
+        String place = directory.path() + " on node " + ClusterFacts.nameOf(node);
+        if (directory.totalBytes() > 0) {
+          freeParts.put(place, (double) directory.usableBytes() / directory.totalBytes());
+        } else {
+          verdict.gap("The free space of " + place + " is unknown.");
+        }
+      }
+    }
+    freeParts.forEach((place, free) -> judge(place, free, verdict));
+    double least = freeParts.values().stream().min(Comparator.naturalOrder()).orElse(1.0);
+    return verdict.orPassed("The fullest disk has " + percent(least) + " free.");
+  }
+
+  private static void judge(String place, double freePart, Verdict verdict) {
+    String text = "The disk of " + place + " has only " + percent(freePart) + " free.";
+    String remedy =
+        "Enlarge the disk, lower retention.ms or retention.bytes, or move replicas away.";
+    if (freePart < CRITICAL) {
+      verdict.fail(Cause.DISK_NEARLY_FULL, text, remedy);
+    } else if (freePart < SCARCE) {
+      verdict.warn(Cause.DISK_NEARLY_FULL, text, remedy);
+    }
+  }
+
+  private static String percent(double part) {
+    return (int) (100 * part) + "%";
+  }
+}

@@ -1,0 +1,313 @@
+package io.gofka.tools.doctor.cluster;
+
+import io.gofka.client.GofkaException;
+import io.gofka.client.OpenTransaction;
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.admin.Partial;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.Failures;
+import io.gofka.client.connection.TopicLayout;
+import io.gofka.client.value.NamedResource;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicPartition;
+import io.gofka.protocol.message.DescribeConfigsRequest;
+import io.gofka.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.gofka.protocol.message.DescribeConfigsResponse;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.gofka.protocol.message.DescribeLogDirsRequest;
+import io.gofka.protocol.message.DescribeLogDirsResponse;
+import io.gofka.protocol.message.DescribeNodesRequest;
+import io.gofka.protocol.message.DescribeNodesResponse;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
+import io.gofka.protocol.message.MetadataRequest;
+import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
+import io.gofka.protocol.message.MetadataResponse;
+import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
+import io.gofka.tools.admin.ClusterDescription;
+import io.gofka.tools.admin.Tools;
+import io.gofka.tools.admin.TopicListing;
+import io.gofka.tools.doctor.Words;
+import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
+import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Asks a cluster for its {@link ClusterFacts}. A question that fails leaves a gap in them. */
+public final class FactReader {
+  private static final String MIN_ISR = "min.insync.replicas";
+  private static final String UNCLEAN = "unclean.leader.election.enable";
+
+  /** No ACL has this name, so only a user who may describe every name may describe this name. */
+  private static final String ANY_NAME = "0-gofka-doctor-probe";
+
+  private final Tools tools;
+  private final Duration limit;
+
+  /**
+   * @param limit for each question
+   */
+  public FactReader(Tools tools, Duration limit) {
+    this.tools = tools;
+    this.limit = limit;
+  }
+
+  /** Doesn't fail. */
+  public Uni<ClusterFacts> read() {
+    var brokers = brokers().memoize().indefinitely();
+    var topics = topics().memoize().indefinitely();
+    return Uni.combine()
+        .all()
+        .unis(
+            cluster(),
+            brokers,
+            topics,
+            topics.chain(this::addingReplicas),
+            topics.chain(this::rules),
+            brokers.chain(this::directories),
+            topics.chain(this::transactions),
+            nodes())
+        .with(
+            (cluster, running, layouts, adding, rules, directories, open, nodes) ->
+                new ClusterFacts(
+                    Instant.now(),
+                    cluster,
+                    running,
+                    layouts,
+                    adding,
+                    rules,
+                    directories,
+                    open,
+                    nodes));
+  }
+
+  private Uni<Known<ClusterDescription>> cluster() {
+    return known(
+        "The quorum",
+        "Describe on the cluster",
+        tools.nodes().describeAsKnown().map(answer -> Known.all(List.of(answer.value()))));
+  }
+
+  private Uni<Known<MetadataResponseBroker>> brokers() {
+    var request = new MetadataRequest().allowAutoTopicCreation(false);
+    return known(
+        "The brokers", "", tools.askOnce(Call.of(request)).map(it -> Known.all(it.brokers())));
+  }
+
+  /** Brokers leave the topics that a user may not describe out of a list, without a word. */
+  private Uni<Known<TopicLayout>> topics() {
+    var probe =
+        new MetadataRequest()
+            .allowAutoTopicCreation(false)
+            .topics(List.of(new MetadataRequestTopic().name(ANY_NAME)));
+    return known(
+        "The topics",
+        "",
+        Uni.combine()
+            .all()
+            .unis(tools.topics().listing(), tools.askOnce(Call.of(probe)))
+            .with(FactReader::topicsIn));
+  }
+
+  private static Known<TopicLayout> topicsIn(TopicListing listing, MetadataResponse probe) {
+    List<String> gaps = new ArrayList<>();
+    if (probe.topics().get(0).errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
+      gaps.add("Topics may be missing: the user lacks Describe on all topics.");
+    }
+    if (!listing.errors().isEmpty()) {
+      gaps.add(
+          "The broker doesn't describe %s."
+              .formatted(Words.named("topic", new TreeSet<>(listing.errors().keySet()))));
+    }
+    return new Known<>(List.copyOf(new TreeMap<>(listing.topics()).values()), gaps);
+  }
+
+  /** Without an answer, the new replicas of a reassignment count as out of sync. */
+  private Uni<Map<TopicPartition, List<Integer>>> addingReplicas(Known<TopicLayout> topics) {
+    boolean areInSync =
+        topics.items().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .allMatch(it -> it.isr().size() == it.replicas().size());
+    return areInSync
+        ? Uni.createFrom().item(Map.of())
+        : limited(tools.partitions().addingReplicas()).onFailure().recoverWithItem(Map.of());
+  }
+
+  private Uni<Known<TopicRules>> rules(Known<TopicLayout> topics) {
+    if (topics.items().isEmpty()) {
+      return Uni.createFrom().item(Known.all(List.of()));
+    }
+    List<DescribeConfigsResource> resources =
+        topics.items().stream()
+            .map(
+                topic ->
+                    new DescribeConfigsResource()
+                        .resourceType(NamedResource.Kind.TOPIC.code())
+                        .resourceName(topic.name())
+                        .configurationKeys(List.of(MIN_ISR, UNCLEAN)))
+            .toList();
+    var call = Call.of(new DescribeConfigsRequest().resources(resources));
+    return known("The topics' settings", "", tools.askOnce(call).map(FactReader::rulesIn));
+  }
+
+  private static Known<TopicRules> rulesIn(DescribeConfigsResponse response) {
+    List<TopicRules> rules = new ArrayList<>();
+    Map<ErrorCode, List<String>> missing = new TreeMap<>();
+    for (DescribeConfigsResult result : response.results()) {
+      Map<String, String> values = new HashMap<>();
+      result.configs().forEach(config -> values.put(config.name(), config.value()));
+      if (values.get(MIN_ISR) == null) {
+        missing
+            .computeIfAbsent(ErrorCode.of(result.errorCode()), any -> new ArrayList<>())
+            .add(result.resourceName());
+      } else {
+        int minimum = Integer.parseInt(values.get(MIN_ISR));
+        rules.add(
+            new TopicRules(
+                result.resourceName(), minimum, Boolean.parseBoolean(values.get(UNCLEAN))));
+      }
+    }
+    List<String> gaps = new ArrayList<>();
+    missing.forEach(
+        (error, names) ->
+            gaps.add(
+                gap(
+                    "The settings of " + Words.named("topic", names),
+                    "DescribeConfigs",
+                    new ApiException(error, "the broker answers with the error code " + error))));
+    return new Known<>(rules, gaps);
+  }
+
+  private Uni<Known<LogDirectory>> directories(Known<MetadataResponseBroker> brokers) {
+    return Multi.createFrom()
+        .iterable(brokers.items())
+        .onItem()
+        .transformToUniAndMerge(broker -> directories(broker.nodeId()))
+        .collect()
+        .asList()
+        .map(all -> all.stream().reduce(new Known<>(List.of(), brokers.gaps()), Known::plus));
+  }
+
+  private Uni<Known<LogDirectory>> directories(int brokerId) {
+    var call = Call.of(new DescribeLogDirsRequest().topics(List.of()));
+    return known(
+        "The log directories of broker " + brokerId,
+        "Describe on the cluster",
+        tools.askBroker(brokerId, call).map(answer -> directoriesIn(brokerId, answer)));
+  }
+
+  private static Known<LogDirectory> directoriesIn(int brokerId, DescribeLogDirsResponse answer) {
+    AdminCalls.check(answer.errorCode(), null);
+    if (answer.results().isEmpty()) { // Before version 3, that is how a broker refuses.
+      throw new ApiException(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "no directories");
+    }
+    return Known.all(
+        answer.results().stream()
+            .map(
+                it ->
+                    new LogDirectory(
+                        brokerId,
+                        it.logDir(),
+                        it.errorCode() != ErrorCode.NONE.code(),
+                        it.totalBytes(),
+                        it.usableBytes()))
+            .toList());
+  }
+
+  private Uni<Known<OpenTransaction>> transactions(Known<TopicLayout> topics) {
+    Uni<Known<OpenTransaction>> visible =
+        known(
+            "The transactions",
+            "Read on all topics",
+            tools.transactions().map(FactReader::transactionsIn));
+    Uni<Known<OpenTransaction>> hidden =
+        known(
+            "Some transactions",
+            "Describe on the cluster or on some transactional ids",
+            tools
+                .requireAllTransactionalIds()
+                .replaceWith(new Known<OpenTransaction>(List.of(), topics.gaps())));
+    return Uni.combine().all().unis(visible, hidden).with(Known::plus);
+  }
+
+  private static Known<OpenTransaction> transactionsIn(Partial<List<OpenTransaction>> open) {
+    return new Known<>(
+        open.value(),
+        open.faults().stream()
+            .map(it -> "Transactions may be missing: " + it.message() + ".")
+            .toList());
+  }
+
+  private Uni<Known<DescribedNode>> nodes() {
+    return known(
+        "The nodes' own descriptions",
+        "DescribeConfigs on the cluster",
+        describeNodes(tools, new DescribeNodesRequest(), tools.patience()).map(Known::all));
+  }
+
+  /**
+   * Sends DescribeNodes to a broker that knows this API.
+   *
+   * @param waitFor how long that broker waits for each node
+   */
+  public static Uni<List<DescribedNode>> describeNodes(
+      Tools tools, DescribeNodesRequest request, Duration waitFor) {
+    int waitMs = Math.toIntExact(waitFor.toMillis());
+    Call<DescribeNodesResponse> call = Call.of(request.timeoutMs(waitMs), waitMs);
+    return tools
+        .askOnce(call)
+        .onFailure(FactReader::isUnsupported)
+        .recoverWithUni(
+            unsupported ->
+                tools
+                    .askBrokers(call)
+                    .map(answers -> answers.get(0))
+                    .onFailure()
+                    .transform(
+                        none ->
+                            new ApiException(
+                                ErrorCode.UNSUPPORTED_VERSION,
+                                "only Gofka from 0.3.0 on has them")))
+        .map(
+            answer -> {
+              AdminCalls.check(answer.errorCode(), answer.errorMessage());
+              return answer.nodes();
+            });
+  }
+
+  private static boolean isUnsupported(Throwable failure) {
+    return Failures.original(failure) instanceof ClientException known
+        && known.kind() == ClientException.Kind.UNSUPPORTED;
+  }
+
+  /**
+   * @param right that the user needs for the question
+   */
+  private <T> Uni<Known<T>> known(String subject, String right, Uni<Known<T>> question) {
+    return limited(question)
+        .onFailure()
+        .recoverWithItem(failure -> Known.none(gap(subject, right, failure)));
+  }
+
+  private <T> Uni<T> limited(Uni<T> question) {
+    return question.ifNoItem().after(limit).fail();
+  }
+
+  private static String gap(String subject, String right, Throwable failure) {
+    boolean isDenied =
+        Failures.toUser(failure) instanceof GofkaException.AccessDenied && !right.isEmpty();
+    return subject
+        + " can't be read: "
+        + (isDenied ? "the user lacks " + right : Words.reason(failure))
+        + ".";
+  }
+}

@@ -1,0 +1,177 @@
+package io.gofka.tools.doctor.cluster;
+
+import io.gofka.common.Counts;
+import io.gofka.common.ErrorCode;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
+import io.gofka.tools.admin.ClusterDescription;
+import io.gofka.tools.admin.ClusterDescription.Broker;
+import io.gofka.tools.admin.ClusterDescription.ControllerRole;
+import io.gofka.tools.admin.ClusterDescription.Node;
+import io.gofka.tools.doctor.Cause;
+import io.gofka.tools.doctor.CertificateEnd;
+import io.gofka.tools.doctor.Check;
+import io.gofka.tools.doctor.Finding;
+import io.gofka.tools.doctor.Words;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Judges the quorum, and the certificates, clocks and releases of the nodes. */
+final class NodeChecks {
+  private static final int SAFE_VOTERS = 3;
+  private static final long MAX_SILENCE_MS = 10_000;
+  private static final long MAX_CLOCK_DIFFERENCE_MS = 5_000;
+
+  private NodeChecks() {}
+
+  static List<Finding> nodes(ClusterFacts facts) {
+    Verdict verdict = new Verdict(Check.NODES);
+    List<Node> nodes = List.of();
+    for (ClusterDescription cluster : verdict.use(facts.cluster())) {
+      nodes = cluster.nodes();
+      judgeQuorum(cluster, verdict);
+      List<Integer> fenced = ids(nodes, it -> it.broker().filter(Broker::fenced).isPresent());
+      if (!fenced.isEmpty()) {
+        verdict.warn(
+            Cause.BROKER_FENCED,
+            "Fenced, because down or cut off: " + Words.named("broker", fenced) + ".",
+            "Start these brokers. 'gofka brokers' shows their state.");
+      }
+    }
+    return verdict.orPassed(
+        "%s and %s run."
+            .formatted(
+                Counts.of(ids(nodes, it -> it.broker().isPresent()).size(), "broker"),
+                Counts.of(ids(nodes, NodeChecks::votes).size(), "voting controller")));
+  }
+
+  private static void judgeQuorum(ClusterDescription cluster, Verdict verdict) {
+    if (cluster.quorum().leaderId().isEmpty()) {
+      verdict.fail(
+          Cause.NO_CONTROLLER,
+          "No active controller answers, so no failed leader is replaced.",
+          "Start a majority of the controllers.");
+      return;
+    }
+    List<Integer> missing = ids(cluster.nodes(), NodeChecks::isMissingVoter);
+    if (!missing.isEmpty()) {
+      verdict.warn(
+          Cause.CONTROLLER_MISSING,
+          "The quorum lacks the vote of " + Words.named("controller", missing) + ".",
+          "Start these controllers. 'gofka cluster' shows their state.");
+    }
+    int voters = ids(cluster.nodes(), NodeChecks::votes).size();
+    if (voters < SAFE_VOTERS) {
+      verdict.warn(
+          Cause.FEW_CONTROLLERS,
+          "The quorum has %s, so it survives no failure.".formatted(Counts.of(voters, "voter")),
+          "Run three controllers; 'gofka cluster add-controller' adds a voter.");
+    }
+  }
+
+  private static boolean votes(Node node) {
+    return node.controller()
+        .filter(it -> it.role() != ControllerRole.OBSERVER || it.lostVote().isPresent())
+        .isPresent();
+  }
+
+  private static boolean isMissingVoter(Node node) {
+    return node.controller()
+        .filter(
+            it ->
+                it.lostVote().isPresent()
+                    || (it.role() == ControllerRole.VOTER
+                        && it.lastFetchAgoMs().orElse(Long.MAX_VALUE) > MAX_SILENCE_MS))
+        .isPresent();
+  }
+
+  private static List<Integer> ids(List<Node> nodes, Predicate<Node> wanted) {
+    return nodes.stream().filter(wanted).map(Node::id).toList();
+  }
+
+  static List<Finding> certificates(ClusterFacts facts) {
+    Verdict verdict = new Verdict(Check.CERTIFICATES);
+    TreeSet<Instant> ends = new TreeSet<>();
+    for (DescribedNode node : verdict.use(facts.describedNodes())) {
+      for (DescribedCertificate certificate : node.certificates()) {
+        Instant end = Instant.ofEpochMilli(certificate.validUntilMs());
+        String owner = certificate.usedBy() + " on node " + ClusterFacts.nameOf(node);
+        CertificateEnd.judge(Check.CERTIFICATES, owner, end, facts.time()).ifPresent(verdict::add);
+        ends.add(end);
+      }
+    }
+    return verdict.orPassed(
+        ends.isEmpty()
+            ? "No node uses a certificate."
+            : "The first certificate expires at " + Words.time(ends.first()) + ".");
+  }
+
+  /** Each clock lies within its tolerance, so the difference has a least and a greatest value. */
+  static List<Finding> clocks(ClusterFacts facts) {
+    Verdict verdict = new Verdict(Check.CLOCKS);
+    List<DescribedNode> nodes = verdict.use(facts.describedNodes());
+    if (nodes.size() < 2) {
+      return verdict.orPassed("There is only one node.");
+    }
+    DescribedNode ahead = Collections.max(nodes, Comparator.comparingLong(NodeChecks::earliest));
+    DescribedNode behind = Collections.min(nodes, Comparator.comparingLong(NodeChecks::latest));
+    long greatestMs =
+        nodes.stream().mapToLong(NodeChecks::latest).max().orElseThrow()
+            - nodes.stream().mapToLong(NodeChecks::earliest).min().orElseThrow();
+    if (earliest(ahead) - latest(behind) > MAX_CLOCK_DIFFERENCE_MS) {
+      verdict.warn(
+          Cause.CLOCKS_DIFFER,
+          "The clock of node %s is %s s ahead of the clock of node %s. Retention, timestamps and the end of tokens depend on the clocks."
+              .formatted(
+                  ClusterFacts.nameOf(ahead),
+                  Counts.text(Math.round((ahead.clockOffsetMs() - behind.clockOffsetMs()) / 1e3)),
+                  ClusterFacts.nameOf(behind)),
+          "Synchronize the machines' clocks by NTP.");
+    } else if (greatestMs > MAX_CLOCK_DIFFERENCE_MS) {
+      verdict.gap("The nodes have answered too slowly for a comparison of their clocks.");
+    }
+    return verdict.orPassed("The clocks differ by at most " + Counts.text(greatestMs) + " ms.");
+  }
+
+  private static long earliest(DescribedNode node) {
+    return node.clockOffsetMs() - node.clockToleranceMs();
+  }
+
+  private static long latest(DescribedNode node) {
+    return node.clockOffsetMs() + node.clockToleranceMs();
+  }
+
+  static List<Finding> versions(ClusterFacts facts) {
+    Verdict verdict = new Verdict(Check.VERSIONS);
+    TreeMap<String, List<String>> byRelease = new TreeMap<>();
+    for (DescribedNode node : verdict.use(facts.describedNodes())) {
+      byRelease
+          .computeIfAbsent(node.release(), any -> new ArrayList<>())
+          .add(ClusterFacts.nameOf(node));
+    }
+    List<String> earlier =
+        facts.nodes().items().stream()
+            .filter(node -> node.errorCode() == ErrorCode.UNSUPPORTED_VERSION.code())
+            .map(ClusterFacts::nameOf)
+            .toList();
+    if (!earlier.isEmpty()) {
+      byRelease.put("an earlier release", earlier);
+    }
+    if (byRelease.size() > 1) {
+      verdict.warn(
+          Cause.MIXED_VERSIONS,
+          byRelease.entrySet().stream()
+              .map(each -> each.getKey() + " on " + Words.named("node", each.getValue()))
+              .collect(Collectors.joining("; ", "The releases differ: ", ".")),
+          "Finish the rolling upgrade.");
+    }
+    return verdict.orPassed("All nodes run release " + Words.list(byRelease.keySet()) + ".");
+  }
+}

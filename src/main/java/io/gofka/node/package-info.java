@@ -11,6 +11,7 @@
  *
  * <ul>
  *   <li>{@code config}: reads YAML, properties and environment, also as written for Kafka's images.
+ *   <li>{@code description}: what nodes tell {@code gofka doctor} about themselves.
  *   <li>{@code directory}: the data directory.
  *   <li>{@code listener}: opens and alters Kafka listeners.
  *   <li>{@code login}: checks logins and creates the first users.

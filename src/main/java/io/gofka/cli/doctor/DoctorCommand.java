@@ -3,6 +3,7 @@ package io.gofka.cli.doctor;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.Version;
+import io.gofka.common.Clock;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.doctor.Diagnosis;
 import io.gofka.tools.doctor.Finding;
@@ -133,7 +134,12 @@ public final class DoctorCommand implements Callable<Integer> {
     bundle.add("findings.json", diagnosis.json().encodePrettily() + "\n");
     bundle.add(
         "command-line.txt",
-        String.join("\n", Version.line(), Runtimes.describe(), "Clock: " + Instant.now(), ""));
+        String.join(
+            "\n",
+            Version.line(),
+            Runtimes.describe(),
+            "Clock: " + Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()),
+            ""));
     try {
       bundle.write(bundleFile);
     } catch (IOException failure) {

@@ -14,6 +14,7 @@
  *   <li>{@code event}: what has happened in the cluster.
  *   <li>{@code figures}: what each node measures.
  *   <li>{@code security}: users and ACLs.
+ *   <li>{@code doctor}: whether the cluster is safe.
  * </ul>
  */
 package io.gofka.dashboard.area;

@@ -10,6 +10,7 @@ import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.value.NamedResource;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeConfigsRequest;
@@ -79,7 +80,7 @@ public final class FactReader {
         .with(
             (cluster, running, layouts, adding, rules, directories, open, nodes) ->
                 new ClusterFacts(
-                    Instant.now(),
+                    Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()),
                     cluster,
                     running,
                     layouts,

@@ -161,7 +161,11 @@ final class AddressCheck {
         "The certificate of %s is trusted, and valid until %s."
             .formatted(chain.get(0).getSubjectX500Principal(), Words.time(end.get()));
     findings.add(
-        CertificateEnd.judge(Check.TLS, address.toString(), end.get(), Instant.now())
+        CertificateEnd.judge(
+                Check.TLS,
+                address.toString(),
+                end.get(),
+                Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()))
             .map(soon -> soon.withStatus(Finding.Status.WARNING))
             .orElse(Finding.ok(Check.TLS, trusted)));
   }

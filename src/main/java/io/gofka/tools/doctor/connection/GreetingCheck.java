@@ -1,5 +1,6 @@
 package io.gofka.tools.doctor.connection;
 
+import io.gofka.common.Clock;
 import io.gofka.common.HostPort;
 import io.gofka.common.tls.FileTls;
 import io.gofka.tools.doctor.Cause;
@@ -130,7 +131,7 @@ final class GreetingCheck {
   private void onHandshakes(Optional<Throwable> ownFailure, Optional<OfferedTls> offered) {
     if (ownFailure.isPresent() && offered.isPresent()) {
       new TlsCauses(address, tls.orElseThrow().latest().certificates(), offered.get())
-          .explain(ownFailure.get(), Instant.now())
+          .explain(ownFailure.get(), Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()))
           .ifPresent(this::fail);
     }
   }

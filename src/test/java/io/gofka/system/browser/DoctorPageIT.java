@@ -16,16 +16,16 @@ class DoctorPageIT {
   @RegisterExtension static final Browser BROWSER = new Browser();
 
   @RegisterExtension
-  final TestNode node = TestNode.inMemory().with("http.port", 0).with("chaos.enabled", true);
+  static final TestNode NODE = TestNode.inMemory().with("http.port", 0).with("chaos.enabled", true);
 
   @Test
   void findingsAreShownTheWorstFirstAndRenewedOnDemand() throws Exception {
-    BROWSER.open(node.running().page().orElseThrow().toString());
+    BROWSER.open(NODE.running().page().orElseThrow().toString());
     BROWSER.click(Kind.LINK, "Doctor");
     BROWSER.see("2 warnings, 1 not checked.");
     BROWSER.see("Remove chaos.enabled");
 
-    node.admin().createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
+    NODE.admin().createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
     BROWSER.click(Kind.BUTTON, "Check again");
     BROWSER.see("one failed disk loses the records: topic orders.");
     assertEquals(

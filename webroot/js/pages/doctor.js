@@ -16,11 +16,18 @@ const statuses = {
 };
 const order = Object.keys(statuses);
 
-const row = finding => html`<li data-check=${finding.check}>${state(...statuses[finding.status])}<b>${finding.title}</b>
-  <p>${finding.text}${finding.remedy ? html`<span class="quiet remedy">${finding.remedy}</span>` : nothing}</p></li>`;
+const row = finding =>
+  html`<li data-check=${finding.check}>
+    ${state(...statuses[finding.status])}<b>${finding.title}</b>
+    <p>${finding.text}${finding.remedy ? html`<span class="quiet remedy">${finding.remedy}</span>` : nothing}</p>
+  </li>`;
 
 export function open(main) {
-  let diagnosis, checkedAt, failure, isChecking = false, isOpen = true;
+  let diagnosis,
+    checkedAt,
+    failure,
+    isChecking = false,
+    isOpen = true;
 
   function headline() {
     if (failure) return health('bad', ...sentences(failure));
@@ -31,15 +38,27 @@ export function open(main) {
 
   function findings() {
     const sorted = [...diagnosis.findings].sort((a, b) => order.indexOf(a.status) - order.indexOf(b.status));
-    return html`<ul class="rows findings" id="findings">${sorted.map(row)}</ul>`;
+    return html`<ul class="rows findings" id="findings">
+      ${sorted.map(row)}
+    </ul>`;
   }
 
   function draw() {
     if (!isOpen) return;
-    render(html`<section class="hero">${headline()}
-        <div class="bar actions"><button class="btn" id="again" type="button" ?disabled=${isChecking} @click=${check}>Check again</button></div></section>
-      ${failure ? nothing : html`<section class="panel">${diagnosis ? findings() : loading(8)}</section>`}
-      <p class="quiet">If a client can’t connect, run <code>gofka doctor -b ${bootstrap()}</code> on its machine. ${manual('troubleshooting#ask-the-doctor')}</p>`, main);
+    render(
+      html`<section class="hero">
+          ${headline()}
+          <div class="bar actions">
+            <button class="btn" id="again" type="button" ?disabled=${isChecking} @click=${check}>Check again</button>
+          </div>
+        </section>
+        ${failure ? nothing : html`<section class="panel">${diagnosis ? findings() : loading(8)}</section>`}
+        <p class="quiet">
+          If a client can’t connect, run <code>gofka doctor -b ${bootstrap()}</code> on its machine.
+          ${manual('troubleshooting#ask-the-doctor')}
+        </p>`,
+      main,
+    );
   }
 
   async function check() {

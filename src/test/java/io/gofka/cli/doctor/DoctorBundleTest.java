@@ -136,7 +136,8 @@ class DoctorBundleTest {
     var record = new ProducerRecord<>("orders", "key-hush", "value-hush");
     record.headers().add("header-hush", "header-value-hush".getBytes(UTF_8));
     node.producer(Map.of()).send(record).get();
-    var transactional = node.producer(Map.of("transactional.id", "checkout"));
+    var transactional =
+        node.producer(Map.of("transactional.id", "checkout", "transaction.timeout.ms", 900_000));
     transactional.initTransactions();
     transactional.beginTransaction();
     transactional.send(new ProducerRecord<>("orders", "uncommitted-hush")).get();
@@ -255,7 +256,7 @@ class DoctorBundleTest {
   }
 
   private static void assertSecretsStayOnTheNode(TestNode node) throws IOException {
-    var request = new DescribeNodesRequest().detailsOf("gofka-1").timeoutMs((int) Hang.LIMIT_MS);
+    var request = new DescribeNodesRequest().detailsOf("gofka-1").timeoutMs(Hang.LIMIT_MS);
     var settings = node.ask(request, DescribeNodesResponse::read).nodes().get(0).settings();
     assertTrue(settings.size() > 20);
     settings.forEach(it -> assertFalse(it.value().matches("(?s).*(hush|PRIVATE).*"), it.name()));

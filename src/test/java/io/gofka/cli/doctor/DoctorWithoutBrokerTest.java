@@ -58,7 +58,7 @@ class DoctorWithoutBrokerTest {
   }
 
   private static ServerSocket server() throws IOException {
-    return new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+    return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   }
 
   private static ServerSocket server(Identity identity) throws Exception {
@@ -73,7 +73,7 @@ class DoctorWithoutBrokerTest {
     context.init(keys.getKeyManagers(), null, null);
     return context
         .getServerSocketFactory()
-        .createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+        .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
   }
 
   @Test

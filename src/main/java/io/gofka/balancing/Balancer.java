@@ -9,6 +9,7 @@ import io.gofka.common.PartitionId;
 import io.gofka.metadata.image.BalancingImage;
 import io.gofka.metadata.image.BalancingImage.Move;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BalancingKeys;
 import io.gofka.platform.config.BrokerConfig;
@@ -29,7 +30,7 @@ import java.util.TreeSet;
  * <p>Pure, confined to one thread at a time; times are monotonic.
  */
 public final class Balancer {
-  /** A batch that takes longer is told as a warning. */
+  /** A batch that takes longer is reported with a warning. */
   private static final long SLOW_BATCH_MS = 3_600_000;
 
   /** What the caller has to do. */
@@ -51,7 +52,7 @@ public final class Balancer {
   private long batchBeganMs;
   private boolean isFreeingDisk;
 
-  /** The lasting condition that was told last, so that it is told once. */
+  /** The lasting condition of the last event, so that it isn't reported again. */
   private String told = "";
 
   public Balancer(int brokerId, long nowMs) {
@@ -103,20 +104,26 @@ public final class Balancer {
         pinned.addAll(pins.update(image, stored.pinned(), movedByOthers));
       }
       Optional<Hold> hold = watch.hold(settings, nowMs);
-      // A move without a leader stays, because its new replica may be all that is left. It must not
-      // delay other moves.
+      // Only moves that copy delay the next batch. A move that waits for a leader or for an old
+      // replica may wait forever, and can't be cancelled: its new replica may be needed.
       List<Move> unfinished = stored.runningIn(image);
-      List<Move> running = unfinished.stream().filter(this::hasLeader).toList();
-      if (running.isEmpty() && unfinished.size() < stored.moves().size()) {
+      boolean isCopying = unfinished.stream().anyMatch(this::isCopying);
+      boolean hasLeftovers =
+          unfinished.size() < stored.moves().size()
+              || (unfinished.isEmpty() && !stored.throttles().isEmpty());
+      if (!isCopying && hasLeftovers) {
         return finishBatch();
       }
       if (disks.isPresent()) {
         nextCheckMs = nowMs + settings.checkIntervalMs();
-      } else if (nowMs >= nextCheckMs && (hold.isEmpty() || !running.isEmpty())) {
+      } else if (nowMs >= nextCheckMs && (hold.isEmpty() || isCopying)) {
         return new ReadDisks();
       }
-      if (!running.isEmpty()) {
-        review(running, hold);
+      List<Ending> endings = endingsOf(unfinished, hold);
+      if (!endings.isEmpty()) {
+        stop(endings);
+      } else if (isCopying) {
+        maybeWarnOfSlowBatch();
       } else if (hold.isPresent()) {
         tellOf(hold.get());
       } else {
@@ -126,12 +133,14 @@ public final class Balancer {
           !step.event().isEmpty()
               || !balanced.equals(stored.balancedBrokers())
               || !pinned.equals(stored.pinned())
-              || (!running.isEmpty() && stored.bytesPerSecond() != settings.bytesPerSecond());
+              || (isCopying && stored.bytesPerSecond() != settings.bytesPerSecond());
       return changes ? send() : new Wait();
     }
 
-    private boolean hasLeader(Move move) {
-      return BalancingImage.stateOf(move.partition(), image).orElseThrow().hasLeader();
+    private boolean isCopying(Move move) {
+      PartitionImage state = BalancingImage.stateOf(move.partition(), image).orElseThrow();
+      return state.hasLeader()
+          && move.added().stream().anyMatch(id -> !state.isr().contains(id) && image.isActive(id));
     }
 
     /** With this step, the controller elects the new preferred leaders and lifts the throttle. */
@@ -141,19 +150,24 @@ public final class Balancer {
       return send();
     }
 
-    private void review(List<Move> running, Optional<Hold> hold) {
+    private List<Ending> endingsOf(List<Move> moves, Optional<Hold> hold) {
       var review =
           new BatchReview(
               image, settings, hold, watch.dead(settings, nowMs), watch.cordoned(), disks);
-      List<Ending> endings = running.stream().flatMap(it -> review.endingOf(it).stream()).toList();
-      if (!endings.isEmpty()) {
-        endings.forEach(this::end);
-        tell(
-            "Self-balancing stops %s, because %s."
-                .formatted(
-                    Counts.of(endings.size(), "move"),
-                    Wording.some(endings.stream().map(Ending::reason).distinct().toList())));
-      } else if (nowMs - batchBeganMs >= SLOW_BATCH_MS) {
+      return moves.stream().flatMap(move -> review.endingOf(move).stream()).toList();
+    }
+
+    private void stop(List<Ending> endings) {
+      endings.forEach(this::end);
+      tell(
+          "Self-balancing stops %s, because %s."
+              .formatted(
+                  Counts.of(endings.size(), "move"),
+                  Wording.some(endings.stream().map(Ending::reason).distinct().toList())));
+    }
+
+    private void maybeWarnOfSlowBatch() {
+      if (nowMs - batchBeganMs >= SLOW_BATCH_MS) {
         tellOnce(
             "The moves of self-balancing have taken more than %s. If they don't catch up with the producers, raise %s."
                 .formatted(Wording.duration(SLOW_BATCH_MS), BalancingKeys.THROTTLE.name()),

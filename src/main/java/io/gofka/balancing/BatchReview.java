@@ -29,11 +29,12 @@ record BatchReview(
    */
   record Ending(Move move, PartitionImage state, List<Integer> replicas, String reason) {}
 
-  /**
-   * @param move of a partition that has a leader
-   */
+  /** A move without a leader never ends, because its new replica may be all that is left. */
   Optional<Ending> endingOf(Move move) {
     PartitionImage state = BalancingImage.stateOf(move.partition(), image).orElseThrow();
+    if (!state.hasLeader()) {
+      return Optional.empty();
+    }
     int added = move.added().get(0);
     if (mayDrop(state, added)) {
       return objection(move, added).map(reason -> new Ending(move, state, move.from(), reason));
@@ -65,6 +66,9 @@ record BatchReview(
     }
     if (cordoned.contains(added)) {
       return Optional.of("broker " + added + " is cordoned");
+    }
+    if (disks.isPresent() && disks.get().hasFailedDirectory(added)) {
+      return Optional.of("a log directory of broker " + added + " has failed");
     }
     if (disks.isPresent() && disks.get().roomBytes(added, settings.diskPercent()).orElse(0) < 0) {
       return Optional.of("a disk of broker " + added + " is too full");

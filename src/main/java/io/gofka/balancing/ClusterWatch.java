@@ -157,10 +157,21 @@ final class ClusterWatch {
     Move ended = own != null ? own : earlier.get(partition);
     if (ended != null && Set.copyOf(ended.from()).equals(Set.copyOf(target))) {
       disturb("a move was cancelled", nowMs);
+    } else if (ended != null && dropsOnlyADownBroker(ended, target)) {
+      disturb("a move was stopped", nowMs);
     } else {
       movedByOthers.add(partition);
       disturb("partitions were reassigned", nowMs);
     }
+  }
+
+  /** That is how {@link BatchReview} ends a move that waits for a dead broker. */
+  private boolean dropsOnlyADownBroker(Move move, List<Integer> target) {
+    Set<Integer> dropped = new HashSet<>(move.from());
+    dropped.addAll(move.to());
+    boolean addsNone = dropped.containsAll(target);
+    target.forEach(dropped::remove);
+    return addsNone && dropped.size() == 1 && dropped.stream().noneMatch(image::isActive);
   }
 
   private void disturb(String reason, long nowMs) {

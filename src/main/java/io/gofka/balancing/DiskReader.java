@@ -1,6 +1,7 @@
 package io.gofka.balancing;
 
 import io.gofka.balancing.DiskUsage.Directory;
+import io.gofka.balancing.DiskUsage.State;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.ClientAdmin;
@@ -69,8 +70,15 @@ final class DiskReader {
         }
       }
     }
-    boolean open = result.errorCode() == ErrorCode.NONE.code() && !result.isCordoned();
-    return new Directory(result.logDir(), result.totalBytes(), result.usableBytes(), open, sizes);
+    return new Directory(
+        result.logDir(), result.totalBytes(), result.usableBytes(), stateOf(result), sizes);
+  }
+
+  private static State stateOf(DescribeLogDirsResult result) {
+    if (result.errorCode() != ErrorCode.NONE.code()) {
+      return State.FAILED;
+    }
+    return result.isCordoned() ? State.CORDONED : State.OPEN;
   }
 
   Future<Void> close() {

@@ -12,18 +12,24 @@ import java.util.OptionalLong;
  * @param brokers by id; a broker that has not answered is missing
  */
 public record DiskUsage(Map<Integer, List<Directory>> brokers) {
+  /** Whether a log directory takes new replicas, or why it doesn't. */
+  public enum State {
+    OPEN,
+    CORDONED,
+    FAILED
+  }
+
   /**
    * A log directory.
    *
    * @param totalBytes size of its disk; negative if unknown
-   * @param open whether it takes new replicas: it is neither cordoned nor out of order
    * @param sizes of its replicas, in bytes
    */
   public record Directory(
       String path,
       long totalBytes,
       long usableBytes,
-      boolean open,
+      State state,
       Map<TopicPartition, Long> sizes) {
     boolean hasKnownSize() {
       return totalBytes > 0 && usableBytes >= 0;
@@ -49,10 +55,17 @@ public record DiskUsage(Map<Integer, List<Directory>> brokers) {
    */
   OptionalLong roomBytes(int brokerId, int percent) {
     List<Directory> open =
-        brokers.getOrDefault(brokerId, List.of()).stream().filter(Directory::open).toList();
+        brokers.getOrDefault(brokerId, List.of()).stream()
+            .filter(it -> it.state() == State.OPEN)
+            .toList();
     return open.stream().allMatch(Directory::hasKnownSize)
         ? open.stream().mapToLong(directory -> directory.bytesUntil(percent)).min()
         : OptionalLong.empty();
+  }
+
+  boolean hasFailedDirectory(int brokerId) {
+    return brokers.getOrDefault(brokerId, List.of()).stream()
+        .anyMatch(directory -> directory.state() == State.FAILED);
   }
 
   /** The size of each partition's largest replica. */

@@ -1,5 +1,7 @@
 package io.gofka.balancing;
 
+import static io.gofka.platform.config.TopicConfigs.MIN_INSYNC_REPLICAS;
+
 import io.gofka.balancing.DiskUsage.Directory;
 import io.gofka.common.Counts;
 import io.gofka.common.PartitionId;
@@ -8,6 +10,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.ClusterLoad;
 import io.gofka.tools.balance.ClusterLoad.Member;
@@ -58,9 +61,18 @@ final class NextBatch {
    */
   record Batch(Rule rule, String purpose, List<Move> moves) {}
 
-  private record Partition(PartitionId id, TopicPartition name, PartitionImage state) {
-    boolean isInSync() {
-      return state.hasLeader() && !state.isUnderReplicated();
+  private record Partition(
+      PartitionId id, TopicPartition name, PartitionImage state, int minInsyncReplicas) {
+    /**
+     * A partition with fewer replicas than min.insync.replicas takes writes only while all replicas
+     * are in sync. A new replica counts from the start of its move.
+     */
+    boolean staysWritableWhenMoved() {
+      return state.hasLeader() && state.replicas().size() >= minInsyncReplicas;
+    }
+
+    boolean isMovableAndInSync() {
+      return staysWritableWhenMoved() && !state.isUnderReplicated();
     }
 
     boolean isInSyncBesides(int brokerId) {
@@ -97,12 +109,19 @@ final class NextBatch {
             .filter(settings::excludes)
             .collect(Collectors.toSet());
     for (TopicImage topic : image.topicsByName().values()) {
+      int minInsyncReplicas = minInsyncReplicas(topic.name());
       int index = 0;
       for (PartitionImage state : topic.partitions()) {
         PartitionId id = new PartitionId(topic.id(), index);
-        partitions.add(new Partition(id, new TopicPartition(topic.name(), index++), state));
+        TopicPartition name = new TopicPartition(topic.name(), index++);
+        partitions.add(new Partition(id, name, state, minInsyncReplicas));
       }
     }
+  }
+
+  private int minInsyncReplicas(String topic) {
+    String own = image.overrides(ConfigResource.topic(topic)).get(MIN_INSYNC_REPLICAS.name());
+    return own == null ? settings.minInsyncReplicas() : MIN_INSYNC_REPLICAS.parse(own);
   }
 
   /** The running brokers that may get a new replica now. */
@@ -150,7 +169,8 @@ final class NextBatch {
     if (!byHasLeader.get(false).isEmpty()) {
       obstacles.add(
           keeps.formatted(Wording.some(byHasLeader.get(false)))
-              + "no other replica is known to have all records. Start that broker again.");
+              + "no other replica is known to have all records. Start %s again."
+                  .formatted(Wording.brokers(dead)));
     }
     if (!byHasLeader.get(true).isEmpty()) {
       obstacles.add(
@@ -165,7 +185,7 @@ final class NextBatch {
       return Optional.empty();
     }
     StepPlanner planner =
-        planner(partitions, it -> it.state().hasLeader(), room(settings.targetPercent()));
+        planner(partitions, Partition::staysWritableWhenMoved, room(settings.targetPercent()));
     Map<TopicPartition, Partition> byName = new HashMap<>();
     partitions.forEach(partition -> byName.put(partition.name(), partition));
     for (FullDisk disk : full) {
@@ -213,7 +233,7 @@ final class NextBatch {
     }
     Map<Integer, Long> room = room(settings.targetPercent());
     room.keySet().retainAll(newBrokers);
-    StepPlanner planner = planner(partitions, Partition::isInSync, room);
+    StepPlanner planner = planner(partitions, Partition::isMovableAndInSync, room);
     String purpose = "give " + Wording.brokers(newBrokers) + " a fair share of the ";
     planner.spreadOverRacks();
     return batch(Rule.GIVE_SHARE, purpose + "replicas", planner.evenReplicas())
@@ -229,7 +249,7 @@ final class NextBatch {
     if (image.brokers().values().stream().map(BrokerImage::rack).distinct().count() < 2) {
       return Optional.empty();
     }
-    Predicate<Partition> movable = it -> it.isInSync() && !pinned.contains(it.id());
+    Predicate<Partition> movable = it -> it.isMovableAndInSync() && !pinned.contains(it.id());
     return batch(
         Rule.SPREAD_OVER_RACKS,
         "spread their replicas over more racks",
@@ -244,7 +264,9 @@ final class NextBatch {
     Map<Integer, Long> room = new HashMap<>();
     for (int id : image.brokers().keySet()) {
       long bytes = disks.roomBytes(id, percent).orElse(-1);
-      if (participation(id) == Participation.BALANCED && bytes >= 0) {
+      if (participation(id) == Participation.BALANCED
+          && bytes >= 0
+          && !disks.hasFailedDirectory(id)) {
         room.put(id, bytes);
       }
     }
@@ -260,7 +282,7 @@ final class NextBatch {
         .forEach(id -> members.add(new Member(id, Optional.empty(), Participation.DRAINED)));
     List<Placement> placements = new ArrayList<>(ordered.size());
     for (Partition it : ordered) {
-      boolean fixed = !movable.test(it) || !mayEverMove(it);
+      boolean fixed = !movable.test(it) || !mayEverMove(it) || it.state().isReassigning();
       long bytes = sizes.getOrDefault(it.name(), 0L);
       placements.add(new Placement(it.name(), it.state().replicas(), bytes, fixed));
     }

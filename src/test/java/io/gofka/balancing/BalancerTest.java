@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.balancing.DiskUsage.Directory;
+import io.gofka.balancing.DiskUsage.State;
 import io.gofka.common.ApiException;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.command.Commands;
@@ -13,6 +15,8 @@ import io.gofka.metadata.image.BalancingImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.BalanceStepCommand;
+import io.gofka.protocol.message.DeleteTopicsRequest;
+import io.gofka.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.gofka.simulation.balancing.ModelBroker;
 import io.gofka.simulation.balancing.ModelCluster;
 import io.gofka.support.InCi;
@@ -22,8 +26,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -42,7 +48,7 @@ class BalancerTest {
   private final Map<Integer, ModelBroker> processes = new HashMap<>();
   private final List<String> events = new ArrayList<>();
   private Supplier<DiskUsage> disks = cluster::disks;
-  private boolean copies = true;
+  private Predicate<TopicPartition> catchesUp = partition -> true;
   private long nowMs;
 
   private void start(int id, String rack) {
@@ -83,7 +89,7 @@ class BalancerTest {
   private void run(int seconds) {
     for (int i = 0; i < seconds; i++) {
       for (TopicPartition partition : cluster.partitions().keySet()) {
-        if (copies) {
+        if (catchesUp.test(partition)) {
           cluster.behind(partition).forEach(id -> cluster.setInSync(partition, id, true));
         }
       }
@@ -118,7 +124,7 @@ class BalancerTest {
 
   private void startCopyingToANewBroker() {
     balancedCluster(3, 12, 2);
-    copies = false;
+    catchesUp = partition -> false;
     start(4, "");
     run(SETTLE + 1);
     assertEquals(6, moving().size());
@@ -210,7 +216,7 @@ class BalancerTest {
   void replacementIsCancelledWhenTheBrokerReturns() {
     balancedCluster(4, 8, 3);
     var before = count(state -> List.of(state.preferredLeader()));
-    copies = false;
+    catchesUp = partition -> false;
     cluster.setFenced(4, true);
     run(DEAD + 1);
     assertEquals(6, moving().size());
@@ -253,7 +259,7 @@ class BalancerTest {
   @Test
   void nothingMovesWhileARestartedBrokerCatchesUp() {
     balancedCluster(3, 12, 2);
-    copies = false;
+    catchesUp = partition -> false;
     start(3, "");
     start(4, "");
 
@@ -345,6 +351,149 @@ class BalancerTest {
     assertEquals("0:4", cluster.image().overrides(TOPIC).get(LIST));
     assertEquals("7", cluster.image().overrides(ALL_BROKERS).get(RATE));
     assertLastEvent("waits, because other reassignments are under way");
+  }
+
+  @Test
+  void moveThatAnOperatorAsksForTooIsNotCancelled() {
+    startCopyingToANewBroker();
+    List<TopicPartition> taken = moving();
+
+    for (TopicPartition partition : taken) {
+      cluster.reassign(partition, Optional.of(BalancingImage.targetOf(cluster.state(partition))));
+    }
+    run(1);
+    assertNoThrottle();
+    set("enable", false);
+    run(LONG);
+
+    assertEquals(taken, moving());
+  }
+
+  @Test
+  void leadersAreNotLeftThrottledWhenAnOperatorHasChangedOnlyTheFollowers() {
+    startCopyingToANewBroker();
+    cluster.set(TOPIC, LIST, "0:4");
+
+    set("enable", false);
+    run(1);
+
+    assertEquals(Map.of(LIST, "0:4"), cluster.image().overrides(TOPIC));
+  }
+
+  /** A leader needs min.insync.replicas or all replicas in sync, and counts a new replica. */
+  @Test
+  void partitionThatWouldRefuseWritesWhileItIsCopiedIsNotMoved() {
+    balancedCluster(2, 12, 1);
+    cluster.set(ALL_BROKERS, "min.insync.replicas", 2);
+    start(3, "");
+    run(LONG);
+    assertEquals(Map.of(1, 6, 2, 6), replicas());
+
+    cluster.set(TOPIC, "min.insync.replicas", 1);
+    start(4, "");
+    run(LONG);
+
+    assertEquals(4, replicas().get(4));
+  }
+
+  @Test
+  void deadBrokerIsReplacedInAPartitionWithFewerReplicasThanMinInsyncReplicas() {
+    balancedCluster(3, 6, 2);
+    cluster.set(TOPIC, "min.insync.replicas", 3);
+    cluster.setFenced(3, true);
+
+    run(LONG);
+
+    assertEquals(Map.of(1, 6, 2, 6), replicas());
+  }
+
+  @Test
+  void replacementGoesToAnotherBrokerWhenALogDirectoryOfItsTargetFails() {
+    startBrokers(4);
+    switchOn();
+    run(LONG);
+    cluster.createTopic("t", List.of(List.of(1, 2)), 1);
+    catchesUp = partition -> cluster.state(partition).addingReplicas().equals(List.of(4));
+    cluster.setFenced(2, true);
+    run(DEAD + 1);
+    assertEquals(List.of(3), cluster.state(FIRST).addingReplicas());
+
+    disks =
+        () -> {
+          Map<Integer, List<Directory>> all = new HashMap<>(cluster.disks().brokers());
+          Directory failed = new Directory("/second", -1, -1, State.FAILED, Map.of());
+          all.put(3, List.of(all.get(3).get(0), failed));
+          return new DiskUsage(all);
+        };
+    run(LONG);
+
+    assertEquals(List.of(1, 4), cluster.state(FIRST).replicas());
+    assertTrue(
+        events.toString().contains("a log directory of broker 3 has failed"), events::toString);
+  }
+
+  /** Broker 4 gets the replica of broker 2, which stays until broker 3 is in sync again. */
+  private void startAMoveThatWaitsForBroker3() {
+    List<String> racks = List.of("a", "a", "b", "c", "b");
+    IntStream.rangeClosed(1, 5).forEach(id -> start(id, racks.get(id - 1)));
+    switchOn();
+    run(LONG);
+    cluster.createTopic("t", List.of(List.of(1, 2, 3)), 1);
+    cluster.set(TOPIC, "min.insync.replicas", 3);
+    catchesUp = partition -> !partition.equals(FIRST);
+    run(SETTLE + 1);
+    cluster.setInSync(FIRST, 3, false);
+    cluster.setInSync(FIRST, 4, true);
+    assertEquals(List.of(2), cluster.state(FIRST).removingReplicas());
+  }
+
+  @Test
+  void moveThatWaitsForAnOldReplicaDoesNotDelayAReplacement() {
+    startAMoveThatWaitsForBroker3();
+    cluster.createTopic("other", List.of(List.of(1, 5)), 1);
+
+    cluster.setFenced(5, true);
+    run(LONG);
+
+    assertFalse(replicas().containsKey(5), events::toString);
+    assertEquals(List.of(FIRST), moving());
+  }
+
+  @Test
+  void partitionIsSpreadOverRacksAfterItsMoveHasEndedWithoutADeadBroker() {
+    startAMoveThatWaitsForBroker3();
+
+    cluster.setFenced(3, true);
+    catchesUp = partition -> true;
+    run(LONG);
+
+    assertEquals(Set.of(1, 4, 5), Set.copyOf(cluster.state(FIRST).replicas()));
+  }
+
+  @Test
+  void movesMayUseTheWholeDiskWhenTheLimitIsAHundredPercent() {
+    balancedCluster(2, 6, 1);
+    set("disk.percent", 100);
+    cluster.setOtherBytes(3, 97_000);
+    start(3, "");
+
+    run(LONG);
+
+    assertEquals(Map.of(1, 2, 2, 2, 3, 2), replicas());
+  }
+
+  @Test
+  void topicThatIsCreatedAgainDuringItsMovesGetsNoThrottle() {
+    startCopyingToANewBroker();
+
+    cluster.ask(
+        Commands.DELETE_TOPICS,
+        new DeleteTopicsRequest().topics(List.of(new DeleteTopicState().name("t"))));
+    cluster.createTopic("t", List.of(List.of(1, 4)), 1);
+    run(1);
+
+    assertNoThrottle();
+    assertEquals(List.of(), BalancingImage.in(cluster.image()).moves());
   }
 
   @Test

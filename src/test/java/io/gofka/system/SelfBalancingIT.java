@@ -91,6 +91,7 @@ class SelfBalancingIT {
     }
   }
 
+  /** With a limit of 100%, it doesn't matter how full this machine's disk is. */
   private static void switchOn(Admin admin) throws Exception {
     List<AlterConfigOp> changes =
         Map.of(

@@ -47,10 +47,12 @@ final class BalanceThrottles {
   }
 
   void release(List<Throttle> throttles) {
-    // A tool writes both lists of a topic, and one of them may equal the list that it replaces.
+    // A tool writes both lists of a topic. Its list of followers may equal the list it replaces.
     Set<ConfigResource> takenOver =
         throttles.stream()
-            .filter(throttle -> !isAsWritten(throttle) && !throttle.resource().equals(ALL_BROKERS))
+            .filter(throttle -> throttle.key().equals(LEADER_REPLICATION_THROTTLED_REPLICAS.name()))
+            .filter(throttle -> image.overrides(throttle.resource()).containsKey(throttle.key()))
+            .filter(throttle -> !isAsWritten(throttle))
             .map(Throttle::resource)
             .collect(Collectors.toSet());
     for (Throttle throttle : throttles) {

@@ -2,11 +2,14 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.PartitionId;
 import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.BalancingImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -59,6 +62,9 @@ final class ReassignmentDecisions {
           }
           alter(image, partition, move.replicas(), request.allowReplicationFactorChange())
               .ifPresent(records::add);
+          if (move.replicas() != null) {
+            takeOverFromBalancing(image, partition).ifPresent(records::add);
+          }
         } catch (ApiException refused) {
           answer.errorCode(refused.errorCode().code()).errorMessage(refused.getMessage());
         }
@@ -76,6 +82,21 @@ final class ReassignmentDecisions {
                 request.allowReplicationFactorChange() || request.topics().isEmpty())
             .errorMessage(null)
             .responses(List.copyOf(answers.values())));
+  }
+
+  /** Self-balancing forgets its move, so it can't cancel a client's move to the same replicas. */
+  private static Optional<MetadataRecord> takeOverFromBalancing(
+      ClusterImage image, TopicPartition partition) {
+    ConfigResource balancing = ConfigResource.topic(BalancingImage.NAME);
+    Map<String, String> stored = image.overrides(balancing);
+    if (!stored.containsKey(BalancingImage.IN_USE)) {
+      return Optional.empty();
+    }
+    PartitionId id =
+        new PartitionId(TopicRules.topicOf(image, partition).id(), partition.partition());
+    return Optional.of(BalancingImage.keyOfMove(id))
+        .filter(stored::containsKey)
+        .map(key -> ToRecord.config(balancing, key, Optional.empty()));
   }
 
   /**

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param throttles the settings that were changed for these moves
  * @param balancedBrokers the brokers that have got their share of replicas
  * @param pinned the partitions that an operator has moved into fewer racks
- * @param event the last decision that was told
+ * @param event the last decision that was reported
  */
 public record BalancingImage(
     long step,
@@ -176,7 +176,7 @@ public record BalancingImage(
     event.ifPresent(it -> stored.put(EVENT, it.step() + " " + it.warning() + " " + it.text()));
     for (Move move : moves) {
       stored.put(
-          MOVE + text(move.partition()),
+          keyOfMove(move.partition()),
           text(move.from()) + " " + text(move.to()) + " " + move.replacement());
     }
     pinned.forEach(partition -> stored.put(PIN + text(partition), "true"));
@@ -189,6 +189,11 @@ public record BalancingImage(
       stored.put(IN_USE, "true");
     }
     return stored;
+  }
+
+  /** The setting in which the move of a partition is stored. */
+  public static String keyOfMove(PartitionId partition) {
+    return MOVE + text(partition);
   }
 
   private static Throttle throttleIn(String name, Map<String, String> stored) {

@@ -92,6 +92,16 @@ final class BalancingRules {
                 require(was.hasLeader(), "changed %s, which has no leader: %s", partition, was);
                 require(is.replicationFactor() == was.replicationFactor(), "resized %s", partition);
                 checkIsr(partition, was, is);
+                require(
+                    completeLogs(is) >= Math.min(completeLogs(was), was.replicationFactor()),
+                    "dropped an eligible leader replica of %s: %s",
+                    partition,
+                    was);
+                require(
+                    takesWrites(partition, is) || !takesWrites(partition, was),
+                    "made %s refuse writes: %s",
+                    partition,
+                    is);
                 for (int id : is.addingReplicas()) {
                   checkTarget(partition, id);
                   incoming.merge(id, sizeIn(decided.disks().orElseThrow(), partition), Long::sum);
@@ -111,6 +121,17 @@ final class BalancingRules {
           String now = cluster.image().overrides(setting.resource()).get(setting.key());
           require((now + ",").startsWith(value + ","), "changed %s to %s", setting, now);
         });
+  }
+
+  private static int completeLogs(PartitionImage state) {
+    return state.isr().size() + state.elr().size();
+  }
+
+  /** With acks=all, by the leader's rule. */
+  private boolean takesWrites(TopicPartition partition, PartitionImage state) {
+    var settings = cluster.image().overrides(ConfigResource.topic(partition.topic()));
+    int minIsr = Integer.parseInt(settings.get("min.insync.replicas"));
+    return state.isr().size() >= Math.min(minIsr, state.replicas().size());
   }
 
   private void checkTarget(TopicPartition partition, int id) {

@@ -288,7 +288,12 @@ public final class BalancingSimulation {
 
   private void start(int id) {
     if (!processes.containsKey(id)) {
-      cluster.start(id, racks == 0 ? Optional.empty() : Optional.of("r" + id % racks));
+      Optional<String> rack = racks == 0 ? Optional.empty() : Optional.of("r" + id % racks);
+      if (random.nextInt(3) == 0) {
+        cluster.startAfterCrash(id, rack);
+      } else {
+        cluster.start(id, rack);
+      }
       processes.put(id, new ModelBroker(id));
       rules.onBrokerChange(id, true, nowMs());
       trace("broker " + id + " starts");
@@ -404,10 +409,11 @@ public final class BalancingSimulation {
   private void reassignByHand() {
     TopicPartition partition = somePartition();
     PartitionImage state = cluster.state(partition);
-    List<Integer> target = someBrokers(state.replicationFactor());
-    boolean equalsOwnMove =
-        BalancingImage.in(cluster.image()).moves().stream().anyMatch(it -> it.to().equals(target));
-    if (target.size() < state.replicationFactor() || equalsOwnMove) {
+    List<Integer> target =
+        random.nextInt(4) == 0
+            ? BalancingImage.targetOf(state)
+            : someBrokers(state.replicationFactor());
+    if (target.size() < state.replicationFactor() || !cluster.activeBrokers().containsAll(target)) {
       return;
     }
     if (random.nextBoolean()) {

@@ -50,6 +50,16 @@ class BalancingSimulationTest {
               "planner(atRiskFirst, it -> it.state().hasLeader(),",
               "planner(atRiskFirst, it -> true,"),
           new Mutant(
+              "a move makes a partition refuse writes",
+              BATCH,
+              "state.replicas().size() >= minInsyncReplicas",
+              "true"),
+          new Mutant(
+              "an operator's reassignment is taken for the equal move of self-balancing",
+              "metadata/decision/ReassignmentDecisions.java",
+              "if (move.replicas() != null) {",
+              "if (false) {"),
+          new Mutant(
               "moves go on while a broker restarts",
               REVIEW,
               "return hold.map(Hold::reason);",
@@ -64,7 +74,7 @@ class BalancingSimulationTest {
           new Mutant(
               "a disk is filled as far as it is freed",
               "balancing/BalancerSettings.java",
-              "return diskPercent - 10;",
+              "return diskPercent - 2 * marginPercent();",
               "return diskPercent + 5;"),
           new Mutant(
               "the controller starts moves that were planned for other brokers or settings",

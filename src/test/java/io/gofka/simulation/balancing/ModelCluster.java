@@ -2,6 +2,7 @@ package io.gofka.simulation.balancing;
 
 import io.gofka.balancing.DiskUsage;
 import io.gofka.balancing.DiskUsage.Directory;
+import io.gofka.balancing.DiskUsage.State;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
@@ -105,6 +106,15 @@ public final class ModelCluster {
 
   /** Starts a new process of a broker that has lost no record. */
   public void start(int id, Optional<String> rack) {
+    register(id, rack, image.broker(id).stream().mapToLong(BrokerImage::epoch).findAny());
+  }
+
+  /** Starts a new process of a broker that may have lost records. */
+  void startAfterCrash(int id, Optional<String> rack) {
+    register(id, rack, OptionalLong.empty());
+  }
+
+  private void register(int id, Optional<String> rack, OptionalLong cleanlyEndedEpoch) {
     perform(
         decisions.register(
             new RegisterBroker(
@@ -115,10 +125,7 @@ public final class ModelCluster {
                 Optional.empty(),
                 rack,
                 List.of(),
-                image
-                    .broker(id)
-                    .map(it -> OptionalLong.of(it.epoch()))
-                    .orElse(OptionalLong.empty()),
+                cleanlyEndedEpoch,
                 BrokerDirectories.addedTo(
                     Features.supported(), List.of(DIRECTORY), CordonedDirs.NONE))));
     setFenced(id, false);
@@ -274,10 +281,13 @@ public final class ModelCluster {
           long used =
               otherBytes.getOrDefault(id, 0L)
                   + replicas.values().stream().mapToLong(Long::longValue).sum();
-          boolean open = !BrokerDirectories.areCordoned(image, image.brokers().get(id));
+          State state =
+              BrokerDirectories.areCordoned(image, image.brokers().get(id))
+                  ? State.CORDONED
+                  : State.OPEN;
           long usable = Math.max(0, DISK_BYTES - used);
           directories.put(
-              id, List.of(new Directory(DIRECTORY, DISK_BYTES, usable, open, replicas)));
+              id, List.of(new Directory(DIRECTORY, DISK_BYTES, usable, state, replicas)));
         });
     return new DiskUsage(directories);
   }

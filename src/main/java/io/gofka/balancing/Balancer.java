@@ -229,7 +229,7 @@ public final class Balancer {
                     .replicas(move.to()));
       }
       if (batch.rule() == NextBatch.Rule.REPLACE) {
-        balanced.removeAll(watch.dead(settings, nowMs)); // If they return, they are new.
+        balanced.removeAll(watch.dead(settings, nowMs)); // They count as new if they return.
       }
       isFreeingDisk = batch.rule() == NextBatch.Rule.FREE_DISK;
       batchBeganMs = nowMs;

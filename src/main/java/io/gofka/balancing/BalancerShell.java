@@ -115,7 +115,7 @@ final class BalancerShell {
       if (!(cause instanceof ApiException refused)) {
         LOG.error("A round of self-balancing has failed", cause);
       } else if (refused.errorCode() == ErrorCode.UNSUPPORTED_VERSION) {
-        LOG.warn("Self-balancing can't work: {}", refused.getMessage());
+        LOG.warn("Self-balancing waits until all nodes are upgraded: {}", refused.getMessage());
       } else {
         LOG.info("Self-balancing decides again: {}", refused.getMessage());
       }

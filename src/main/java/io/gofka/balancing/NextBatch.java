@@ -40,7 +40,8 @@ import java.util.stream.Collectors;
  *
  * <p>A move exchanges one replica, and the controller drops the old replica only when the new one
  * is in sync. So no move makes an ISR smaller. The rules don't undo each other: only new brokers
- * are filled, no move gives up a rack, and no move fills a disk as far as the second rule frees it.
+ * are filled, only a replacement gives up a rack, and no move fills a disk as far as the second
+ * rule frees it.
  *
  * <p>Pure; one object for each decision.
  */

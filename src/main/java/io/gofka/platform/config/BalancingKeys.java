@@ -21,9 +21,9 @@ public final class BalancingKeys {
   public static final ConfigKey<Long> SETTLE_MS =
       add(
           ofDurationMs(PREFIX + "settle.ms", 300_000, atLeast(1_000)),
-          "How long no node may have started or stopped, and no operator may have moved a"
-              + " partition or changed a cordon, before moves start. Choose it longer than the"
-              + " pauses of a rolling restart.");
+          "How long moves wait after a node has started or stopped, an operator has moved a"
+              + " partition, or a cordon has changed. Make it longer than the pauses of a rolling"
+              + " restart.");
   public static final ConfigKey<Long> DEAD_BROKER_MS =
       add(
           ofDurationMs(PREFIX + "dead.broker.ms", 1_800_000, atLeast(1_000)),

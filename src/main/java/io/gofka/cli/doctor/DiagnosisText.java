@@ -4,6 +4,7 @@ import io.gofka.cli.text.Printable;
 import io.gofka.tools.doctor.Diagnosis;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.doctor.Finding.Status;
+import io.gofka.tools.doctor.cluster.ClusterChecks;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,8 +19,9 @@ final class DiagnosisText {
     List<String> lines = new ArrayList<>(List.of("Connection"));
     List<String> skipped = new ArrayList<>();
     boolean isInCluster = false;
+    boolean endsAtFailure = diagnosis.findings().containsAll(ClusterChecks.skipped());
     for (Finding finding : diagnosis.findings()) {
-      if (finding.equals(Finding.skipped(finding.check()))) {
+      if (endsAtFailure && finding.equals(Finding.skipped(finding.check()))) {
         skipped.add(finding.check().isOfCluster() ? "the cluster" : finding.check().title());
         continue;
       }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
     description = {
       DoctorCommand.SUMMARY,
       "It follows name, port, TLS, login, advertised addresses and rights from this machine, and"
-          + " stops at the first failure. It changes nothing.",
+          + " stops at the first failure. If it reaches a broker, it then checks the cluster. It changes nothing.",
       "The exit code is 1 if the connection fails, 3 if a check of the cluster fails, and otherwise 0."
     },
     abbreviateSynopsis = true)
@@ -103,7 +103,7 @@ public final class DoctorCommand implements Callable<Integer> {
         ConnectionChecks.run(tools, connection.addresses(), connection.security(), intent);
     Optional<ClusterFacts> facts = Optional.empty();
     List<Finding> findings = new ArrayList<>(path.findings());
-    if (path.hasPassed()) {
+    if (path.canAskBrokers()) {
       facts = Optional.of(readFacts(tools));
       findings.addAll(ClusterChecks.of(facts.get()));
     } else {

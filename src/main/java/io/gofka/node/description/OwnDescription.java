@@ -1,11 +1,13 @@
 package io.gofka.node.description;
 
 import static io.gofka.platform.config.BrokerAclKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND;
+import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.HostPort;
+import io.gofka.common.Principal;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
@@ -65,6 +67,7 @@ final class OwnDescription {
         .platform(Runtimes.describe())
         .hasAuthorizer(logins.hasAuthorizer())
         .allowsWithoutAcl(logins.config().get(ALLOW_EVERYONE_IF_NO_ACL_FOUND))
+        .anonymousIsSuperUser(logins.config().get(SUPER_USERS).contains(Principal.ANONYMOUS))
         .allowsCommands(http.allowsCommands())
         .allowsChaos(config.get(NodeKeys.CHAOS_ENABLED))
         .ports(OwnPorts.of(config, logins.config(), http.port(), logins.isRequired()));

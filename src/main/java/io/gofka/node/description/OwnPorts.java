@@ -1,6 +1,7 @@
 package io.gofka.node.description;
 
 import io.gofka.common.HostPort;
+import io.gofka.node.config.DiscoverySettings;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.RegistryKeys;
@@ -32,6 +33,7 @@ final class OwnPorts {
     if (config.opensNodePort()) {
       ports.add(forNodes(config.server()));
     }
+    config.server().discovery().ifPresent(it -> ports.add(forDiscovery(config.server(), it)));
     httpPort.ifPresent(port -> ports.add(forHttp(config, "http.port", port, httpNeedsLogin)));
     config
         .find(RegistryKeys.PORT)
@@ -53,6 +55,11 @@ final class OwnPorts {
     return port(PortKind.NODES, "server.port", server.bindAddress())
         .encrypted(server.tls().isPresent())
         .needsLogin(server.tls().isPresent() || server.secret().required());
+  }
+
+  /** Hazelcast's connections have neither TLS nor the cluster's secret. */
+  private static DescribedPort forDiscovery(ServerSettings server, DiscoverySettings discovery) {
+    return port(PortKind.DISCOVERY, "hazelcast.port", server.hostPort().withPort(discovery.port()));
   }
 
   private static DescribedPort forHttp(

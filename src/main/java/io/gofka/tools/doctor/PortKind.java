@@ -7,7 +7,8 @@ import java.util.Optional;
 public enum PortKind {
   LISTENER(0),
   NODES(1),
-  HTTP(2);
+  HTTP(2),
+  DISCOVERY(3);
 
   private final byte code;
 

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * @param findings as the JSON has them
  */
 record Doctor(int exitCode, List<JsonObject> findings, String output) {
+  private static final String OF_CONNECTION =
+      "(name|port|tls|login|advertised_addresses|topic|group) .*";
+  private static final String SKIPPED = "An earlier step has failed.";
+
   /** With a timeout that only ends a hang. */
   static Doctor at(String address, String... options) {
     List<String> all = new ArrayList<>(List.of("-b", address, "--timeout", "600"));
@@ -53,7 +57,8 @@ record Doctor(int exitCode, List<JsonObject> findings, String output) {
   }
 
   /**
-   * Asserts that the connection has this one failure, and that nothing is checked after it.
+   * Asserts that the connection has this one failure, and that no later step of it is checked. The
+   * cluster must be checked only if the client has reached its brokers.
    *
    * @param told parts of the failure's text or remedy
    */
@@ -62,8 +67,11 @@ record Doctor(int exitCode, List<JsonObject> findings, String output) {
     int at = lines.indexOf(check + " failure " + cause);
     assertTrue(at >= 0, output);
     assertTrue(lines.subList(0, at).stream().allMatch(line -> line.endsWith(" ok")), output);
-    assertTrue(
-        lines.stream().skip(at + 1L).allMatch(line -> line.endsWith(" not_checked")), output);
+    boolean reachesBrokers = check.equals("topic") || check.equals("group");
+    for (JsonObject later : findings.subList(at + 1, findings.size())) {
+      boolean isChecked = reachesBrokers && !line(later).matches(OF_CONNECTION);
+      assertEquals(!isChecked, later.getString("text").equals(SKIPPED), output);
+    }
     String words = findings.get(at).getString("text") + " " + findings.get(at).getString("remedy");
     for (String part : told) {
       assertTrue(words.contains(part), words);
@@ -75,10 +83,7 @@ record Doctor(int exitCode, List<JsonObject> findings, String output) {
   Doctor assertConnects(String... problems) {
     assertEquals(
         List.of(problems),
-        problems().stream()
-            .filter(
-                line -> line.matches("(name|port|tls|login|advertised_addresses|topic|group) .*"))
-            .toList(),
+        problems().stream().filter(line -> line.matches(OF_CONNECTION)).toList(),
         output);
     assertNotEquals(1, exitCode, output);
     return this;

@@ -236,6 +236,9 @@ class DoctorBundleTest {
       assertTrue(settings.contains("visualizer.registry.url=http://(hidden)@127.0.0.1"), settings);
 
       assertSecretsStayOnTheNode(node);
+      var request = new DescribeNodesRequest().timeoutMs(Hang.LIMIT_MS);
+      assertTrue(
+          node.ask(request, DescribeNodesResponse::read).nodes().get(0).anonymousIsSuperUser());
 
       Map<String, String> ofUser = bundleOf("shop", "jaas-hush");
       assertTrue(ofUser.get("missing.txt").contains("lacks DescribeConfigs"), ofUser.toString());

@@ -37,6 +37,9 @@ class DoctorClusterTest {
       Stream.generate(() -> "127.0.0.1:" + Ports.free()).limit(3).toList();
   private final List<String> swappedAddresses =
       Stream.generate(() -> "127.0.0.1:" + Ports.free()).limit(3).toList();
+  private final List<String> partlyAddresses =
+      Stream.generate(() -> "127.0.0.1:" + Ports.free()).limit(3).toList();
+  private final String unusedAddress = "127.0.0.1:" + Ports.free();
   private final MovableClock clockOfThird = new MovableClock();
   private final int firstNodePort = Ports.free();
 
@@ -56,9 +59,14 @@ class DoctorClusterTest {
               .with("http.port", 0)
               .with("kafka.broker.session.timeout.ms", Hang.NEVER_MS)
               .with("kafka.broker.rack", "rack" + id)
-              .with("kafka.listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,SWAPPED:PLAINTEXT")
-              .with("kafka.listeners", listeners(id, swapped(id)))
-              .with("kafka.advertised.listeners", listeners(id, swapped(id == 1 ? 1 : 5 - id))));
+              .with(
+                  "kafka.listener.security.protocol.map",
+                  "PLAINTEXT:PLAINTEXT,SWAPPED:PLAINTEXT,PARTLY:PLAINTEXT")
+              .with("kafka.listeners", listeners(id, swapped(id), partly(id)))
+              .with(
+                  "kafka.advertised.listeners",
+                  listeners(
+                      id, swapped(id == 1 ? 1 : 5 - id), id == 3 ? unusedAddress : partly(id))));
     }
     TestNode.startAll(nodes);
     Await.until("three brokers", () -> first().admin().describeCluster().nodes().get().size() == 3);
@@ -71,8 +79,14 @@ class DoctorClusterTest {
     return swappedAddresses.get(id - 1);
   }
 
-  private String listeners(int id, String swapped) {
-    return "PLAINTEXT://" + addresses.get(id - 1) + ",SWAPPED://" + swapped;
+  /** At this listener, broker 3 advertises an address at which nothing listens. */
+  private String partly(int id) {
+    return partlyAddresses.get(id - 1);
+  }
+
+  private String listeners(int id, String swapped, String partly) {
+    return "PLAINTEXT://%s,SWAPPED://%s,PARTLY://%s"
+        .formatted(addresses.get(id - 1), swapped, partly);
   }
 
   @AfterEach
@@ -105,6 +119,7 @@ class DoctorClusterTest {
         Collections.nCopies(2, "advertised_addresses failure OTHER_BROKER"),
         swapped.problems().subList(0, 2),
         swapped.output());
+    assertEquals("An earlier step has failed.", swapped.text("disks"));
 
     clockOfThird.advance(Duration.ofHours(1)).toCompletableFuture().get();
     assertTrue(
@@ -128,6 +143,23 @@ class DoctorClusterTest {
     assertEquals(3, doctor.exitCode());
     assertTrue(doctor.text("access").contains("Node 3 can't be asked"), doctor.output());
     assertEquals(doctor.problems(), problemsOnThePage());
+  }
+
+  /** With the default timeout, because the doctor waits a part of it for the missing broker. */
+  @Test
+  void clusterIsCheckedThoughOneBrokerIsNotReached() {
+    AtomicReference<Doctor> last = new AtomicReference<>();
+    Await.slowlyUntil(
+        () -> "the cluster's findings, not " + last.get().output(),
+        () -> {
+          last.set(Doctor.run(List.of("-b", partly(1))));
+          return last.get().text("advertised_addresses").startsWith("Broker 3 advertises")
+              && last.get().text("replicas").contains("all in sync");
+        });
+    Doctor doctor = last.get();
+    assertEquals("advertised_addresses failure PORT_CLOSED", doctor.problems().get(0));
+    assertTrue(doctor.text("disks").contains("broker 3 can't be read"), doctor.output());
+    assertEquals(1, doctor.exitCode());
   }
 
   private List<String> problemsOnThePage() throws IOException {

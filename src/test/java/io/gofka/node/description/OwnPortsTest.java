@@ -40,6 +40,25 @@ class OwnPortsTest {
   }
 
   @Test
+  void portOfHazelcastHasNoProtectionEvenWithASecret() throws IOException {
+    assertEquals(
+        List.of(
+            "PLAINTEXT 127.0.0.1:9092",
+            "server.port 0.0.0.0:42069 login",
+            "hazelcast.port node.invalid:5701",
+            "http.port 127.0.0.1:8080"),
+        portsOf(
+            """
+            server.address: node.invalid
+            server.cluster.secret: sixteen-characters
+            server.cluster.discovery: hazelcast
+            server.cluster.controllers: 3
+            hazelcast.members: node.invalid
+            kafka.listeners: PLAINTEXT://127.0.0.1:9092
+            """));
+  }
+
+  @Test
   void portsHaveTheirBoundAddressesAndTheirProtection() throws IOException {
     assertEquals(
         List.of(

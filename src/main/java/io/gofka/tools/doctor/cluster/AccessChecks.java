@@ -81,7 +81,8 @@ final class AccessChecks {
   private static Finding withoutLogin(PortKind kind, String name, DescribedNode node) {
     return switch (kind) {
       case LISTENER -> {
-        boolean isRestricted = node.hasAuthorizer() && !node.allowsWithoutAcl();
+        boolean isRestricted =
+            node.hasAuthorizer() && !node.allowsWithoutAcl() && !node.anonymousIsSuperUser();
         yield warning(
                 Cause.LISTENER_WITHOUT_LOGIN,
                 "the listener %s admits other machines without a login%s."
@@ -96,6 +97,13 @@ final class AccessChecks {
                   "every machine that reaches server.port is accepted as a node, and can read all records.",
                   "Set server.cluster.secret or server.cluster.tls on all nodes.")
               .withStatus(Status.FAILURE);
+      case DISCOVERY ->
+          warning(
+              Cause.DISCOVERY_PORT_OPEN,
+              "every machine that reaches "
+                  + name
+                  + " sees the nodes' addresses, and can disturb discovery.",
+              "Close that port to other machines than the nodes, by a firewall.");
       case HTTP ->
           warning(
                   Cause.HTTP_WITHOUT_LOGIN,
@@ -117,10 +125,10 @@ final class AccessChecks {
               Cause.LISTENER_WITHOUT_TLS,
               "the listener " + name + " exchanges records with other machines in plaintext.",
               "Give the listener the security protocol SSL or SASL_SSL.");
-      case NODES ->
+      case NODES, DISCOVERY ->
           warning(
               Cause.NODE_PORT_WITHOUT_TLS,
-              "server.port exchanges records with other nodes in plaintext.",
+              name + " exchanges data with other nodes in plaintext.",
               "Set server.cluster.tls on all nodes, unless the network between them is private.");
       case HTTP ->
           warning(

@@ -23,8 +23,6 @@ import io.gofka.protocol.message.DescribeNodesRequest;
 import io.gofka.protocol.message.DescribeNodesResponse;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.protocol.message.MetadataRequest;
-import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
-import io.gofka.protocol.message.MetadataResponse;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.Tools;
@@ -47,9 +45,6 @@ import java.util.TreeSet;
 public final class FactReader {
   private static final String MIN_ISR = "min.insync.replicas";
   private static final String UNCLEAN = "unclean.leader.election.enable";
-
-  /** No ACL has this name, so only a user who may describe every name may describe this name. */
-  private static final String ANY_NAME = "0-gofka-doctor-probe";
 
   private final Tools tools;
   private final Duration limit;
@@ -104,26 +99,18 @@ public final class FactReader {
         "The brokers", "", tools.askOnce(Call.of(request)).map(it -> Known.all(it.brokers())));
   }
 
-  /** Brokers leave the topics that a user may not describe out of a list, without a word. */
   private Uni<Known<TopicLayout>> topics() {
-    var probe =
-        new MetadataRequest()
-            .allowAutoTopicCreation(false)
-            .topics(List.of(new MetadataRequestTopic().name(ANY_NAME)));
     return known(
         "The topics",
         "",
         Uni.combine()
             .all()
-            .unis(tools.topics().listing(), tools.askOnce(Call.of(probe)))
+            .unis(tools.topics().listing(), HiddenTopics.gaps(tools))
             .with(FactReader::topicsIn));
   }
 
-  private static Known<TopicLayout> topicsIn(TopicListing listing, MetadataResponse probe) {
-    List<String> gaps = new ArrayList<>();
-    if (probe.topics().get(0).errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
-      gaps.add("Topics may be missing: the user lacks Describe on all topics.");
-    }
+  private static Known<TopicLayout> topicsIn(TopicListing listing, List<String> hidden) {
+    List<String> gaps = new ArrayList<>(hidden);
     if (!listing.errors().isEmpty()) {
       gaps.add(
           "The broker doesn't describe %s."
@@ -285,7 +272,7 @@ public final class FactReader {
             });
   }
 
-  private static boolean isUnsupported(Throwable failure) {
+  static boolean isUnsupported(Throwable failure) {
     return Failures.original(failure) instanceof ClientException known
         && known.kind() == ClientException.Kind.UNSUPPORTED;
   }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -28,6 +29,8 @@ final class NodeChecks {
   private static final int SAFE_VOTERS = 3;
   private static final long MAX_SILENCE_MS = 10_000;
   private static final long MAX_CLOCK_DIFFERENCE_MS = 5_000;
+  private static final Set<ErrorCode> NO_ANSWER =
+      Set.of(ErrorCode.REQUEST_TIMED_OUT, ErrorCode.BROKER_NOT_AVAILABLE);
 
   private NodeChecks() {}
 
@@ -37,19 +40,41 @@ final class NodeChecks {
     for (ClusterDescription cluster : verdict.use(facts.cluster())) {
       nodes = cluster.nodes();
       judgeQuorum(cluster, verdict);
-      List<Integer> fenced = ids(nodes, it -> it.broker().filter(Broker::fenced).isPresent());
+      List<Integer> fenced = ids(nodes, NodeChecks::isFenced);
       if (!fenced.isEmpty()) {
         verdict.warn(
             Cause.BROKER_FENCED,
             "Fenced, because down or cut off: " + Words.named("broker", fenced) + ".",
             "Start these brokers. 'gofka brokers' shows their state.");
       }
+      judgeSilence(nodes, facts.nodes().items(), verdict);
     }
     return verdict.orPassed(
         "%s and %s run."
             .formatted(
                 Counts.of(ids(nodes, it -> it.broker().isPresent()).size(), "broker"),
                 Counts.of(ids(nodes, NodeChecks::votes).size(), "voting controller")));
+  }
+
+  /** The controllers notice a silent broker only after a timeout, and a silent observer never. */
+  private static void judgeSilence(List<Node> nodes, List<DescribedNode> answers, Verdict verdict) {
+    Set<Integer> unanswered =
+        answers.stream()
+            .filter(it -> NO_ANSWER.contains(ErrorCode.of(it.errorCode())))
+            .map(DescribedNode::nodeId)
+            .collect(Collectors.toSet());
+    List<Integer> silent =
+        ids(nodes, it -> unanswered.contains(it.id()) && !isFenced(it) && !isMissingVoter(it));
+    if (!silent.isEmpty()) {
+      verdict.warn(
+          Cause.NO_ANSWER,
+          "No answer at server.port: " + Words.named("node", silent) + ".",
+          "Check that these nodes run and aren't frozen, and that the other nodes reach that port.");
+    }
+  }
+
+  private static boolean isFenced(Node node) {
+    return node.broker().filter(Broker::fenced).isPresent();
   }
 
   private static void judgeQuorum(ClusterDescription cluster, Verdict verdict) {

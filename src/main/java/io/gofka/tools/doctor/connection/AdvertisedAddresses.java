@@ -89,6 +89,19 @@ record AdvertisedAddresses(Route bootstrap) {
     return findings;
   }
 
+  /**
+   * Whether the client reaches a broker, and no address leads to a wrong broker, whose answers
+   * would be taken for those of the advertised broker.
+   *
+   * @param routes by the ids of the brokers
+   */
+  boolean canAskBrokers(SortedMap<Integer, Route> routes) {
+    List<Route.Node> reached = routes.values().stream().flatMap(it -> it.node().stream()).toList();
+    return !reached.isEmpty()
+        && reached.stream()
+            .allMatch(it -> it.isExpected() && it.clusterId().equals(first().clusterId()));
+  }
+
   private Optional<Finding> judge(int id, Route route) {
     String advertises = advertises(id, route.address());
     Optional<Finding> failure =

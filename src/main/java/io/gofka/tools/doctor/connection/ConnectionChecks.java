@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -32,14 +33,11 @@ public final class ConnectionChecks {
   private static final int SIDE_BY_SIDE = 32;
 
   /**
-   * @param hasLoggedIn whether a bootstrap address has passed all steps, so that the cluster can be
-   *     asked further questions
+   * @param hasLoggedIn whether a bootstrap address has passed all steps
+   * @param canAskBrokers whether at least one advertised address leads to its broker, and none to
+   *     another broker
    */
-  public record Result(List<Finding> findings, boolean hasLoggedIn) {
-    public boolean hasPassed() {
-      return findings.stream().noneMatch(Finding::isFailure);
-    }
-  }
+  public record Result(List<Finding> findings, boolean hasLoggedIn, boolean canAskBrokers) {}
 
   private final Tools tools;
   private final ClientSecurity security;
@@ -75,22 +73,28 @@ public final class ConnectionChecks {
     List<Route> routes = List.copyOf(followAll(attempts).values());
     Optional<Route> working = routes.stream().filter(it -> it.node().isPresent()).findFirst();
     List<Finding> findings = ofBootstrap(routes, working);
-    Result result = new Result(findings, working.isPresent());
-    if (result.hasPassed()) {
-      findings.addAll(ofAdvertised(working.orElseThrow()));
+    boolean canAskBrokers = false;
+    if (havePassed(findings)) {
+      Result advertised = ofAdvertised(working.orElseThrow());
+      findings.addAll(advertised.findings());
+      canAskBrokers = advertised.canAskBrokers();
     }
     Optional<RightsCheck> rights =
         working
             .flatMap(Route::node)
             .map(it -> new RightsCheck(tools, it, intent, security.login()));
-    if (result.hasPassed()) {
+    if (havePassed(findings)) {
       intent.topic().ifPresent(topic -> findings.add(rights.orElseThrow().ofTopic(topic)));
     }
-    if (result.hasPassed()) {
+    if (havePassed(findings)) {
       intent.group().ifPresent(group -> findings.add(rights.orElseThrow().ofGroup(group)));
     }
     findings.addAll(skipped(findings, intent));
-    return result;
+    return new Result(findings, working.isPresent(), canAskBrokers);
+  }
+
+  private static boolean havePassed(List<Finding> findings) {
+    return findings.stream().noneMatch(Finding::isFailure);
   }
 
   /** A client needs only one bootstrap address that works, so the others are warnings then. */
@@ -123,11 +127,11 @@ public final class ConnectionChecks {
                 "Name only brokers of one cluster in bootstrap.servers or --bootstrap."));
   }
 
-  private List<Finding> ofAdvertised(Route bootstrap) throws InterruptedException {
+  private Result ofAdvertised(Route bootstrap) throws InterruptedException {
     AdvertisedAddresses advertised = new AdvertisedAddresses(bootstrap);
     List<Finding> mistakes = advertised.mistakes();
     if (!mistakes.isEmpty()) {
-      return mistakes;
+      return new Result(mistakes, true, false);
     }
     String clusterId = bootstrap.node().orElseThrow().clusterId();
     Map<Integer, Callable<Route>> attempts = new LinkedHashMap<>();
@@ -142,7 +146,8 @@ public final class ConnectionChecks {
                       at,
                       clusterId.isEmpty() ? versions : versions.clusterId(clusterId).nodeId(id)));
             });
-    return advertised.judge(new TreeMap<>(followAll(attempts)));
+    SortedMap<Integer, Route> routes = new TreeMap<>(followAll(attempts));
+    return new Result(advertised.judge(routes), true, advertised.canAskBrokers(routes));
   }
 
   private static List<Finding> skipped(List<Finding> findings, Intent intent) {

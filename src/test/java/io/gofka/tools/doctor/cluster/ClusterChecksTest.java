@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
@@ -136,6 +137,23 @@ class ClusterChecksTest {
   }
 
   @Test
+  void nodeThatDoesNotAnswerIsNamedBeforeTheControllersNoticeIt() {
+    nodes.get(2).errorCode(ErrorCode.UNSUPPORTED_VERSION.code());
+    assertEquals(List.of("OK"), ofNodes());
+    nodes.get(2).errorCode(ErrorCode.REQUEST_TIMED_OUT.code());
+    assertEquals(List.of("NO_ANSWER"), ofNodes());
+    voters.set(2, voter(3, 10_001));
+    assertEquals(List.of("CONTROLLER_MISSING"), ofNodes());
+  }
+
+  private List<String> ofNodes() {
+    return findings().stream()
+        .filter(it -> it.check() == Check.NODES)
+        .map(it -> it.cause().map(Cause::name).orElse(it.status().name()))
+        .toList();
+  }
+
+  @Test
   void partitionGetsWorseWithEachLostReplica() {
     partition = layout(1, List.of(1, 2, 3), List.of(1, 2));
     assertProblems("WARNING UNDER_REPLICATED");
@@ -252,9 +270,12 @@ class ClusterChecksTest {
     "LISTENER, 0.0.0.0, , FAILURE LISTENER_WITHOUT_LOGIN;WARNING LISTENER_WITHOUT_TLS;WARNING NO_AUTHORIZER",
     "LISTENER, 0.0.0.0, tls authorizer, WARNING LISTENER_WITHOUT_LOGIN",
     "LISTENER, 0.0.0.0, tls authorizer everyone, FAILURE LISTENER_WITHOUT_LOGIN;WARNING ALLOWED_WITHOUT_ACL",
+    "LISTENER, 0.0.0.0, tls authorizer anonymous, FAILURE LISTENER_WITHOUT_LOGIN",
+    "LISTENER, 0.0.0.0, tls login authorizer anonymous, ",
     "LISTENER, kafka.invalid, login authorizer, WARNING LISTENER_WITHOUT_TLS",
     "NODES, 0.0.0.0, , FAILURE NODE_PORT_WITHOUT_SECRET",
     "NODES, 0.0.0.0, login, WARNING NODE_PORT_WITHOUT_TLS",
+    "DISCOVERY, node.invalid, , WARNING DISCOVERY_PORT_OPEN",
     "HTTP, 0.0.0.0, , WARNING HTTP_WITHOUT_LOGIN",
     "HTTP, 0.0.0.0, commands, FAILURE HTTP_WITHOUT_LOGIN",
     "HTTP, 0.0.0.0, login commands, WARNING HTTP_WITHOUT_TLS",
@@ -268,6 +289,7 @@ class ClusterChecksTest {
       node.ports().add(port.encrypted(has.contains("tls")).needsLogin(has.contains("login")));
       node.hasAuthorizer(has.contains("authorizer"))
           .allowsWithoutAcl(has.contains("everyone"))
+          .anonymousIsSuperUser(has.contains("anonymous"))
           .allowsCommands(has.contains("commands"))
           .allowsChaos(has.contains("chaos"));
     }

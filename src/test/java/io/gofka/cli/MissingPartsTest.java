@@ -36,6 +36,7 @@ class MissingPartsTest {
   private final CommandLineCalls calls = new CommandLineCalls();
   private volatile int operationsOnCluster = MAY_DESCRIBE;
   private volatile boolean tellsOffsets = true;
+  private volatile ErrorCode errorOfOffsets = ErrorCode.NONE;
   private ScriptedCluster nodes;
 
   @BeforeEach
@@ -64,14 +65,25 @@ class MissingPartsTest {
     };
   }
 
-  private static ListOffsetsResponse offsets(ListOffsetsRequest request) {
-    var wanted = request.topics().get(0).partitions().get(0);
-    var found =
-        new ListOffsetsPartitionResponse()
-            .partitionIndex(wanted.partitionIndex())
-            .offset(wanted.timestamp() == -1 ? 5 : 0);
-    return new ListOffsetsResponse()
-        .topics(List.of(new ListOffsetsTopicResponse().name("t").partitions(List.of(found))));
+  /** The topic "doomed" is deleted just before its offsets are asked for. */
+  private ListOffsetsResponse offsets(ListOffsetsRequest request) {
+    var response = new ListOffsetsResponse();
+    for (var topic : request.topics()) {
+      var wanted = topic.partitions().get(0);
+      var found =
+          new ListOffsetsPartitionResponse()
+              .partitionIndex(wanted.partitionIndex())
+              .errorCode(errorOfOffsets.code())
+              .offset(wanted.timestamp() == -1 ? 5 : 0);
+      if (topic.name().equals("doomed")) {
+        nodes.delete("doomed");
+        found.errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
+      }
+      response
+          .topics()
+          .add(new ListOffsetsTopicResponse().name(topic.name()).partitions(List.of(found)));
+    }
+    return response;
   }
 
   private int run(String line) {
@@ -96,6 +108,32 @@ class MissingPartsTest {
                 "message", "Partition t-1 has no leader; start the missing brokers among 1, 2.")),
         json.getJsonArray("unknown").stream().toList());
     assertEquals("", calls.err.toString());
+  }
+
+  @Test
+  void topicThatIsDeletedDuringTheListingDoesNotHideTheRecordsOfOtherTopics() {
+    nodes.create("doomed", 1);
+
+    assertEquals(0, run("topics list --json --timeout=3600"), calls.err::toString);
+
+    JsonObject json = new JsonObject(calls.out.toString());
+    assertEquals(1, json.getJsonArray("topics").size(), json::encode);
+    assertEquals(10, json.getJsonArray("topics").getJsonObject(0).getLong("records"));
+    assertFalse(json.containsKey("unknown"));
+  }
+
+  @Test
+  void listWithoutOffsetsSaysWhy() {
+    errorOfOffsets = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+
+    assertEquals(0, run("topics list --json --timeout=3600"), calls.err::toString);
+
+    JsonObject json = new JsonObject(calls.out.toString());
+    assertNull(json.getJsonArray("topics").getJsonObject(0).getLong("records"));
+    assertTrue(json.containsKey("unknown"), json::encode);
+    assertEquals(
+        "TOPIC_AUTHORIZATION_FAILED",
+        json.getJsonArray("unknown").getJsonObject(0).getString("code"));
   }
 
   @Test

@@ -8,15 +8,19 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.admin.Partial;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.fetch.OffsetRanges;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.PartitionHealth;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.TimeoutException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -46,8 +50,10 @@ public final class TopicsCommand implements Callable<Integer> {
   public static final String SUMMARY = "List and describe topics; create and delete them.";
 
   private static final Duration MOVES_TIMEOUT = Duration.ofSeconds(2);
-  private static final Partial<OffsetRanges> NO_RANGES =
-      new Partial<>(new OffsetRanges(Map.of(), Map.of()), List.of());
+  private static final OffsetRanges NO_RANGES = new OffsetRanges(Map.of(), Map.of());
+
+  /** Topics with the offsets of their partitions. */
+  private record Measured(List<TopicDescription> topics, Partial<OffsetRanges> ranges) {}
 
   @Mixin private ClientConnection connection;
   @Mixin private ListOptions list;
@@ -80,12 +86,16 @@ public final class TopicsCommand implements Callable<Integer> {
     int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
-            List<TopicDescription> topics =
+            List<TopicDescription> listed =
                 connection.await(kafka.admin().topics()).stream()
                     .filter(topic -> internal || !topic.internal())
                     .toList();
-            Partial<OffsetRanges> ranges =
-                onlyNames && !connection.json() ? NO_RANGES : ranges(connection, kafka, topics);
+            Measured measured =
+                onlyNames && !connection.json()
+                    ? new Measured(listed, new Partial<>(NO_RANGES, List.of()))
+                    : measure(connection, Tools.of(kafka), listed);
+            List<TopicDescription> topics = measured.topics();
+            Partial<OffsetRanges> ranges = measured.ranges();
             Map<TopicPartition, Long> records = records(connection.known(ranges));
             var listing = new Listing<>("topics", topics, it -> TopicReport.json(it, records));
             return onlyNames
@@ -108,13 +118,30 @@ public final class TopicsCommand implements Callable<Integer> {
     return counts;
   }
 
-  /** The list is printed without offsets when the user may not ask, or a leader is slow. */
-  private static Partial<OffsetRanges> ranges(
-      ClientConnection connection, Gofka kafka, List<TopicDescription> topics) {
+  /**
+   * A topic that was deleted since it was listed is left out. After another failure, the list has
+   * no offsets, and a fault says why.
+   */
+  private static Measured measure(
+      ClientConnection connection, Tools tools, List<TopicDescription> topics) {
     try {
-      return connection.await(Tools.of(kafka).topics().ranges(topics));
+      return new Measured(topics, connection.await(tools.topics().ranges(topics)));
     } catch (GofkaException untold) {
-      return NO_RANGES;
+      ErrorCode code =
+          Arrays.stream(ErrorCode.values())
+              .filter(each -> untold.code().equals(Optional.of(each.toString())))
+              .findFirst()
+              .orElse(ErrorCode.REQUEST_TIMED_OUT);
+      if (code == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+        Set<String> existing = connection.await(tools.topics().listing()).topics().keySet();
+        var left = topics.stream().filter(topic -> existing.contains(topic.name())).toList();
+        if (left.size() < topics.size()) {
+          return measure(connection, tools, left);
+        }
+      }
+      String why = untold.getMessage().replaceFirst("\\.$", "");
+      Fault fault = new Fault(code, why, Set.of()).causing("the numbers of records are unknown");
+      return new Measured(topics, new Partial<>(NO_RANGES, List.of(fault)));
     }
   }
 

@@ -12,7 +12,8 @@ import java.util.Optional;
  * <p>In DescribeGroups for one group, it has the last rebalances as a JSON object. In
  * DescribeCluster, it has the URL of the broker's schema registry. In each partition of a mirror's
  * OffsetCommit, it tells what the offset replaces, and is not answered. In DescribeProducers, it
- * marks the topics that are read-only because they are mirrored.
+ * marks the topics that are read-only because they are mirrored. In UnregisterBroker and
+ * RemoveRaftVoter, it asks the controller to check that the removal is safe, and is not answered.
  */
 public final class GofkaField {
   /** The first version of DescribeGroups with tagged fields. */

@@ -176,7 +176,7 @@ class RemoveNodeIT {
       assertHas("Node " + dead + " is removed.", gofka(0, "cluster remove " + dead + " --yes"));
       members.remove(dead);
       awaitMembers(members, members);
-      assertHas("is not in the cluster", gofka(0, "cluster remove " + running + " --yes"));
+      assertHas("is not in the cluster", gofka(1, "cluster remove " + running + " --yes"));
       assertHas("replication factor 3", gofka(1, "cluster remove " + members.get(0) + " --yes"));
 
       cluster.node(running).stop();

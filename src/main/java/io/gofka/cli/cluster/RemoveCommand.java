@@ -14,12 +14,14 @@ import io.gofka.tools.removal.RemovalPlan;
 import io.gofka.tools.removal.RemovalPlanner;
 import io.gofka.tools.removal.RemovalRun;
 import io.gofka.tools.removal.RemovalSurvey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code gofka cluster remove}: takes a node out of the cluster. */
@@ -37,6 +39,9 @@ final class RemoveCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NODE", description = "Numeric id of the node.")
   private int nodeId;
 
+  @Option(names = "--if-exists", description = "Succeed also if the node is not in the cluster.")
+  private boolean ifExists;
+
   @Override
   public Integer call() {
     BalanceRun.Settings settings = run.settings(connection);
@@ -52,6 +57,9 @@ final class RemoveCommand implements Callable<Integer> {
             tools.connect().chain(() -> RemovalSurvey.of(tools, nodeId)).await().indefinitely());
     if (!plan.refusals().isEmpty()) {
       return refuse(plan.refusals());
+    }
+    if (options.isDryRun() && !ifExists && plan.unknown().isPresent() && !plan.running()) {
+      return failAsUnknown(plan.unknown().get());
     }
     RemovalReport report = new RemovalReport(plan);
     if (options.confirms(connection, report::print)) {
@@ -83,15 +91,28 @@ final class RemoveCommand implements Callable<Integer> {
   }
 
   private int print(RemovalRun.Outcome outcome, RemovalReport report) {
-    connection.print(String.join(System.lineSeparator(), outcome.notes()), report.json(outcome));
+    List<String> lines = new ArrayList<>(outcome.notes());
+    if (outcome.end() == RemovalRun.End.NOT_FOUND && ifExists) {
+      lines.add(0, outcome.refusals().get(0).message());
+    }
+    connection.print(String.join(System.lineSeparator(), lines), report.json(outcome));
     connection.out().flush();
     return switch (outcome.end()) {
       case REMOVED -> 0;
+      case NOT_FOUND -> ifExists ? 0 : failAsUnknown(outcome.refusals().get(0));
       case REFUSED -> refuse(outcome.refusals());
       case STOPPED ->
           connection.fail(
               new CommandError("STOPPED", "The removal was stopped, or its moves were cancelled."));
     };
+  }
+
+  private int failAsUnknown(Refusal unknown) {
+    return connection.fail(
+        new CommandError(
+            unknown.code().name(),
+            unknown.message()
+                + " Check the id, or add --if-exists if the node may be removed already."));
   }
 
   /** The error has the code of the first refusal, and the messages of all. */

@@ -41,9 +41,6 @@ final class StopPermits {
   /** Time after which nobody expects another node to come back. */
   static final long ALL_STOP_MS = 15_000;
 
-  /** A voter that has not answered for this time is gone; less than {@link #PERMIT_MS}. */
-  static final long VOTER_SILENCE_MS = 5_000;
-
   /**
    * A permission.
    *
@@ -116,19 +113,11 @@ final class StopPermits {
 
   /** The names of all nodes that run, as far as this controller knows. */
   private static Set<String> running(ClusterImage image, QuorumState quorum, long nowMs) {
-    Set<String> running = voters(quorum, nowMs);
+    Set<String> running = RunningVoters.of(quorum, nowMs);
     image.brokers().values().stream()
         .filter(BrokerImage::isActive)
         .forEach(broker -> running.add(broker.nodeId()));
     return running;
-  }
-
-  private static Set<String> voters(QuorumState quorum, long nowMs) {
-    return quorum.replicas().stream()
-        .filter(replica -> replica.voter() && replica.lastFetchMs() != QuorumState.NEVER_MS)
-        .filter(replica -> nowMs - replica.lastFetchMs() < VOTER_SILENCE_MS)
-        .map(replica -> replica.key().nodeId())
-        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private static boolean allStop(
@@ -151,7 +140,7 @@ final class StopPermits {
     }
     Set<String> leaving = new HashSet<>(permits.keySet());
     leaving.remove(nodeId);
-    Set<String> votersLeft = voters(quorum, nowMs);
+    Set<String> votersLeft = RunningVoters.of(quorum, nowMs);
     votersLeft.removeAll(leaving);
     votersLeft.remove(nodeId);
     int voters = quorum.voters().voters().size();

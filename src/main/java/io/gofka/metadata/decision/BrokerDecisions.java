@@ -3,6 +3,7 @@ package io.gofka.metadata.decision;
 import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.ProducerIdBlock;
@@ -14,6 +15,7 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
 import io.gofka.protocol.message.BrokerRemovalRecord;
@@ -81,14 +83,32 @@ public final class BrokerDecisions {
   }
 
   /**
-   * @throws ApiException BROKER_ID_NOT_REGISTERED for an unknown broker
+   * @throws ApiException BROKER_ID_NOT_REGISTERED for an unknown broker; INVALID_REPLICA_ASSIGNMENT
+   *     if the request has the {@link GofkaField} and the broker has a replica
    */
   static Decision<UnregisterBrokerResponse> unregister(
       ClusterImage image, UnregisterBrokerRequest request) {
     BrokerImage broker = registered(image, request.brokerId());
+    if (GofkaField.isIn(request.unknownTaggedFields())) {
+      requireNoReplica(image, broker.id());
+    }
     return new Decision<>(
         List.of(new BrokerRemovalRecord().brokerId(broker.id()).brokerEpoch(broker.epoch())),
         new UnregisterBrokerResponse().errorMessage(null));
+  }
+
+  /** The error names no topic, because the user may have no right to describe it. */
+  private static void requireNoReplica(ClusterImage image, int brokerId) {
+    long replicas =
+        image.topicsByName().values().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .filter(partition -> partition.replicas().contains(brokerId))
+            .count();
+    if (replicas > 0) {
+      throw new ApiException(
+          ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+          "broker %s still has %s".formatted(brokerId, Counts.of(replicas, "replica")));
+    }
   }
 
   /**

@@ -4,6 +4,7 @@ import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterControllerRequest;
 import io.smallrye.mutiny.Uni;
@@ -17,9 +18,14 @@ public final class Registrations {
     this.cluster = cluster;
   }
 
-  /** The cluster doesn't check whether the broker still has replicas. */
-  public Uni<Void> removeBroker(int id) {
-    var call = Call.of(new UnregisterBrokerRequest().brokerId(id));
+  /**
+   * Gofka since 0.3.0 refuses with INVALID_REPLICA_ASSIGNMENT if the broker has a replica. Other
+   * controllers don't check that.
+   */
+  public Uni<Void> removeEmptyBroker(int id) {
+    var call =
+        Call.of(
+            new UnregisterBrokerRequest().brokerId(id).unknownTaggedFields(GofkaField.question()));
     return send(call, answer -> AdminCalls.check(answer.errorCode(), answer.errorMessage()));
   }
 

@@ -5,12 +5,15 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.RawTaggedField;
 import io.gofka.protocol.message.AddRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.tools.admin.ClusterDescription.Controller;
 import io.gofka.tools.admin.ClusterDescription.Node;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -48,7 +51,17 @@ public final class Voters {
    * @param directoryId id of its metadata directory; empty for the one that has the vote
    */
   public Uni<Void> remove(int id, Optional<UUID> directoryId) {
-    return cluster.loop().uniWithCause(() -> sendRemoval(id, directoryId));
+    return cluster.loop().uniWithCause(() -> sendRemoval(id, directoryId, List.of()));
+  }
+
+  /**
+   * The same, but Gofka since 0.3.0 refuses with INVALID_REQUEST unless a majority of the remaining
+   * voters answers. Other controllers don't check that.
+   */
+  public Uni<Void> removeIfMajorityRuns(int id) {
+    return cluster
+        .loop()
+        .uniWithCause(() -> sendRemoval(id, Optional.empty(), GofkaField.question()));
   }
 
   private Future<Void> sendAddition(int id, Optional<UUID> directoryId) {
@@ -75,13 +88,15 @@ public final class Voters {
             });
   }
 
-  private Future<Void> sendRemoval(int id, Optional<UUID> directoryId) {
+  private Future<Void> sendRemoval(
+      int id, Optional<UUID> directoryId, List<RawTaggedField> fields) {
     return nodes
         .read()
         .compose(
             found -> {
               RemoveRaftVoterRequest request =
                   new RemoveRaftVoterRequest()
+                      .unknownTaggedFields(fields)
                       .clusterId(found.clusterId())
                       .voterId(id)
                       .voterDirectoryId(

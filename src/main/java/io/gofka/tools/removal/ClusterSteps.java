@@ -8,6 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalanceRun;
 import io.gofka.tools.balance.ClusterLoad.Member;
+import io.gofka.tools.removal.Refusal.Code;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Optional;
@@ -46,10 +47,8 @@ final class ClusterSteps implements Steps {
       case AWAIT_MOVES -> awaitMoves();
       case REMOVE_THROTTLE -> removeThrottle(plan);
       case DRAIN -> drain(plan);
-      case REMOVE_VOTE ->
-          change(tools.voters().remove(nodeId, Optional.empty()), ErrorCode.VOTER_NOT_FOUND);
-      case UNREGISTER_BROKER ->
-          change(tools.registrations().removeBroker(nodeId), ErrorCode.BROKER_ID_NOT_REGISTERED);
+      case REMOVE_VOTE -> removeVote();
+      case UNREGISTER_BROKER -> unregisterBroker();
       case UNREGISTER_CONTROLLER -> unregisterController();
     };
   }
@@ -83,6 +82,37 @@ final class ClusterSteps implements Steps {
     }
     BalanceRun.Outcome outcome = run.carryOut(plan.drain().plan());
     return new Moved(outcome.moved(), outcome.refused(), outcome.stopped());
+  }
+
+  private Result removeVote() {
+    try {
+      return change(tools.voters().removeIfMajorityRuns(nodeId), ErrorCode.VOTER_NOT_FOUND);
+    } catch (GofkaException.Refused refused) {
+      if (!has(refused, ErrorCode.INVALID_REQUEST)) {
+        throw refused;
+      }
+      return new Unsafe(
+          new Refusal(
+              Code.NO_MAJORITY,
+              "Controller %s keeps its vote: %s. Start the missing controllers, or remove them first."
+                  .formatted(nodeId, refused.getMessage())));
+    }
+  }
+
+  private Result unregisterBroker() {
+    try {
+      return change(
+          tools.registrations().removeEmptyBroker(nodeId), ErrorCode.BROKER_ID_NOT_REGISTERED);
+    } catch (GofkaException.Refused refused) {
+      if (!has(refused, ErrorCode.INVALID_REPLICA_ASSIGNMENT)) {
+        throw refused;
+      }
+      return new Unsafe(
+          new Refusal(
+              Code.REPLICAS_LEFT,
+              "The active controller says that %s. Keep the broker's disks, and try again as a user who may describe all topics."
+                  .formatted(refused.getMessage())));
+    }
   }
 
   /** Kafka has the request since 4.4, and Gofka when all nodes run 0.3.0. */

@@ -8,6 +8,7 @@ package io.gofka.tools.removal;
 public record Refusal(Code code, String message) {
   /** Programs rely on these names. */
   public enum Code {
+    UNKNOWN_NODE,
     LAST_BROKER,
     LAST_VOTER,
     NO_MAJORITY,

@@ -3,11 +3,14 @@ package io.gofka.tools.removal;
 import io.gofka.common.Counts;
 import io.gofka.tools.balance.Proposal;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * What is left to do to remove a node. No step may be taken while there is a refusal.
  *
+ * @param unknown present if the node has no broker, replica or vote; applies only if it has no
+ *     registration as a controller either, which only the last step finds out
  * @param running whether the node's broker or controller runs
  * @param cordonsBroker whether the node's broker runs, and so has or gets a cordon
  * @param steps in their order; the last step is always {@link Step#UNREGISTER_CONTROLLER}
@@ -17,6 +20,7 @@ import java.util.Set;
  */
 public record RemovalPlan(
     int nodeId,
+    Optional<Refusal> unknown,
     boolean running,
     boolean cordonsBroker,
     List<Step> steps,

@@ -79,8 +79,21 @@ public final class RemovalPlanner {
     steps.add(Step.UNREGISTER_CONTROLLER);
     boolean running =
         isUnfenced(node) || node.controller().filter(RemovalPlanner::fetches).isPresent();
+    Optional<Refusal> unknown = steps.size() == 1 ? Optional.of(unknownNode()) : Optional.empty();
+    if (unknown.isPresent() && node.controller().isEmpty()) {
+      warnings.add(
+          unknown.get().message()
+              + " Only a stopped controller without a vote could still be registered with this id.");
+    }
     return new RemovalPlan(
-        id, running, isUnfenced(node), steps, drain, throttled, refusals, warnings);
+        id, unknown, running, isUnfenced(node), steps, drain, throttled, refusals, warnings);
+  }
+
+  private Refusal unknownNode() {
+    return new Refusal(
+        Code.UNKNOWN_NODE,
+        "Node %s is not in the cluster, which has the nodes %s."
+            .formatted(id, others().stream().map(Node::id).toList()));
   }
 
   // ---- The cordon
@@ -99,6 +112,14 @@ public final class RemovalPlanner {
       refuse(
           Code.LAST_BROKER,
           "Broker %s is the only running broker. Add a broker first.".formatted(id));
+    } else if (others().stream()
+        .filter(RemovalPlanner::isUnfenced)
+        .allMatch(other -> participation(other) == Participation.CORDONED)) {
+      // A cordoned broker may be the subject of another removal.
+      refuse(
+          Code.LAST_BROKER,
+          "All running brokers besides broker %s are cordoned. Add a broker, or lift a cordon."
+              .formatted(id));
     } else if (!survey.cordons().containsKey(id)) {
       refuse(
           Code.BROKER_SILENT,
@@ -152,7 +173,7 @@ public final class RemovalPlanner {
                 + id
                 + " may have the last in-sync replica of %s. Start the missing brokers. To give up these records, delete the topic, or let a replica that is out of sync lead with unclean.leader.election.enable.");
     checkTargets(drain);
-    if (onNode.isEmpty() && node.broker().isPresent()) {
+    if (node.broker().isPresent()) {
       refuseFor(
           survey.logs().keySet().stream().filter(this::mayBeOnNode).toList(),
           Code.REPLICAS_LEFT,
@@ -167,9 +188,10 @@ public final class RemovalPlanner {
    * The log directories of the running brokers show both.
    */
   private boolean mayBeOnNode(TopicPartition partition) {
+    boolean hidden = !survey.topics().containsKey(partition.topic());
     return isUnfenced(node)
-        ? survey.logs().get(partition).containsKey(id)
-        : !survey.topics().containsKey(partition.topic());
+        ? survey.logs().get(partition).containsKey(id) && (hidden || onNode.isEmpty())
+        : hidden;
   }
 
   private void checkTargets(Proposal drain) {
@@ -283,6 +305,9 @@ public final class RemovalPlanner {
       warnings.add(
           "With %s left, the quorum survives no failure."
               .formatted(Counts.of(left.size(), "voter")));
+    } else if (2 * (missing.size() + 1) >= left.size()) {
+      warnings.add(
+          "The quorum survives no failure while the controllers %s can't vote.".formatted(missing));
     }
   }
 

@@ -43,6 +43,8 @@ public final class RemovalRun {
   /** How a run has ended. */
   public enum End {
     REMOVED,
+    /** There was nothing to remove. The refusal lists the cluster's nodes. */
+    NOT_FOUND,
     /** By {@link #stop}, or because another client has cancelled the moves. */
     STOPPED,
     REFUSED
@@ -103,7 +105,7 @@ public final class RemovalRun {
         if (obstacles.isEmpty() && !stopped) {
           Result result = take(plan);
           if (plan.next() == Step.UNREGISTER_CONTROLLER) {
-            return outcome(End.REMOVED, List.of(), notesOnRemoval(result));
+            return finish(plan, result);
           }
         }
       } catch (GofkaException.Unavailable failure) {
@@ -139,6 +141,9 @@ public final class RemovalRun {
         taken.add(step);
       }
       obstacles = List.of(replicasLeft(plan, drain.unmoved()));
+    } else if (result instanceof Steps.Unsafe unsafe) {
+      progress = false;
+      obstacles = List.of(unsafe.refusal());
     } else {
       progress = (result instanceof Steps.Taken && taken.add(step)) || step == Step.AWAIT_MOVES;
       obstacles = List.of(noEffect(plan));
@@ -169,11 +174,32 @@ public final class RemovalRun {
             .formatted(plan.text(plan.next())));
   }
 
+  /** A step counts also if its answer was lost. */
+  private Outcome finish(RemovalPlan last, Result ofController) {
+    boolean found = begun.size() > 1 || !taken.isEmpty();
+    return found
+        ? outcome(End.REMOVED, List.of(), notesOnRemoval(ofController))
+        : outcome(
+            End.NOT_FOUND, List.of(last.unknown().orElseThrow()), notesOnAbsence(ofController));
+  }
+
+  private List<String> notesOnAbsence(Result ofController) {
+    List<String> notes = new ArrayList<>();
+    if (running) {
+      notes.add("Stop node %s if it still runs.".formatted(nodeId));
+    }
+    if (ofController instanceof Steps.Unsupported unsupported) {
+      notes.add(
+          "If it is registered as a controller, that registration stays: %s."
+              .formatted(unsupported.why()));
+    }
+    return notes;
+  }
+
   private List<String> notesOnRemoval(Result ofController) {
     List<String> notes = new ArrayList<>();
     notes.add(
-        (taken.isEmpty() ? "Node %s is not in the cluster." : "Node %s is removed.")
-                .formatted(nodeId)
+        "Node %s is removed.".formatted(nodeId)
             + (running || cordoned ? " Stop it if it still runs." : ""));
     if (cordoned) {
       notes.add("Its cordon stays. If it joins again, " + liftCordon());

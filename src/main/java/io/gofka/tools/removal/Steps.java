@@ -14,6 +14,9 @@ interface Steps {
   /** The cluster was in that state already. */
   record Needless() implements Result {}
 
+  /** The active controller finds the step unsafe, though the plan had no refusal. */
+  record Unsafe(Refusal refusal) implements Result {}
+
   /** The cluster has no way to take the step. */
   record Unsupported(String why) implements Result {}
 

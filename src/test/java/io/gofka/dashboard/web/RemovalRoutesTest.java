@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @InCi
 class RemovalRoutesTest {
   @Test
-  void onlyNodeIsRefusedByNameAndAnUnknownNodeNeedsNoStep(@TempDir Path folder) {
+  void onlyNodeIsRefusedByNameAndTheRemovalOfAnUnknownNodeFails(@TempDir Path folder) {
     try (var node = new SecuredNode(folder, SecuredNode.LOCKED)) {
       JsonObject preview = node.done("admin", "GET", "/nodes/1/removal", "");
       assertEquals(
@@ -34,12 +34,12 @@ class RemovalRoutesTest {
 
       node.done("admin", "DELETE", "/nodes/7", "");
       SecuredNode.eventually(
-          List.of("Node 7 is not in the cluster."),
+          List.of("Node 7 is not in the cluster, which has the nodes [1]."),
           () ->
               node
                   .done("admin", "GET", "/views/moves", "")
                   .getJsonObject("run")
-                  .getJsonArray("notes")
+                  .getJsonArray("problems")
                   .stream()
                   .toList());
     }

@@ -90,7 +90,7 @@ class StopPermitsTest {
     List<QuorumState.Replica> replicas = new ArrayList<>();
     for (int id = 1; id <= 3; id++) {
       voters.add(new Voter("n" + id, Optional.empty(), new HostPort("localhost", id)));
-      long heardMs = silent.contains(id) ? nowMs - StopPermits.VOTER_SILENCE_MS : nowMs - 100;
+      long heardMs = silent.contains(id) ? nowMs - RunningVoters.SILENCE_MS : nowMs - 100;
       ReplicaKey key = new ReplicaKey("n" + id, Uuids.ZERO);
       replicas.add(new QuorumState.Replica(key, true, 1, heardMs, heardMs));
     }

@@ -169,6 +169,28 @@ class RemovalPlannerTest {
   }
 
   @Test
+  void hiddenTopicIsRefusedBeforeTheOtherTopicsAreMoved() {
+    cluster.brokers(1, 4).topic("a", 4).logs.put(Surveys.of("a"), Map.of(4, 0L));
+    assertSteps(CORDON, DRAIN, UNREGISTER_BROKER, UNREGISTER_CONTROLLER);
+    cluster.logs.put(Surveys.of("hidden"), Map.of(4, 0L));
+    assertRefused(Code.REPLICAS_LEFT, "of hidden-0. ");
+  }
+
+  @Test
+  void twoRemovalsAtOnceDoNotTakeTheLastTwoBrokers() {
+    cluster.brokers(1, 4).cordons.putAll(Map.of(1, true, 4, true));
+    assertRefused(Code.LAST_BROKER, "cordon");
+  }
+
+  @Test
+  void quorumThatWouldSurviveNoFailureIsNamedAlsoIfAVoterIsDead() {
+    cluster.voters(1, 2, 3, 4);
+    assertEquals(List.of(), cluster.plan(4).warnings());
+    cluster.controller(3, ControllerRole.VOTER, VOTER_SILENCE_MS, false);
+    assertLinesMatch(List.of(".*no failure.*3.*"), cluster.plan(4).warnings());
+  }
+
+  @Test
   void runningBrokerMustAnswerAndAcceptACordon() {
     cluster.brokers(1, 4).whyNoCordon = Optional.of("n1 runs an earlier release");
     assertRefused(Code.CANNOT_CORDON, "(n1 runs an earlier release)");

@@ -142,6 +142,31 @@ class RemovalRunTest {
   }
 
   @Test
+  void partitionThatOnlyTheControllerKnowsYetIsMovedToo() throws Exception {
+    instead.put(
+        UNREGISTER_BROKER,
+        () -> {
+          instead.clear();
+          cluster.topic("late", 4);
+          return new Steps.Unsafe(new Refusal(Code.REPLICAS_LEFT, "1 replica"));
+        });
+    Outcome outcome = run();
+    assertEquals(End.REMOVED, outcome.end());
+    assertEquals(2, outcome.moved());
+  }
+
+  @Test
+  void stoppedControllerThatOnlyHasARegistrationIsFound() throws Exception {
+    cluster.topic("a", 1, 2).brokers.remove(4);
+    cluster.controllers.remove(4);
+    assertEquals(End.REMOVED, run().end());
+    instead.put(UNREGISTER_CONTROLLER, Steps.Needless::new);
+    assertEquals(List.of(Code.UNKNOWN_NODE), codes(run()));
+    instead.put(UNREGISTER_CONTROLLER, () -> new Steps.Unsupported("too old"));
+    assertLinesMatch(List.of("If it is registered as a controller, .* too old."), run().notes());
+  }
+
+  @Test
   void refusalThatPassesDoesNotEndTheRun() throws Exception {
     after.put(DRAIN, () -> cluster.fenced(2).fenced(3));
     duringPause =

@@ -52,7 +52,7 @@ sealed interface Job {
           switch (outcome.end()) {
             case REMOVED -> State.DONE;
             case STOPPED -> State.STOPPED;
-            case REFUSED -> State.FAILED;
+            case NOT_FOUND, REFUSED -> State.FAILED;
           },
           outcome.moved(),
           outcome.refusals().stream().map(Refusal::message).toList(),

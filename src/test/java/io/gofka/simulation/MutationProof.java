@@ -3,6 +3,8 @@ package io.gofka.simulation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /**
@@ -79,18 +81,27 @@ public final class MutationProof {
    */
   public static Outcome hunt(Mutant mutant, String program, Set<String> packages) {
     long began = System.nanoTime();
-    String finding;
+    var search =
+        new FutureTask<>(
+            () ->
+                (String)
+                    Class.forName(program, true, new MutantLoader(mutant, packages))
+                        .getMethod("firstFailure", long.class, long.class)
+                        .invoke(null, 0L, (long) SEEDS));
+    // On a thread that goes on, thread-locals would keep each mutant's classes. The JVM's code
+    // cache
+    // is full after about a hundred mutants, and then the compiler stops.
+    var thread = new Thread(search, "mutant");
+    thread.setDaemon(true);
+    thread.start();
     try {
-      Class<?> simulate = Class.forName(program, true, new MutantLoader(mutant, packages));
-      finding =
-          (String)
-              simulate
-                  .getMethod("firstFailure", long.class, long.class)
-                  .invoke(null, 0L, (long) SEEDS);
-    } catch (ReflectiveOperationException broken) {
-      throw new IllegalStateException(mutant.bug(), broken);
+      return new Outcome(mutant, search.get(), (System.nanoTime() - began) / 1e9);
+    } catch (ExecutionException broken) {
+      throw new IllegalStateException(mutant.bug(), broken.getCause());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(mutant.bug(), interrupted);
     }
-    return new Outcome(mutant, finding, (System.nanoTime() - began) / 1e9);
   }
 
   private static String program(Mutant mutant, boolean replication) {

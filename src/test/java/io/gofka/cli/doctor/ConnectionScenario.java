@@ -235,7 +235,7 @@ public abstract class ConnectionScenario {
   @Test
   void brokerRequiresAClientCertificate() {
     Doctor.at(address("MUTUAL"), "--tls-ca", file("ca.pem"))
-        .assertStopsAt("tls", Cause.CLIENT_CERTIFICATE_REQUIRED, "--tls-cert");
+        .assertStopsAt("tls", Cause.CLIENT_CERTIFICATE_REQUIRED, "--tls-cert", "server.port");
   }
 
   @Test

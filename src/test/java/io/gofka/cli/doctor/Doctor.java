@@ -9,6 +9,7 @@ import io.gofka.tools.doctor.Cause;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,9 +92,19 @@ record Doctor(int exitCode, List<JsonObject> findings, String output) {
 
   /** The texts of a check's findings. */
   String text(String check) {
+    return joined(check, "text");
+  }
+
+  /** The remedies of a check's findings. */
+  String remedy(String check) {
+    return joined(check, "remedy");
+  }
+
+  private String joined(String check, String field) {
     return findings.stream()
         .filter(finding -> finding.getString("check").equals(check))
-        .map(finding -> finding.getString("text"))
+        .map(finding -> finding.getString(field))
+        .filter(Objects::nonNull)
         .collect(Collectors.joining(" "));
   }
 }

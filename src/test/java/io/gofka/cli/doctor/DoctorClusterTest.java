@@ -162,6 +162,29 @@ class DoctorClusterTest {
     assertEquals(1, doctor.exitCode());
   }
 
+  /** With the default timeout, because the doctor waits a part of it for the missing nodes. */
+  @Test
+  void lostQuorumIsNamedWithTheNodesThatDoNotAnswer() {
+    awaitProblems();
+    nodes.get(1).kill();
+    nodes.get(2).kill();
+
+    AtomicReference<Doctor> last = new AtomicReference<>();
+    Await.slowlyUntil(
+        () -> "the lost quorum, not " + last.get().output(),
+        () -> {
+          last.set(Doctor.run(List.of("-b", addresses.get(0))));
+          return last.get().problems().contains("nodes failure NO_CONTROLLER")
+              && last.get().text("nodes").contains("No answer");
+        });
+    Doctor doctor = last.get();
+    assertTrue(
+        doctor.text("nodes").matches(".*the quorum is lost.* nodes 2, 3\\..*"), doctor.output());
+    assertTrue(
+        doctor.remedy("advertised_addresses").matches("Broker [23] may be down.*"),
+        doctor.output());
+  }
+
   private List<String> problemsOnThePage() throws IOException {
     URI route = first().running().page().orElseThrow().resolve("/api/v1/doctor");
     try (InputStream answer = route.toURL().openStream()) {

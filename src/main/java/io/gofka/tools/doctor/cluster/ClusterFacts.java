@@ -18,6 +18,7 @@ import java.util.Map;
  * @param cluster one item, or none
  * @param brokers the running brokers
  * @param addingReplicas of each partition that is being reassigned
+ * @param recoveryHold one item, or none: whether the hold after a recovery is set
  * @param nodes also the nodes that haven't answered, with their errors
  */
 public record ClusterFacts(
@@ -28,6 +29,7 @@ public record ClusterFacts(
     Map<TopicPartition, List<Integer>> addingReplicas,
     Known<TopicRules> rules,
     Known<LogDirectory> directories,
+    Known<Boolean> recoveryHold,
     Known<OpenTransaction> transactions,
     Known<DescribedNode> nodes) {
   /** The settings of a topic that decide whether acknowledged records can be lost. */

@@ -18,6 +18,8 @@ public final class DiskChecks {
 
   private static final double CRITICAL = 0.05;
 
+  static final String RECOVERY_HOLD = "gofka.recovery.hold";
+
   private DiskChecks() {}
 
   static List<Finding> disks(ClusterFacts facts) {
@@ -48,6 +50,13 @@ public final class DiskChecks {
       }
     }
     freeParts.forEach((place, free) -> judge(place, free, verdict));
+    if (verdict.use(facts.recoveryHold()).contains(true)) {
+      verdict.warn(
+          Cause.RECOVERY_HOLD,
+          RECOVERY_HOLD + " is set: retention, compaction and mirrors pause, so the disks fill up.",
+          "Check the settings of the topics, then run 'gofka configs unset broker all %s'."
+              .formatted(RECOVERY_HOLD));
+    }
     double least = freeParts.values().stream().min(Comparator.naturalOrder()).orElse(1.0);
     return verdict.orPassed("The fullest disk has " + percent(least) + " free.");
   }

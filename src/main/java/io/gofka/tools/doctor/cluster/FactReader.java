@@ -70,10 +70,11 @@ public final class FactReader {
             topics.chain(this::addingReplicas),
             topics.chain(this::rules),
             brokers.chain(this::directories),
+            recoveryHold(),
             topics.chain(this::transactions),
             nodes())
         .with(
-            (cluster, running, layouts, adding, rules, directories, open, nodes) ->
+            (cluster, running, layouts, adding, rules, directories, hold, open, nodes) ->
                 new ClusterFacts(
                     Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()),
                     cluster,
@@ -82,6 +83,7 @@ public final class FactReader {
                     adding,
                     rules,
                     directories,
+                    hold,
                     open,
                     nodes));
   }
@@ -209,6 +211,26 @@ public final class FactReader {
                         it.totalBytes(),
                         it.usableBytes()))
             .toList());
+  }
+
+  private Uni<Known<Boolean>> recoveryHold() {
+    var allBrokers =
+        new DescribeConfigsResource()
+            .resourceType(NamedResource.Kind.BROKER.code())
+            .resourceName("")
+            .configurationKeys(List.of(DiskChecks.RECOVERY_HOLD));
+    var call = Call.of(new DescribeConfigsRequest().resources(List.of(allBrokers)));
+    return known(
+        "The settings of all brokers",
+        "DescribeConfigs on the cluster",
+        tools.askOnce(call).map(answer -> Known.all(List.of(hasHold(answer.results().get(0))))));
+  }
+
+  private static boolean hasHold(DescribeConfigsResult result) {
+    AdminCalls.check(result.errorCode(), result.errorMessage());
+    return result.configs().stream()
+        .anyMatch(
+            it -> it.name().equals(DiskChecks.RECOVERY_HOLD) && Boolean.parseBoolean(it.value()));
   }
 
   private Uni<Known<OpenTransaction>> transactions(Known<TopicLayout> topics) {

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -39,7 +40,12 @@ final class NodeChecks {
     List<Node> nodes = List.of();
     for (ClusterDescription cluster : verdict.use(facts.cluster())) {
       nodes = cluster.nodes();
-      judgeQuorum(cluster, verdict);
+      SortedSet<Integer> unanswered = unanswered(facts.nodes().items());
+      if (cluster.quorum().leaderId().isPresent()) {
+        judgeQuorum(cluster, verdict);
+      } else {
+        reportLostQuorum(unanswered, verdict);
+      }
       List<Integer> fenced = ids(nodes, NodeChecks::isFenced);
       if (!fenced.isEmpty()) {
         verdict.warn(
@@ -47,7 +53,9 @@ final class NodeChecks {
             "Fenced, because down or cut off: " + Words.named("broker", fenced) + ".",
             "Start these brokers. 'gofka brokers' shows their state.");
       }
-      judgeSilence(nodes, facts.nodes().items(), verdict);
+      if (cluster.quorum().leaderId().isPresent()) {
+        judgeSilence(nodes, unanswered, verdict);
+      }
     }
     return verdict.orPassed(
         "%s and %s run."
@@ -56,13 +64,27 @@ final class NodeChecks {
                 Counts.of(ids(nodes, NodeChecks::votes).size(), "voting controller")));
   }
 
+  /** Without visualizers, which have no numeric id. */
+  private static SortedSet<Integer> unanswered(List<DescribedNode> answers) {
+    return answers.stream()
+        .filter(it -> it.nodeId() >= 0 && NO_ANSWER.contains(ErrorCode.of(it.errorCode())))
+        .map(DescribedNode::nodeId)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Only an active controller tells who votes, so all nodes that don't answer are named. */
+  private static void reportLostQuorum(Set<Integer> unanswered, Verdict verdict) {
+    verdict.fail(
+        Cause.NO_CONTROLLER,
+        "No active controller answers: the quorum is lost, and no failed leader is replaced."
+            + (unanswered.isEmpty()
+                ? ""
+                : " No answer at server.port: " + Words.named("node", unanswered) + "."),
+        "Start a majority of the controllers, with their data directories.");
+  }
+
   /** The controllers notice a silent broker only after a timeout, and a silent observer never. */
-  private static void judgeSilence(List<Node> nodes, List<DescribedNode> answers, Verdict verdict) {
-    Set<Integer> unanswered =
-        answers.stream()
-            .filter(it -> NO_ANSWER.contains(ErrorCode.of(it.errorCode())))
-            .map(DescribedNode::nodeId)
-            .collect(Collectors.toSet());
+  private static void judgeSilence(List<Node> nodes, Set<Integer> unanswered, Verdict verdict) {
     List<Integer> silent =
         ids(nodes, it -> unanswered.contains(it.id()) && !isFenced(it) && !isMissingVoter(it));
     if (!silent.isEmpty()) {
@@ -78,13 +100,6 @@ final class NodeChecks {
   }
 
   private static void judgeQuorum(ClusterDescription cluster, Verdict verdict) {
-    if (cluster.quorum().leaderId().isEmpty()) {
-      verdict.fail(
-          Cause.NO_CONTROLLER,
-          "No active controller answers, so no failed leader is replaced.",
-          "Start a majority of the controllers.");
-      return;
-    }
     List<Integer> missing = ids(cluster.nodes(), NodeChecks::isMissingVoter);
     if (!missing.isEmpty()) {
       verdict.warn(

@@ -80,7 +80,8 @@ record AdvertisedAddresses(Route bootstrap) {
    */
   List<Finding> judge(SortedMap<Integer, Route> routes) {
     List<Finding> findings = new ArrayList<>();
-    routes.forEach((id, route) -> judge(id, route).ifPresent(findings::add));
+    boolean isAnyReached = routes.values().stream().anyMatch(it -> it.node().isPresent());
+    routes.forEach((id, route) -> judge(id, route, isAnyReached).ifPresent(findings::add));
     if (findings.isEmpty()) {
       List<String> all = new ArrayList<>();
       routes.forEach((id, route) -> all.add(id + " at " + route.address()));
@@ -102,11 +103,11 @@ record AdvertisedAddresses(Route bootstrap) {
             .allMatch(it -> it.isExpected() && it.clusterId().equals(first().clusterId()));
   }
 
-  private Optional<Finding> judge(int id, Route route) {
+  private Optional<Finding> judge(int id, Route route, boolean isAnyReached) {
     String advertises = advertises(id, route.address());
     Optional<Finding> failure =
         route.node().isEmpty()
-            ? Optional.of(unreached(id, route))
+            ? Optional.of(unreached(id, route, isAnyReached))
             : otherNode(id, route.node().get(), advertises);
     if (route.isLoopback() && !bootstrap.isLoopback()) {
       String text = advertises + " Only clients on the broker's own machine reach that address.";
@@ -125,14 +126,18 @@ record AdvertisedAddresses(Route bootstrap) {
                             CHECK, each.status(), each.cause(), each.text(), each.remedy())));
   }
 
-  private static Finding unreached(int id, Route route) {
+  private static Finding unreached(int id, Route route, boolean isAnyReached) {
     Finding step = route.last();
     Cause cause = step.cause().orElseThrow();
     String remedy =
         switch (cause) {
           case UNKNOWN_HOST, HTTP_PORT, NOT_KAFKA -> readvertise(id);
           case PORT_CLOSED, PORT_UNREACHABLE, NO_ANSWER, CONNECTION_CLOSED ->
-              "Check that the broker runs, and that no firewall is in the way. " + readvertise(id);
+              isAnyReached
+                  ? "Broker %s may be down, because other brokers answer: start it. If it runs, check that no firewall is in the way, and that its advertised.listeners has a host and port by which this machine reaches it."
+                      .formatted(id)
+                  : "Check that the broker runs, and that no firewall is in the way. "
+                      + readvertise(id);
           case TLS_REQUIRED, TLS_NOT_OFFERED, LOGIN_REQUIRED, LOGIN_NOT_OFFERED ->
               "The address leads to a listener with another security protocol. " + readvertise(id);
           case CONTROLLER_LISTENER -> readvertise(id);

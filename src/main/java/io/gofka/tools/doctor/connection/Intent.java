@@ -1,5 +1,6 @@
 package io.gofka.tools.doctor.connection;
 
+import io.gofka.tools.admin.Acl;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,17 +12,19 @@ import java.util.Set;
 public record Intent(Optional<String> topic, Optional<String> group, Set<Operation> operations) {
   /** An operation of Kafka's ACLs. */
   public enum Operation {
-    READ(3, "Read", "consumer"),
-    WRITE(4, "Write", "producer");
+    READ(3, Acl.Operation.READ, "Read", "consumer"),
+    WRITE(4, Acl.Operation.WRITE, "Write", "producer");
 
     private final int code;
+    final Acl.Operation inAcl;
     final String word;
 
     /** The word of {@code gofka acls allow} for a client that needs the operation. */
     final String role;
 
-    Operation(int code, String word, String role) {
+    Operation(int code, Acl.Operation inAcl, String word, String role) {
       this.code = code;
+      this.inAcl = inAcl;
       this.word = word;
       this.role = role;
     }

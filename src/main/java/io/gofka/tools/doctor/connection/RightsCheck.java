@@ -20,6 +20,7 @@ import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.gofka.protocol.message.MetadataResponse;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
@@ -29,6 +30,7 @@ import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.connection.Intent.Operation;
 import io.smallrye.mutiny.TimeoutException;
 import io.smallrye.mutiny.Uni;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,13 +48,13 @@ final class RightsCheck {
   private final Tools tools;
   private final Route.Node node;
   private final Intent intent;
-  private final String user;
+  private final Optional<String> user;
 
   RightsCheck(Tools tools, Route.Node node, Intent intent, Optional<Login> login) {
     this.tools = tools;
     this.node = node;
     this.intent = intent;
-    this.user = login.filter(it -> !it.isBearer() && !it.isToken()).map(Login::user).orElse("USER");
+    this.user = login.filter(it -> !it.isBearer() && !it.isToken()).map(Login::user);
   }
 
   Finding ofTopic(String name) {
@@ -62,7 +64,7 @@ final class RightsCheck {
       return switch (error) {
         case NONE -> judge(topic);
         case TOPIC_AUTHORIZATION_FAILED ->
-            notAllowed(name, "The user has no right on topic " + name + ".", wanted());
+            notAllowed(name, "The user has no right on topic " + name + ".", wanted(), true);
         case UNKNOWN_TOPIC_OR_PARTITION, INVALID_TOPIC_EXCEPTION -> unknown(name);
         default -> Finding.notChecked(Check.TOPIC, "The broker answers with " + error + ".");
       };
@@ -97,7 +99,7 @@ final class RightsCheck {
     List<Operation> needed = lacking.stream().filter(intent::needs).toList();
     if (!needed.isEmpty() || lacking.size() == Operation.values().length) {
       List<Operation> named = needed.isEmpty() ? lacking : needed;
-      return notAllowed(name, lacks(named, name), named);
+      return notAllowed(name, lacks(named, name), named, false);
     }
     List<PartitionLayout> offline =
         TopicLayout.of(topic).partitions().stream().filter(it -> !it.hasLeader()).toList();
@@ -113,7 +115,7 @@ final class RightsCheck {
           Check.TOPIC, "Topic " + name + " exists, but this broker doesn't tell a user's rights.");
     }
     if (!lacking.isEmpty() && Stream.of(Operation.values()).noneMatch(intent::needs)) {
-      return notAllowed(name, lacks(lacking, name), lacking).withStatus(Status.WARNING);
+      return notAllowed(name, lacks(lacking, name), lacking, false).withStatus(Status.WARNING);
     }
     List<Operation> granted = Stream.of(Operation.values()).filter(it -> it.isIn(allowed)).toList();
     return Finding.ok(Check.TOPIC, "The user has %s on topic %s.".formatted(words(granted), name));
@@ -132,22 +134,44 @@ final class RightsCheck {
     return operations.stream().map(it -> it.word).collect(Collectors.joining(" and "));
   }
 
-  private Finding notAllowed(String topic, String text, List<Operation> operations) {
+  /**
+   * @param isHidden whether the user also lacks Describe
+   */
+  private Finding notAllowed(
+      String topic, String text, List<Operation> operations, boolean isHidden) {
     String commands =
         operations.stream()
             .map(
                 it ->
                     "'gofka acls allow %s %s --topic %s%s'"
                         .formatted(
-                            user,
+                            user.orElse("USER"),
                             it.role,
                             topic,
                             it == Operation.READ
                                 ? " --group " + intent.group().orElse("GROUP")
                                 : ""))
             .collect(Collectors.joining(" or "));
+    Set<Acl.Operation> lacking = EnumSet.noneOf(Acl.Operation.class);
+    operations.forEach(it -> lacking.add(it.inAcl));
+    if (isHidden) {
+      lacking.add(Acl.Operation.DESCRIBE);
+    }
+    Denials denials = Denials.among(acls(), user, Acl.Type.TOPIC, topic, lacking);
     return Finding.failure(
-        Check.TOPIC, Cause.TOPIC_NOT_ALLOWED, text, "An administrator can run " + commands + ".");
+        Check.TOPIC,
+        Cause.TOPIC_NOT_ALLOWED,
+        denials.text(text),
+        denials.remedy("An administrator can run " + commands + "."));
+  }
+
+  /** Empty if the user can't read them. */
+  private Optional<List<Acl>> acls() {
+    try {
+      return Optional.of(await(tools.acls().list()));
+    } catch (GofkaException | TimeoutException unreadable) {
+      return Optional.empty();
+    }
   }
 
   private Finding unknown(String name) {
@@ -170,12 +194,16 @@ final class RightsCheck {
           new HeartbeatRequest().groupId(group).generationId(-1).memberId("gofka-doctor");
       ErrorCode error = ErrorCode.of(await(tools.askOnce(Call.of(heartbeat))).errorCode());
       if (error == ErrorCode.GROUP_AUTHORIZATION_FAILED) {
+        Denials denials =
+            Denials.among(acls(), user, Acl.Type.GROUP, group, Set.of(Acl.Operation.READ));
+        String advice =
+            "An administrator can run 'gofka acls allow %s read --group %s'."
+                .formatted(user.orElse("USER"), group);
         return Finding.failure(
             Check.GROUP,
             Cause.GROUP_NOT_ALLOWED,
-            "The user lacks Read on group " + group + ".",
-            "An administrator can run 'gofka acls allow %s read --group %s'. Or use a group.id that the user may read."
-                .formatted(user, group));
+            denials.text("The user lacks Read on group " + group + "."),
+            denials.remedy(advice) + " Or use a group.id that the user may read.");
       }
       return offsetsTopicObstacle()
           .orElse(Finding.ok(Check.GROUP, "The user has Read on group " + group + "."));

@@ -115,7 +115,9 @@ record TlsCauses(HostPort address, List<X509Certificate> own, OfferedTls offered
           Check.TLS,
           Cause.CLIENT_CERTIFICATE_REQUIRED,
           "The listener at " + address + " requires a client certificate, and the client has none.",
-          "Name the client's key and certificate in ssl.keystore.location, or with --tls-cert.");
+          "Name the client's key and certificate in ssl.keystore.location, or with --tls-cert."
+              + " If this is a node's server.port, which is only for other nodes, use the port of"
+              + " a Kafka listener instead.");
     }
     return new Obstacle(
         Check.TLS,

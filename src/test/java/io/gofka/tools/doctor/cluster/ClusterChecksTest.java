@@ -87,6 +87,7 @@ class ClusterChecksTest {
             adding,
             Known.all(List.of(rules)),
             Known.all(directories),
+            Known.all(List.of(false)),
             Known.all(transactions),
             Known.all(nodes)));
   }
@@ -120,7 +121,8 @@ class ClusterChecksTest {
             Known.none("d"),
             Known.none("e"),
             Known.none("f"),
-            Known.none("g"));
+            Known.none("g"),
+            Known.none("h"));
     assertEquals(
         Collections.nCopies(findings().size(), Status.NOT_CHECKED),
         ClusterChecks.of(facts).stream().map(Finding::status).toList());

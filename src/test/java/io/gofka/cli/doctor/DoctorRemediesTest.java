@@ -1,0 +1,75 @@
+package io.gofka.cli.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.gofka.system.process.Await;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Denying ACLs and the hold after a recovery, which an operator has set with commands. */
+@InCi
+class DoctorRemediesTest {
+  private final TestNode node = TestNode.inMemory();
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private void gofka(String line) {
+    CommandLineCalls calls = new CommandLineCalls();
+    String all = line + " -b " + node.address() + " --timeout 600";
+    assertEquals(0, calls.run(List.of(all.split(" ", -1))), calls.err::toString);
+  }
+
+  private Doctor writer() {
+    return Doctor.at(node.address(), "--topic", "payroll", "--operation", "write");
+  }
+
+  @Test
+  void denyingAclIsNamedIfTheUserMayReadIt() throws Exception {
+    node.with("kafka.authorizer.class.name", "StandardAuthorizer")
+        .with("kafka.allow.everyone.if.no.acl.found", true)
+        .start();
+    gofka("topics create payroll");
+    gofka("acls allow * all --topic * --group *");
+    gofka("acls deny * write --topic pay*");
+    gofka("acls deny * read --group audit");
+    Await.until(
+        "the denial",
+        () -> !Doctor.at(node.address(), "--group", "audit").remedy("group").isEmpty());
+
+    Doctor doctor = writer();
+    assertEquals(
+        "The user lacks Write on topic payroll. An ACL denies Write on pay* to User:*.",
+        doctor.text("topic"));
+    assertFalse(doctor.remedy("topic").contains("acls allow"), doctor.output());
+    String group = Doctor.at(node.address(), "--group", "audit").text("group");
+    assertTrue(group.endsWith("An ACL denies Read on audit to User:*."), group);
+
+    gofka("acls allow * alter --cluster");
+    gofka("acls deny * describe --cluster");
+    Await.until("the ACLs are hidden", () -> !writer().text("topic").contains("An ACL denies"));
+    String remedy = writer().remedy("topic");
+    assertTrue(remedy.matches(".*acls allow.*A denying ACL wins.*"), remedy);
+  }
+
+  @Test
+  void holdAfterARecoveryIsWarnedOfUntilItsRemedyHasRun() throws Exception {
+    String warning = "disks warning RECOVERY_HOLD";
+    node.start();
+    gofka("configs set broker all gofka.recovery.hold=true");
+    Await.until("the warning", () -> Doctor.at(node.address()).problems().contains(warning));
+
+    String command = "configs unset broker all gofka.recovery.hold";
+    assertTrue(Doctor.at(node.address()).remedy("disks").contains("'gofka " + command + "'"));
+    gofka(command);
+    Await.until("no warning", () -> !Doctor.at(node.address()).problems().contains(warning));
+  }
+}

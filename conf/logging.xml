@@ -7,6 +7,8 @@
 -->
 <configuration scan="true" scanPeriod="30 seconds">
   <appender name="STDOUT" class="ch.qos.logback.core.ConsoleAppender">
+    <!-- Netty logs a stack trace for a TLS handshake that fails after the client has left. -->
+    <filter class="io.gofka.cli.LateHandshakeFilter"/>
     <encoder>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} - %msg%n</pattern>
     </encoder>

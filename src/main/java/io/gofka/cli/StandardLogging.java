@@ -98,6 +98,7 @@ public final class StandardLogging extends ContextAwareBase implements Configura
     console.setName(CONSOLE);
     console.setContext(context);
     console.setEncoder(encoder);
+    console.addFilter(new LateHandshakeFilter());
     console.setTarget(
         (LogStream.isStandardError() ? ConsoleTarget.SystemErr : ConsoleTarget.SystemOut)
             .getName());

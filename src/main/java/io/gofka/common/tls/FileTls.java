@@ -80,14 +80,23 @@ public final class FileTls implements AutoCloseable {
             LOOK_INTERVAL_MS,
             tick -> {
               if (looking.compareAndSet(false, true)) {
-                vertx
-                    .executeBlocking(() -> look(now()), false)
-                    .onFailure(bug -> LOG.error("{} can't check its TLS files", owner, bug))
-                    .onComplete(done -> looking.set(false));
+                // A listener of this future would need the event loop, which a stop may have ended.
+                var unused = vertx.executeBlocking(() -> lookOnWorker(looking), false);
               }
             });
     stopWatching = () -> vertx.cancelTimer(timer);
     return this;
+  }
+
+  private boolean lookOnWorker(AtomicBoolean looking) {
+    try {
+      return look(now());
+    } catch (RuntimeException | LinkageError bug) {
+      LOG.error("{} can't check its TLS files", owner, bug);
+      return false;
+    } finally {
+      looking.set(false);
+    }
   }
 
   private static Instant now() {

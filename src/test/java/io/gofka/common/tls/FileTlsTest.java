@@ -12,6 +12,7 @@ import io.gofka.support.InCi;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
+import io.vertx.core.Vertx;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
@@ -61,6 +64,30 @@ class FileTlsTest {
 
   private Path file(String text) {
     return write(folder.resolve("node.pem"), text);
+  }
+
+  @Test
+  void reloadThatOutlastsVertxEndsWithoutAnException() throws Exception {
+    FileTls tls = load(LOCATION, file(ONE.keyPem() + ONE.chainPem()));
+    CompletableFuture<Thread> reloading = new CompletableFuture<>();
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    tls.onChange(
+        () -> {
+          reloading.complete(Thread.currentThread());
+          closed.join();
+        });
+    file(TWO.keyPem() + TWO.chainPem());
+    Vertx vertx = Vertx.vertx();
+    var unused = tls.watch(vertx);
+    List<Throwable> uncaught = new CopyOnWriteArrayList<>();
+    Thread worker = reloading.get();
+    worker.setUncaughtExceptionHandler((thread, failure) -> uncaught.add(failure));
+
+    vertx.close().await();
+    closed.complete(null);
+    worker.join();
+
+    assertEquals(List.of(), uncaught);
   }
 
   @Test

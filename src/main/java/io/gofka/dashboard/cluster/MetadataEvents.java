@@ -241,6 +241,8 @@ final class MetadataEvents {
     Set<String> names = new TreeSet<>(old.keySet());
     names.addAll(now.keySet());
     names.removeIf(name -> Objects.equals(old.get(name), now.get(name)));
+    // A reassignment changes these lists for each topic, which would bury other events.
+    names.removeIf(name -> name.endsWith(".replication.throttled.replicas"));
     if (change.changedConfigs().contains(BALANCING)) { // Its throttles belong to its own events.
       names.removeIf(name -> name.contains(".replication.throttled."));
     }

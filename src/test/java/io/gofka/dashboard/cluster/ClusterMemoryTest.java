@@ -215,6 +215,25 @@ class ClusterMemoryTest {
   }
 
   @Test
+  void listsOfThrottledReplicasAreNotTold() {
+    Map<String, String> lists =
+        Map.of(
+            "leader.replication.throttled.replicas", "0:1",
+            "follower.replication.throttled.replicas", "0:2");
+    become(
+        image(
+            image.brokers(),
+            image.topicsByName(),
+            TreePMap.<ConfigResource, org.pcollections.PMap<String, String>>empty()
+                .plus(ConfigResource.topic("orders"), HashTreePMap.from(lists))
+                .plus(
+                    new ConfigResource(ConfigResource.Type.BROKER, "2"),
+                    HashTreePMap.from(Map.of("leader.replication.throttled.rate", "1000")))),
+        START_MS + 1);
+    assertEquals(List.of("Somebody set leader.replication.throttled.rate for broker 2."), told());
+  }
+
+  @Test
   void otherNodesHearWhatOnlyThisOneKnowsOnce() {
     memory.tell(
         START_MS + 5,

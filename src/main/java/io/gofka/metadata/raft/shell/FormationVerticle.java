@@ -383,7 +383,11 @@ public final class FormationVerticle extends BusVerticle {
     if (join.lostDirectory().isPresent()) {
       noNamesake.onSuccess(found -> tellOfLoss(join.peer(), join.lostDirectory().get()));
     } else {
-      LOG.info("{} joins the cluster of {}", self.nodeId(), join.peer());
+      LOG.info(
+          "{} forms no new quorum, because {} belongs to an existing cluster. It joins when an"
+              + " active controller of that cluster answers.",
+          self.nodeId(),
+          join.peer());
     }
   }
 

@@ -173,6 +173,7 @@ public final class RemovalPlanner {
                 + id
                 + " may have the last in-sync replica of %s. Start the missing brokers. To give up these records, delete the topic, or let a replica that is out of sync lead with unclean.leader.election.enable.");
     checkTargets(drain);
+    warnOfRefusedWrites();
     if (node.broker().isPresent()) {
       refuseFor(
           survey.logs().keySet().stream().filter(this::mayBeOnNode).toList(),
@@ -227,6 +228,20 @@ public final class RemovalPlanner {
         belowMinIsr,
         Code.MIN_INSYNC_REPLICAS,
         "Fewer replicas of %s would run than min.insync.replicas requires. Start the missing brokers, or lower that setting.");
+  }
+
+  /**
+   * A leader never requires more in-sync replicas than the partition has replicas. During a move,
+   * it counts the new replica, which is not in sync yet.
+   */
+  private void warnOfRefusedWrites() {
+    List<TopicPartition> tooFew =
+        select(onNode, it -> isMovable(it) && it.replicas().size() < minIsr(it));
+    if (!tooFew.isEmpty()) {
+      warnings.add(
+          "Writes with acks=all to %s are refused until the new replica is in sync, because the replication factor is below min.insync.replicas. To avoid that, lower that setting for the topic first."
+              .formatted(Fault.names(tooFew)));
+    }
   }
 
   /** Only the partitions with a replica on the node move. */

@@ -159,6 +159,15 @@ class RemovalPlannerTest {
   }
 
   @Test
+  void moveOfAPartitionWithFewerReplicasThanMinInsyncReplicasIsWarnedOf() {
+    cluster.brokers(1, 2, 3, 4).topic("a", 1, 4).topic("b", 4).topic("c", 1);
+    List.of("a", "b", "c").forEach(topic -> cluster.topics.put(topic, new TopicFacts(2, false)));
+    assertLinesMatch(
+        List.of("Writes with acks=all to b-0 are refused .*min.insync.replicas.*"),
+        cluster.plan(4).warnings());
+  }
+
+  @Test
   void brokerWithALogThatNoVisiblePartitionExplainsStays() {
     cluster.brokers(1, 4).logs.put(Surveys.of("hidden"), Map.of(1, 0L));
     assertSteps(CORDON, UNREGISTER_BROKER, UNREGISTER_CONTROLLER);

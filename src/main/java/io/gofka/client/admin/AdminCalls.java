@@ -20,13 +20,14 @@ import io.gofka.protocol.message.MetadataRequest;
 import io.gofka.protocol.message.MetadataResponse;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -132,29 +133,24 @@ public final class AdminCalls {
    * another attempt wouldn't cure.
    */
   public <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt) {
-    return repeat(api, attempt, (long) MAX_TIMEOUTS * timeoutMs());
+    return repeat(attempt, cause -> isTemporary(api, cause), (long) MAX_TIMEOUTS * timeoutMs());
   }
 
   /**
-   * The same for a slow attempt: the time for further attempts begins when the first has failed.
+   * The same without a time limit.
+   *
+   * @param goesOn is asked after each temporary failure
    */
-  public <R> Future<R> repeatThroughOutage(
-      ApiKey api, Supplier<Future<R>> attempt, Duration outage) {
-    return attempt
-        .get()
-        .recover(
-            cause ->
-                !outage.isZero() && isTemporary(api, cause)
-                    ? repeat(api, attempt, outage.toMillis())
-                    : Future.failedFuture(cause));
+  public <R> Future<R> repeatWhile(
+      ApiKey api, Supplier<Future<R>> attempt, BooleanSupplier goesOn) {
+    return repeat(
+        attempt, cause -> isTemporary(api, cause) && goesOn.getAsBoolean(), Long.MAX_VALUE / 2);
   }
 
-  private <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt, long limitMs) {
+  private <R> Future<R> repeat(
+      Supplier<Future<R>> attempt, Predicate<Throwable> isRepeated, long limitMs) {
     return cluster.repeat(
-        attempt,
-        cause -> isTemporary(api, cause),
-        limitMs,
-        cluster.retryPauses(RETRY_MS, MAX_RETRY_MS));
+        attempt, isRepeated, limitMs, cluster.retryPauses(RETRY_MS, MAX_RETRY_MS));
   }
 
   private static boolean isTemporary(ApiKey api, Throwable cause) {

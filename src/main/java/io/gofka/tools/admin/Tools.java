@@ -217,7 +217,8 @@ public final class Tools {
    * Sends a slow request that may safely be sent twice, and repeats it after a temporary failure.
    *
    * @param check throws an {@link ApiException} for an answer with an error
-   * @param outage how long the request is repeated, from its first failure on
+   * @param outage how long the request is repeated at least, from its first failure on; zero for a
+   *     single attempt
    */
   public <R extends ApiMessage> Uni<R> askThroughOutage(
       Call<R> call, Consumer<R> check, Duration outage) {
@@ -232,7 +233,7 @@ public final class Tools {
                     });
     return cluster
         .loop()
-        .uniWithCause(() -> calls.repeatThroughOutage(call.key(), attempt, outage));
+        .uniWithCause(() -> calls.repeatWhile(call.key(), attempt, new Outage(outage)::goesOn));
   }
 
   /** Sends a request to one broker, once. The caller checks the error code. */

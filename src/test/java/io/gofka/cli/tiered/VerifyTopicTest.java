@@ -1,15 +1,23 @@
 package io.gofka.cli.tiered;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ScriptedCluster;
 import io.gofka.common.ErrorCode;
+import io.gofka.log.tier.verify.VerifyVerticle;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.VerifyTierRequest;
 import io.gofka.protocol.message.VerifyTierResponse;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -68,6 +76,25 @@ class VerifyTopicTest {
 
     assertEquals(List.of(0L, 10L, 10L, 10L), askedOffsets());
     assertTrue(calls.out.toString().contains("of 6 objects"), calls.out::toString);
+  }
+
+  /** An attempt can take minutes, so the time of the outage may be over when it fails. */
+  @Test
+  void pageIsAskedFiveTimesThoughTheTimeOfTheOutageIsOver() throws Exception {
+    VerifyTierResponse failed = refusal(ErrorCode.KAFKA_STORAGE_ERROR);
+    nodes =
+        new ScriptedCluster(
+            vertx, 1, (nodeId, asked) -> asked.key() == ApiKey.VERIFY_TIER ? failed : null);
+    try (Gofka client = Gofka.connect(nodes.node(1).address().toString())) {
+      Call<VerifyTierResponse> call = Call.of(new VerifyTierRequest(), VerifyVerticle.MAX_PAGE_MS);
+      var page =
+          Tools.of(client)
+              .askThroughOutage(
+                  call, it -> AdminCalls.check(it.errorCode(), null), Duration.ofMillis(1));
+      assertThrows(GofkaException.class, () -> page.await().indefinitely());
+    }
+
+    assertEquals(5, askedOffsets().size());
   }
 
   @Test

@@ -216,7 +216,12 @@ class CopyingIT {
     int count = source.ends("orders").size() + 1;
     get(source.admin().createPartitions(Map.of("orders", NewPartitions.increaseTo(count))).all());
     Await.until("it is led", () -> source.ends("orders").size() == count);
-    source.send(Map.of(), "orders", 1);
+    Await.until( // The producer may ask a broker that doesn't know the new partition yet.
+        "the new partition has a record",
+        () -> {
+          source.send(Map.of(), "orders", 1);
+          return source.ends("orders").getOrDefault(count - 1, 0L) > 0;
+        });
     List<Seen> all = both.awaitSame("orders");
     assertEquals(count - 1, all.get(all.size() - 1).partition());
     assertEquals(1, both.awaitSame("stamped").size());

@@ -29,7 +29,7 @@ class DemoPagesIT {
           "/", "Every broker answers.",
           "/flow", "records a second.",
           "/events", "Drag the line back",
-          "/topics", "11 topics take",
+          "/topics", "12 topics take",
           "/topics/orders", "Configuration",
           "/topics/orders/messages", "newest first",
           "/groups", "partition by partition",

@@ -22,10 +22,7 @@ final class BalancingSettings {
   static List<MetadataRecord> following(
       ClusterImage image, ConfigResource brokers, Map<String, String> overrides) {
     Optional<String> changed =
-        overrides.keySet().stream()
-            .filter(BalancingKeys::hasPrefix)
-            .filter(name -> !overrides.get(name).equals(image.overrides(brokers).get(name)))
-            .findFirst();
+        ConfigDecisions.firstChanged(image.overrides(brokers), overrides, BalancingKeys::hasPrefix);
     if (changed.isPresent() && !brokers.equals(ConfigResource.ALL_BROKERS)) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Decisions about the settings of topics, brokers, groups and client-metrics subscriptions. */
@@ -310,5 +311,14 @@ public final class ConfigDecisions {
 
   private static String describe(ConfigResource resource) {
     return resource.type() + " '" + resource.name() + "'";
+  }
+
+  /** The name of a selected setting that gets a new value. Removed settings don't count. */
+  static Optional<String> firstChanged(
+      Map<String, String> before, Map<String, String> after, Predicate<String> isSelected) {
+    return after.keySet().stream()
+        .filter(isSelected)
+        .filter(name -> !after.get(name).equals(before.get(name)))
+        .findFirst();
   }
 }

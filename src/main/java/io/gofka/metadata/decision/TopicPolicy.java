@@ -151,10 +151,8 @@ final class TopicPolicy {
   static List<MetadataRecord> following(
       ClusterImage image, ConfigResource brokers, Map<String, String> overrides) {
     Optional<String> rule =
-        overrides.keySet().stream()
-            .filter(TopicPolicyKeys::hasPrefix)
-            .filter(name -> !overrides.get(name).equals(image.overrides(brokers).get(name)))
-            .findFirst();
+        ConfigDecisions.firstChanged(
+            image.overrides(brokers), overrides, TopicPolicyKeys::hasPrefix);
     if (rule.isEmpty()) {
       return List.of();
     }

@@ -22,6 +22,8 @@ import java.util.Optional;
  * @param message for users
  */
 public record CommandError(String code, String message) {
+  private static final String NO_CONNECTION = "The cluster can't be reached: ";
+
   public static final String JSON_OPTION = "--json";
 
   /** Code for a mistake in the command line. */
@@ -82,7 +84,7 @@ public record CommandError(String code, String message) {
     return new CommandError(
         kind == Kind.LOGIN_REFUSED ? ErrorCode.SASL_AUTHENTICATION_FAILED.toString() : kind.name(),
         switch (kind) {
-          case UNREACHABLE -> "The cluster can't be reached: " + problem;
+          case UNREACHABLE -> NO_CONNECTION + problem;
           case TIMED_OUT ->
               "No answer: %s. The cluster may have lost the majority of its controllers."
                   .formatted(problem);
@@ -114,8 +116,14 @@ public record CommandError(String code, String message) {
   }
 
   public void print(PrintWriter errors, boolean json) {
-    errors.println(json ? new JsonObject().put("error", json()).encode() : message);
+    errors.println(json ? new JsonObject().put("error", json()).encode() : forPeople());
     errors.flush();
+  }
+
+  private String forPeople() {
+    return message.startsWith(NO_CONNECTION)
+        ? message + ". Check that a node runs, or give its address with --bootstrap."
+        : message;
   }
 
   JsonObject json() {

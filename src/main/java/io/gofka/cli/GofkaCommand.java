@@ -32,7 +32,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  A YAML file or Kafka's server.properties, given by --config or by the variable",
       "  GOFKA_CONFIG_PATH. Environment variables take precedence: SERVER_PORT (or",
       "  GOFKA_SERVER_PORT) sets server.port, KAFKA_NUM_PARTITIONS num.partitions.",
-      "  docs/settings.md lists all settings, conf/standalone.yaml the usual ones.",
+      "  docs/settings.md lists all settings, conf/standalone.yaml the most common.",
       "  Defaults: Kafka clients connect to 127.0.0.1:9092, data is stored in ./data.",
       "",
       "Exit codes:",

@@ -91,7 +91,7 @@ enum Scenario {
                 new Refused(
                     "There is no scenario "
                         + word
-                        + ", but "
+                        + "; the scenarios are "
                         + Arrays.stream(values())
                             .map(Scenario::word)
                             .collect(Collectors.joining(", "))

@@ -45,7 +45,7 @@ public final class BrokersCommand implements Callable<Integer> {
       names = "--wait",
       paramLabel = "SECONDS",
       description =
-          "Wait until all replicas are in sync, as between the steps of a rolling restart. After this time, the exit code is 1.")
+          "Wait until all replicas are in sync, as between the steps of a rolling restart. If that takes longer than SECONDS, the exit code is 1.")
   private int waitSeconds;
 
   @Override

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "remove",
     description = {
-      "Remove a running or dead node: cordon it, move its replicas away, take its vote, and unregister it.",
+      "Remove a running or dead node: give it no new replicas (cordon), move its replicas away, remove it from the voters, and unregister it.",
       "Ctrl-C cancels the moves under way; run the command again to continue."
     })
 final class RemoveCommand implements Callable<Integer> {

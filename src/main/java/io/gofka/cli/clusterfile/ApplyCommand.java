@@ -45,8 +45,8 @@ public final class ApplyCommand implements Callable<Integer> {
   @Option(
       names = "--delete",
       description =
-          "Also delete the resources that the file owns and doesn't have, and remove the settings"
-              + " that it doesn't give its resources.")
+          "Also delete what the file lacks: resources that match its section 'owns', and further"
+              + " settings of the resources that it has.")
   private boolean delete;
 
   @Option(

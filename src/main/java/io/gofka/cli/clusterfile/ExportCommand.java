@@ -55,7 +55,8 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Option(
       names = "--owns",
-      description = "Let the file own what is exported, so that resources added later are drift.")
+      description =
+          "Add a section 'owns' for the exported part. 'diff' then reports resources that the file lacks, and 'apply --delete' deletes them.")
   private boolean owns;
 
   @Override

@@ -82,7 +82,10 @@ final class Owner {
               .toList();
       if (!running.contains(name)) {
         throw new GofkaException.Refused(
-            "There is no running broker " + name + ", but " + String.join(", ", running),
+            "There is no running broker "
+                + name
+                + "; the running brokers are "
+                + String.join(", ", running),
             ErrorCode.BROKER_NOT_AVAILABLE.toString());
       }
     }

@@ -46,7 +46,7 @@ final class PlanRecovery extends OfflineStep {
       names = "--lost",
       paramLabel = "NODE",
       split = ",",
-      description = "The names of nodes that are gone for good.")
+      description = "Nodes that are gone for good, by their server.node_id, such as gofka-4.")
   private List<String> lost = List.of();
 
   /** Null until a tiered topic needs it. */

@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
     name = "promote",
     description = {
       "Wait until writes to the source have stopped and everything is copied. Then stop mirroring, and let the topics accept writes.",
-      "This wait ends after 90 seconds. If you give --timeout, that limits both this wait and each wait for an answer."
+      "After 90 seconds of waiting, the command gives up and changes nothing. --timeout replaces that time, and also limits each wait for an answer."
     },
     abbreviateSynopsis = true)
 final class PromoteMirror implements Callable<Integer> {

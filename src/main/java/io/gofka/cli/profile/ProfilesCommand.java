@@ -129,7 +129,7 @@ public final class ProfilesCommand implements Callable<Integer> {
         names = {"-b", LoginOptions.BOOTSTRAP, "--bootstrap-server"},
         paramLabel = "HOST:PORT",
         split = ",",
-        description = "Nodes of the cluster.")
+        description = "Addresses of brokers.")
     private List<String> bootstrap;
 
     @Option(

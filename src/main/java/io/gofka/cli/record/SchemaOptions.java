@@ -31,19 +31,19 @@ final class SchemaOptions {
   @Option(
       names = "--value-subject",
       paramLabel = "SUBJECT",
-      description = "Take the schema from this subject.")
+      description = "Take the schema of values from this subject.")
   private String valueSubject;
 
   @Option(
       names = "--value-version",
       paramLabel = "N",
-      description = "Use this version of the schema.")
+      description = "Use this version of the schema of values.")
   private Integer valueVersion;
 
   @Option(
       names = "--value-message",
       paramLabel = "NAME",
-      description = "Encode as this Protobuf message.")
+      description = "Encode values as this Protobuf message.")
   private String valueMessage;
 
   @Option(
@@ -54,19 +54,19 @@ final class SchemaOptions {
   @Option(
       names = "--key-subject",
       paramLabel = "SUBJECT",
-      description = "Take the schema from this subject.")
+      description = "Take the schema of keys from this subject.")
   private String keySubject;
 
   @Option(
       names = "--key-version",
       paramLabel = "N",
-      description = "Use this version of the schema.")
+      description = "Use this version of the schema of keys.")
   private Integer keyVersion;
 
   @Option(
       names = "--key-message",
       paramLabel = "NAME",
-      description = "Encode as this Protobuf message.")
+      description = "Encode keys as this Protobuf message.")
   private String keyMessage;
 
   /**

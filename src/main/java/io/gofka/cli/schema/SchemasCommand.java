@@ -158,14 +158,14 @@ public final class SchemasCommand extends SchemaAction {
         index = "1",
         paramLabel = "FROM",
         arity = "0..1",
-        description = "Default: the last but one.")
+        description = "The older version. Default: the version before the latest.")
     private Integer from;
 
     @Parameters(
         index = "2",
         paramLabel = "TO",
         arity = "0..1",
-        description = "Default: the latest.")
+        description = "The newer version. Default: the latest.")
     private Integer to;
 
     @Override

@@ -42,7 +42,10 @@ final class RestoreTopic implements Callable<Integer> {
 
   @Mixin private ClientConnection connection;
 
-  @Parameters(paramLabel = "TOPIC|FOLDER", arity = "0..1", description = "What to restore.")
+  @Parameters(
+      paramLabel = "TOPIC|FOLDER",
+      arity = "0..1",
+      description = "What to restore. Default: only list what can be restored.")
   private String source = "";
 
   @Option(names = "--as", paramLabel = "NAME", description = "Name of the new topic.")

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
       HelpCommand.class
     })
 public final class TransactionsCommand implements Callable<Integer> {
-  public static final String SUMMARY = "Show open transactions; end those that hang.";
+  public static final String SUMMARY = "Show open transactions; end a hanging transaction.";
 
   @Mixin private ClientConnection connection;
   @Mixin private ListOptions list;
@@ -94,7 +94,7 @@ public final class TransactionsCommand implements Callable<Integer> {
   /** {@code gofka transactions list}. */
   @Command(
       name = "list",
-      description = "List all open transactions, hanging ones first.",
+      description = "List all open transactions. Hanging transactions come first.",
       abbreviateSynopsis = true)
   static final class ListTransactions implements Callable<Integer> {
     @Mixin private ClientConnection connection;

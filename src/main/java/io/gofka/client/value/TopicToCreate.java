@@ -24,7 +24,7 @@ public record TopicToCreate(
     TopicNames.check(name);
     if (partitions.orElse(1) < 1) {
       throw new IllegalArgumentException(
-          name + " needs a partition at least, not " + partitions.getAsInt());
+          "Topic '" + name + "' needs at least 1 partition, not " + partitions.getAsInt());
     }
     settings = Map.copyOf(settings);
   }

@@ -140,8 +140,8 @@ public final class QuotaDecisions {
       throw invalid(
           "Invalid configuration key: "
               + ClientName.shown(operation.key())
-              + " is not a quota of this entity; it has "
-              + allowed);
+              + " is not a limit that this quota can have; the limits are "
+              + String.join(", ", allowed));
     }
     Optional<String> problem =
         QuotaKind.ofKey(operation.key()).orElseThrow().problem(operation.value());

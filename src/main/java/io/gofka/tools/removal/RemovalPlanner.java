@@ -221,8 +221,10 @@ public final class RemovalPlanner {
         Code.TOO_FEW_BROKERS,
         "Too few brokers would be left for replication factor "
             + factor
-            + " of %s. The brokers that answer and are not cordoned are "
-            + open
+            + " of %s. "
+            + (open.isEmpty()
+                ? "No other broker can take replicas"
+                : "The brokers that answer and are not cordoned are " + open)
             + ". Add a broker, or lower the factor with 'gofka topics set-replicas'.");
     refuseFor(
         belowMinIsr,

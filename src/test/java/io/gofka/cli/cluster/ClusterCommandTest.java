@@ -384,7 +384,9 @@ class ClusterCommandTest {
   @Test
   void clusterThatIsNotThereEndsWithOneAndTheAddress() {
     assertEquals(1, run("cluster", "--bootstrap", "127.0.0.1:1"));
-    assertEquals("The cluster can't be reached: 127.0.0.1:1: connection refused\n", err.toString());
+    assertEquals(
+        "The cluster can't be reached: 127.0.0.1:1: connection refused. Check that a node runs, or give its address with --bootstrap.\n",
+        err.toString());
   }
 
   @Test
@@ -440,7 +442,7 @@ class ClusterCommandTest {
   void hostThatNobodyKnowsIsNamedInPlainWords() {
     assertEquals(1, run("cluster", "--bootstrap", "no-such-host.invalid:9092"));
     assertEquals(
-        "The cluster can't be reached: no-such-host.invalid:9092: there is no host of that name\n",
+        "The cluster can't be reached: no-such-host.invalid:9092: there is no host of that name. Check that a node runs, or give its address with --bootstrap.\n",
         err.toString());
   }
 

@@ -471,6 +471,9 @@ class NodeConfigReaderTest {
                 "SERVER_SOFTWARE", "apache",
                 "KAFKA_OPTS", "-Xmx1g",
                 "KAFKA_HOME", "/opt/kafka",
+                "GOFKA_PROFILE", "prod",
+                "GOFKA_PAGE", "http://127.0.0.1:8080",
+                "GOFKA_REGISTRY_PASSWORD", "secret",
                 "GOFKA_BOOTSTRAP", "broker-1:9092"));
     assertEquals(
         List.of(

@@ -25,6 +25,7 @@ final class UnknownVariables {
       Pattern.compile(
           "(KAFKA|GOFKA)_(.+_)?(OPTS|HOME|MODE|DEBUG|VERSION|CONFIG_PATH|LOG4J_.*)"
               + "|KAFKA_(DAEMON_)?(USER|GROUP)|KAFKA_(URL|DIR|BOOTSTRAP)"
+              + "|GOFKA_(PAGE|PROFILE|TOKEN_FILE|REGISTRY(_LOGIN|_CA|_PASSWORD(_FILE)?|_TOKEN_FILE)?)"
               + "|GOFKA_(.+_)?(USER|GROUP|URL|DIR|BOOTSTRAP)"
               + "|GOFKA_(PASSWORD(_FILE)?|SASL_MECHANISM|TLS(_CA|_CERT|_KEY)?|COMMAND_CONFIG)");
 

@@ -54,7 +54,7 @@ export function whyEmpty(name, topic, query, found) {
   if (total) return empty('No record is left in this range.', `Its ${plural(total, 'offset')} ${total === 1 ? 'is' : 'are'} markers of transactions, ${query.isolation === 'read_uncommitted' ? '' : 'aborted records, '}or removed by compaction.`, '', query.isolation === 'read_uncommitted' ? nothing : uncommitted(name, query));
   const others = offline.length ? html` ${withoutLeader(offline)}` : nothing;
   if (held) return empty(heldBack(found), html`${holders(found)}${others}`, '', [uncommitted(name, query), manual('dashboard#transactions')]);
-  if (offline.length) return empty(withoutLeader(offline), `The list fills when a broker with a replica is back.${query.p || offline.length === topic.partitions ? '' : ' The other partitions have no records in this range.'}`, '', query.p ? all : nothing);
+  if (offline.length) return empty(withoutLeader(offline), `The list fills when a broker with a replica is back.${query.p || offline.length === topic.partitions ? '' : ' The other partitions have no records in this range.'}`, '', [query.p ? all : nothing, manual('cluster#when-nodes-fail')]);
   if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'Others are outside of it.' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
   if (deleted) return send('All records were deleted.', `Retention or a request has removed ${plural(deleted, 'offset')}. Send a new record from here, or from a terminal:`);
   return send('Send a first record.', 'From here, or from a terminal:');

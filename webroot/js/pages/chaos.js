@@ -4,7 +4,7 @@ import { go, keep } from '../app.js';
 import { chaos, remaining, undoAll } from '../dock.js';
 import { call, connection, watch } from '../feed.js';
 import { count, moment, plural, span } from '../format.js';
-import { css, glyph, note, ring, sentences, toast } from '../parts.js';
+import { css, glyph, manual, note, ring, sentences, toast } from '../parts.js';
 
 export const title = 'Chaos';
 
@@ -183,7 +183,7 @@ export function open(main, { query }) {
 
   const page = () => html`
     <section class="hero">${head()}<div class="bar actions"><button class="btn ${Object.keys(chaos.faults).length ? 'break main' : ''}" type="button" id="undo" ?disabled=${!Object.keys(chaos.faults).length || !connection.live} @click=${undoAll}>Undo all</button></div></section>
-    ${state.allowed ? nothing : html`<p class="note warn"><span><b>Faults are switched off here.</b> Set <code>chaos.enabled: true</code> in the node’s file. Killing and pausing need <code>gofka demo</code>.</span></p>`}
+    ${state.allowed ? nothing : html`<p class="note warn"><span><b>Faults are switched off here.</b> Set <code>chaos.enabled: true</code> in the node’s file. Killing and pausing need <code>gofka demo</code>. ${manual('dashboard#break-it-on-purpose')}</span></p>`}
     <div class="cols left">${state.allowed ? form() : html`<section class="panel"><header><h2>Break something</h2></header><p class="pad quiet">No node of this cluster may be broken.</p></section>`}${recovery(state.story)}</div>
     <section class="panel"><header><h2>Ready scenarios</h2><span class="quiet small push pr">also <code>gofka chaos run leader-kill</code></span></header>
       <ul class="scenes">${scenarios.map(([word, scene]) => html`<li title=${scene.meaning}><span>${scene.title}</span><button class="btn tiny" type="button" ?disabled=${busy || !state.allowed || !connection.live} aria-label="Run: ${scene.title}" @click=${() => command('scenarios.run', { scenario: word })}>Run</button></li>`)}</ul></section>

@@ -16,10 +16,37 @@ const statuses = {
 };
 const order = Object.keys(statuses);
 
+/** Where the manual explains the remedy: by a finding's cause, or else by its check. */
+const remedies = {
+  FEW_CONTROLLERS: manual('cluster#add-a-node'),
+  SINGLE_REPLICA: manual('cluster#change-the-replication-factor'),
+  BELOW_MIN_ISR: manual('troubleshooting#records-arent-written'),
+  RECOVERY_HOLD: manual('disaster-recovery#recover'),
+  CHAOS_ENABLED: manual('dashboard#break-it-on-purpose'),
+  NODE_PORT_WITHOUT_SECRET: manual('security#between-nodes'),
+  NODE_PORT_WITHOUT_TLS: manual('security#between-nodes'),
+  HTTP_WITHOUT_LOGIN: manual('security#the-dashboard'),
+  HTTP_WITHOUT_TLS: manual('security#the-dashboard'),
+  nodes: manual('troubleshooting#nodes-dont-work-together'),
+  replicas: manual('cluster#when-nodes-fail'),
+  racks: manual('cluster#commands'),
+  min_insync_replicas: manual('durability#what-acknowledged-means'),
+  disks: manual('durability#when-a-disk-fails'),
+  certificates: manual('security#tls'),
+  transactions: manual('command-line#find-and-end-a-hanging-transaction'),
+  versions: manual('upgrade'),
+  access: manual('security#secure-a-cluster'),
+};
+
+const remedy = finding => {
+  const link = remedies[finding.cause] ?? remedies[finding.check] ?? nothing;
+  return html`<span class="quiet remedy">${finding.remedy} ${link}</span>`;
+};
+
 const row = finding =>
   html`<li data-check=${finding.check}>
     ${state(...statuses[finding.status])}<b>${finding.title}</b>
-    <p>${finding.text}${finding.remedy ? html`<span class="quiet remedy">${finding.remedy}</span>` : nothing}</p>
+    <p>${finding.text}${finding.remedy ? remedy(finding) : nothing}</p>
   </li>`;
 
 export function open(main) {

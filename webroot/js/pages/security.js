@@ -3,7 +3,7 @@ import { html, render, nothing } from '/lib/lit-html/lit-html.js';
 import { keep } from '../app.js';
 import { call, watch } from '../feed.js';
 import { count, plural, size } from '../format.js';
-import { health, state, toast } from '../parts.js';
+import { health, manual, state, toast } from '../parts.js';
 import { rights } from '../rights.js';
 
 export const title = 'Security';
@@ -126,10 +126,10 @@ export function open(main, { query }) {
       <div class="cols">
         <section class="panel"><header><h2>Who may do what</h2><span class="quiet small">${!view.authorizer ? 'no rules apply without authorizer.class.name'
           : `${plural(view.ruleCount, 'rule')}; ${view.openWithoutAcls ? 'what no rule names is open to all' : 'what no rule allows is forbidden'}`}</span></header>
-          ${view.users.length ? html`<ul class="rows">${view.users.map(row)}</ul>` : html`<p class="pad quiet">There are no users.</p>`}
+          ${view.users.length ? html`<ul class="rows">${view.users.map(row)}</ul>` : html`<p class="pad quiet">There are no users. ${manual('security#users-and-passwords')}</p>`}
           ${view.userCount > view.users.length ? html`<p class="pad quiet">These are the first ${count(view.users.length)}; gofka users and gofka acls list all.</p>` : nothing}</section>
         <section class="panel"><header><h2>Quotas</h2><span class="quiet small">at each broker</span></header>
-          ${view.quotas?.length ? html`<ul class="rows">${view.quotas.map(quota)}</ul>` : html`<p class="pad quiet">${view.quotas ? 'Nobody has a limit.' : 'To see them, you need DescribeConfigs on the cluster.'}</p>`}</section>
+          ${view.quotas?.length ? html`<ul class="rows">${view.quotas.map(quota)}</ul>` : html`<p class="pad quiet">${view.quotas ? html`Nobody has a limit. ${manual('security#quotas')}` : 'To see them, you need DescribeConfigs on the cluster.'}</p>`}</section>
       </div>`, main);
   }
 

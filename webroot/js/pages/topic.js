@@ -56,7 +56,7 @@ export function open(main, place) {
     ${state.mirror ? mirror(state.mirror) : nothing}
     ${state.validation ? validation(state.validation) : nothing}
     ${state.tiered ? tiers(state.tiered) : nothing}
-    ${state.records === 0 && !state.internal && !state.mirror && !state.validation ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`)}</section>` : nothing}
+    ${state.records === 0 && !state.internal && !state.mirror && !state.validation ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>${manual('dashboard#send-records')}`)}</section>` : nothing}
     ${partitions()}
     <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}</div></div>`;
 

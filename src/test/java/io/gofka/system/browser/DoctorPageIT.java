@@ -32,5 +32,9 @@ class DoctorPageIT {
         List.of("nodes", "replicas", "min_insync_replicas", "access", "racks"),
         BROWSER.run(
             "return [...document.querySelectorAll('#findings li')].slice(0, 5).map(li => li.dataset.check)"));
+    assertEquals(
+        "/manual/cluster#change-the-replication-factor",
+        BROWSER.run(
+            "return document.querySelector('[data-check=replicas] a').getAttribute('href')"));
   }
 }

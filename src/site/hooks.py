@@ -1,6 +1,7 @@
 """Makes a self-contained site from pages that are written for GitHub.
 
 The README becomes the first page. Each file outside docs/ that a page links to becomes a page, too.
+A link to the source of a public Java type or package leads to its Javadoc instead.
 A link to a missing file stays as it is, so that MkDocs reports it.
 """
 
@@ -31,6 +32,13 @@ def address(path):
     return TOP_PAGES.get(path) or f"source/{path.lstrip('.').removesuffix('.md')}.md"
 
 
+def javadoc(path):
+    """Where the Javadoc of a source file is in the site; None if the file has no Javadoc."""
+    source = re.fullmatch(r"src/main/java/(.+)\.java", path)
+    page = source and f"{source[1].replace('package-info', 'package-summary')}.html"
+    return f"javadoc/{page}" if page and (JAVADOC / page).exists() else None
+
+
 def markdown(path):
     """A page as it is, a folder as a list, and any other file as code."""
     file = ROOT / path
@@ -53,9 +61,10 @@ def with_site_links(path, linked):
             return match[0]
         if (ROOT / target / "README.md").exists():
             target += "/README.md"
-        if not target.startswith("docs/") and target not in linked:
+        reference = javadoc(target)
+        if not reference and not target.startswith("docs/") and target not in linked:
             linked.append(target)
-        relative = posixpath.relpath(address(target), posixpath.dirname(address(path)) or ".")
+        relative = posixpath.relpath(reference or address(target), posixpath.dirname(address(path)) or ".")
         return f"]({relative}{match['anchor'] or ''})"
 
     return CODE_OR_LINK.sub(replace, markdown(path))

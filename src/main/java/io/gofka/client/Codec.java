@@ -16,6 +16,10 @@ import java.util.function.Function;
  * <p>Must be safe for several threads. It runs where a record is sent, and where {@link
  * KafkaRecord#key()} or {@link KafkaRecord#value()} is called first: one that blocks needs blocking
  * handlers. Those for a {@link SchemaRegistry} never block an event loop.
+ *
+ * <p>While a codec can't work, {@code key()} and {@code value()} of a record from {@code read} or
+ * {@code stream()} throw {@code Unavailable}, and the next call asks the codec again. Temporary
+ * failures are retried with the default pauses, not with a policy's {@code backoff}.
  */
 public interface Codec<T> {
   byte[] encode(T value);

@@ -53,6 +53,21 @@ public interface ConsumerBuilder<T> {
    * <p>A new queue begins where its setting {@code share.auto.offset.reset} says, by default at the
    * end. {@link #instanceId}, {@link #startTransactional}, {@code seek} and {@link
    * RunningConsumer#pausePartitions} fail with an {@link IllegalStateException}.
+   *
+   * <p>The member acquires about as many records as its free handlers can take, or 100 ms of work
+   * if the handlers are fast. A cluster without share groups gives {@code Refused}.
+   *
+   * <ul>
+   *   <li>Without a policy, a failed record is released after a pause of 200 ms, which doubles with
+   *       each attempt.
+   *   <li>With {@code stop()}, a failed record stays locked from its first delivery on.
+   *   <li>While a record stays locked, the queue reads at most {@code
+   *       share.partition.max.record.locks} records ahead of it in its partition.
+   *   <li>When the consumer is paused or closed, running handlers finish, and waiting records are
+   *       released. A paused consumer keeps the records that it has to try again.
+   *   <li>When the leader changes or the connection breaks, the record comes again. If it was
+   *       handled, {@code onEvent} gets {@code Failed} with a {@code NotAcknowledged} as the cause.
+   * </ul>
    */
   default ConsumerBuilder<T> queue(String name) {
     throw new UnsupportedOperationException("this builder has no queues");
@@ -123,6 +138,19 @@ public interface ConsumerBuilder<T> {
    *
    * <p>When a handler fails after it has sent something, the transaction is aborted, and its other
    * records are handled again. A handler has to end within {@code transaction.timeout.ms}.
+   *
+   * <ul>
+   *   <li>{@code onFailure} applies to a failed handler as usual. Dead letters are part of the
+   *       transaction.
+   *   <li>When the cluster is unavailable or a transaction times out, its records are handled
+   *       again. {@code onFailure} doesn't count that.
+   *   <li>The commit and all other handlers wait for a slow handler.
+   *   <li>Before a partition moves, the transaction is committed. The group refuses the offsets of
+   *       a member that has lost its partitions.
+   *   <li>When the answer to a commit is lost, the group's offsets tell whether it was committed.
+   *   <li>The cluster's feature {@code transaction.version} selects the protocol. A cluster without
+   *       transactions gives {@code Refused}.
+   * </ul>
    */
   RunningConsumer startTransactional(BiFunction<? super T, Sender, ? extends Uni<?>> handler);
 

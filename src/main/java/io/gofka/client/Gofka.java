@@ -27,6 +27,10 @@ import javax.net.ssl.TrustManager;
  * <p>Answers arrive on the Vert.x context that subscribed; without one, on an event loop of the
  * client, which must not be blocked. {@link Builder#executor} chooses other threads. The jar {@code
  * gofka-client} has a Vert.x of its own, which sees no context of the application's.
+ *
+ * <p>The client uses no thread of Vert.x's worker pool, so your code may fill that pool and wait
+ * there for the client. A {@code read} fails with an {@code IllegalStateException} when the
+ * verticle that subscribed is undeployed.
  */
 public interface Gofka extends Sender, AutoCloseable {
   /**
@@ -66,6 +70,10 @@ public interface Gofka extends Sender, AutoCloseable {
      * a consumer, and the answers to the sends of one thread still come one at a time, in their
      * order. Threads of the client run what it rejects, what it leaves when it is shut down, and
      * what it hasn't begun within 30 seconds.
+     *
+     * <p>A call that blocks therefore delays the following calls. The client's event loop then
+     * calls only your functions for {@code partitionedBy} and {@code backoff}. Consumers don't end
+     * with a verticle: close them in its {@code stop()}.
      */
     default Builder executor(Executor executor) {
       Objects.requireNonNull(executor, "executor");

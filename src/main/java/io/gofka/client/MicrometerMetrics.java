@@ -11,6 +11,10 @@ public final class MicrometerMetrics {
   /**
    * The meters are named {@code gofka.…}, have the {@code client.id} as their tag {@code client},
    * and are removed when what they measure ends. Clients with the same id add up.
+   *
+   * <p>A client's sends, its reads and each consumer name up to 200 topics. Further topics share
+   * the tag {@code topic="(other)"}. Exceptions of the registry are logged once a minute, and don't
+   * affect records.
    */
   public static Instrumentation of(MeterRegistry registry) {
     return new MicrometerMeters(Objects.requireNonNull(registry, "registry"));

@@ -14,5 +14,24 @@
  * the lowest id. In each {@code MirrorRound}, it reads both clusters, and {@code PlanSteps} carries
  * out the plan, with a client from {@code OwnCluster}. {@code PromotionChecks} runs further rounds
  * while a user waits to promote topics.
+ *
+ * <h2>One mirrored batch</h2>
+ *
+ * <ol>
+ *   <li>{@code MirrorFetcher.proceed} asks {@code MirroredPartition.next} for a step, and gets a
+ *       {@code CopyStep.Fetch}. {@code SourceSteps} sends the fetch to the source with Gofka's
+ *       client, through {@code ClientSourceLogs}.
+ *   <li>{@code MirroredPartition.onFetched} checks that the batches continue the local log. Its
+ *       next step is a {@code CopyStep.Append}.
+ *   <li>{@code LocalSteps} sends the batches to the shard in {@code AppendMirrored}, at {@code
+ *       LogAddresses.LOG_APPEND_MIRRORED}.
+ *   <li>{@code ShardMirrors} passes them to {@code ShardAppends}. {@code AppendChecks} gives them
+ *       the local leader epoch, and {@code PartitionLog.beginWithOffsets} keeps their offsets.
+ *   <li>The batches are then written and replicated like a producer's batches with {@code
+ *       acks=all}.
+ * </ol>
+ *
+ * <p>{@code TopicWriters} tells a shard who may write to a partition: clients, the mirror, the
+ * promotion, or nobody. The shard checks that when an append arrives, and again before the write.
  */
 package io.gofka.mirror;

@@ -70,6 +70,21 @@ public interface Streams {
   /**
    * What to do with a record for which a function or a codec fails. Default: it is tried again
    * until it succeeds, and its task waits.
+   *
+   * <p>When the policy gives up a change of a table, the effect depends on what has failed:
+   *
+   * <ul>
+   *   <li>Anything in the task of a topic's table or of an {@code aggregate}, or adding the row to
+   *       an empty {@code aggregateBy}: the table keeps the row as it was.
+   *   <li>The stream of a topic that is also a table: the table gets the record.
+   *   <li>A stream or output after {@code aggregateBy}, {@code repartition} or a join by foreign
+   *       key: the table changes without its streams, and if need be without its outputs.
+   *   <li>Anything else after a table's {@code repartition}, or in a join by foreign key: that
+   *       table lacks the row until its next change. A row that is too large to be sent counts as
+   *       absent.
+   *   <li>Anything else in or after {@code aggregateBy}, such as an overflow, or a bad row that was
+   *       stored before you set the policy: the instance stops until you fix the function.
+   * </ul>
    */
   Streams onFailure(FailurePolicy policy);
 
@@ -79,6 +94,28 @@ public interface Streams {
    *
    * <p>Without this setting, a partition is quiet after 150 seconds. It then follows the timestamps
    * of its topic, 150 seconds later, which also suits history and delayed input.
+   *
+   * <p>In detail, these rules then apply to the topics that lead to a window, a join of streams,
+   * {@code sorted} or {@code process}:
+   *
+   * <ol>
+   *   <li>Each topic has a clock: its highest timestamp, plus the time since that timestamp was
+   *       committed. The clock stands still while the application, its group coordinator or an
+   *       input's leader is down.
+   *   <li>A quiet partition's time is what that clock showed 150 seconds ago, and at least 150
+   *       seconds behind the wall clock. It passes the topic's highest timestamp only when the
+   *       whole topic is processed and quiet.
+   *   <li>If a whole topic is quiet or empty, its time is at most ten minutes behind the time that
+   *       rule 2 gives the most advanced topic.
+   * </ol>
+   *
+   * <p>Instances read each other's timestamps from the committed offsets, once a second. Quiet
+   * partitions commit their time every 30 seconds, and continue from there after a restart or a
+   * move.
+   *
+   * <p>An idle application writes to its repartition topics when a window can close, and otherwise
+   * every 30 seconds to 10 minutes. After ten minutes without a record, timers after a {@code
+   * keyBy} may fire up to 30 seconds late.
    */
   Streams idleAfter(Duration duration);
 

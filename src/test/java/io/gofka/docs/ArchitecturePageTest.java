@@ -27,11 +27,25 @@ class ArchitecturePageTest {
   /** A class in the diagram, after its arrow. */
   private static final Pattern PARTICIPANT = Pattern.compile("[⇄→] ([A-Z]\\w+)");
 
+  /** The descriptions of packages that continue the page. */
+  private static final List<Path> CONTINUATIONS =
+      List.of(
+          Path.of("src/main/java/io/gofka/mirror/package-info.java"),
+          Path.of("src/main/java/io/gofka/log/tier/package-info.java"));
+
+  private static final Pattern JAVADOC_CODE = Pattern.compile("\\{@code[\\s*]+([^}]+)}");
+
   @Test
   void everyClassThatIsNamedExists() throws IOException {
     Map<String, Path> sources = sources();
     List<String> names = new ArrayList<>(Pages.code(ARCHITECTURE));
     names.addAll(Pages.code(TESTING));
+    for (Path description : CONTINUATIONS) {
+      JAVADOC_CODE
+          .matcher(Files.readString(description))
+          .results()
+          .forEach(code -> names.add(code.group(1)));
+    }
     Matcher participant = PARTICIPANT.matcher(Files.readString(ARCHITECTURE));
     while (participant.find()) {
       names.add(participant.group(1));

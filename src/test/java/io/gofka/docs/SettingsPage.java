@@ -97,6 +97,15 @@ final class SettingsPage {
 
       """;
 
+  private static final String GROUPS =
+      """
+      ## Groups
+
+      Set for one group at any time, as in `gofka configs set group billing consumer.session.timeout.ms=60000`. A group without a value
+      of its own takes that of the broker setting named under “Default”. The broker's settings with `min` and `max` in their names limit the values.
+
+      """;
+
   private static final String IDLE =
       """
       ## Settings without effect
@@ -113,7 +122,8 @@ final class SettingsPage {
     SettingsPage page = new SettingsPage();
     page.node();
     page.broker();
-    page.topics();
+    page.overrides(TOPICS, "Topic setting", TopicConfigs.KEYS.keys());
+    page.overrides(GROUPS, "Group setting", GroupConfigs.KEYS.keys());
     page.withoutEffect();
     return page.text.toString();
   }
@@ -155,9 +165,10 @@ final class SettingsPage {
     return table;
   }
 
-  private void topics() {
-    MarkdownTable table = new MarkdownTable("Topic setting", "Default", "Unit", "Meaning");
-    for (ConfigKey<?> key : TopicConfigs.KEYS.keys()) {
+  /** Settings of a topic or a group, which may take their defaults from the broker. */
+  private void overrides(String introduction, String heading, Collection<ConfigKey<?>> keys) {
+    MarkdownTable table = new MarkdownTable(heading, "Default", "Unit", "Meaning");
+    for (ConfigKey<?> key : keys) {
       if (key.noEffect().isEmpty()) {
         String inherited =
             key.inherited().stream()
@@ -170,7 +181,7 @@ final class SettingsPage {
             meaning(key));
       }
     }
-    text.append(TOPICS).append(table).append('\n');
+    text.append(introduction).append(table).append('\n');
   }
 
   private record Idle(String name, String owner, Optional<String> defaultText, String reason) {}

@@ -18,5 +18,58 @@
  *   <li>{@code restore}: finds the manifests from which a topic is restored.
  *   <li>{@code verify}: checks the objects of a topic, for {@code gofka tiered verify}.
  * </ul>
+ *
+ * <h2>Terms</h2>
+ *
+ * <ul>
+ *   <li>piece: a range of records that is uploaded as one object.
+ *   <li>chunk: the smallest part of a piece that is downloaded.
+ *   <li>meta: an object with the index of a piece's chunks, its aborted transactions, and the
+ *       producer state.
+ *   <li>manifest: an object that lists a partition's pieces.
+ *   <li>pointer: the metadata that names a partition's current manifest.
+ *   <li>mark: an object that shows which cluster uses the bucket.
+ * </ul>
+ *
+ * <h2>One upload</h2>
+ *
+ * <ol>
+ *   <li>On the leader, {@code TieredPartition} decides what to upload. {@code PartitionUploads}
+ *       uploads a piece, its meta and a new manifest. A piece has only committed records, and ends
+ *       before the first open transaction.
+ *   <li>The controller commits the new {@code TierPointer} only if it has the current leader epoch
+ *       and directly follows the previous pointer. That fences former leaders.
+ *   <li>A replica deletes local records only if the committed pointer covers them, and {@code
+ *       ShardConfirmations} has found their objects. {@code Repairs} decides which lost objects the
+ *       leader uploads again.
+ *   <li>Only {@code log/tier/owner} deletes objects. It deletes an object that no manifest has
+ *       listed for {@code gofka.remote.delete.delay.ms}, a day by default.
+ *   <li>Brokers write only marks that their controllers have issued. Any other mark reveals a copy
+ *       of the cluster, and pauses deletions.
+ * </ol>
+ *
+ * <p>Replication sees only the local log, which starts at the first offset on disk. Clients get the
+ * pointer's start offset instead. A replica that is empty, or ends before the uploads do, continues
+ * after the last upload. It loads the producer state from the bucket ({@code ShardAdoptions}).
+ *
+ * <h2>One fetch</h2>
+ *
+ * <p>A shard reaches the bucket only through {@code ShardTier}. On the leader, a fetch below the
+ * local start offset takes these steps:
+ *
+ * <ol>
+ *   <li>{@code ShardReads.attempt} calls {@code ShardTier.read}, which {@code BucketTier} passes to
+ *       {@code ShardRemoteReads}. That class sends the offset and the pointer to {@code
+ *       LogAddresses.LOG_READ_REMOTE}.
+ *   <li>In {@code RemoteReadsVerticle}, on the control loop, {@code RemoteReads.read} answers at
+ *       once from its {@code ChunkCache}, which is in memory. If the chunk is there, the response
+ *       gets its records.
+ *   <li>If the chunk is missing, the fetch waits in {@code ShardTier.await}, which leads to {@code
+ *       RemoteReads.await}.
+ *   <li>Worker threads get the manifest, the meta and the chunk from {@code S3Bucket}, in this
+ *       order. Each becomes a {@code Download} in the cache.
+ *   <li>The fetch repeats step 1. If its wait has expired first, the download continues for the
+ *       next fetch.
+ * </ol>
  */
 package io.gofka.log.tier;

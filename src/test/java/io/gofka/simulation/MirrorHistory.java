@@ -79,6 +79,12 @@ final class MirrorHistory {
       this.source = source;
     }
 
+    void onLeaderSeen(Standing leader) {
+      if (leader.leadsInEpoch() >= fellInEpoch) {
+        committedEnd = Math.max(committedEnd, leader.highWatermark());
+      }
+    }
+
     void require(boolean holds, String invariant, Supplier<Object> what) {
       if (!holds) {
         throw new Violation(invariant, id + ": " + what.get());
@@ -164,6 +170,12 @@ final class MirrorHistory {
 
   /** A broker's logs may have changed. */
   void look(SimulatedBroker broker, SimulatedShard shard) {
+    // A leader goes on copying a deleted topic until it learns of the deletion.
+    for (Log log : logs.values()) {
+      if (workload.agreed().image().topic(log.id.topicId()).isEmpty()) {
+        shard.standing(log.id).filter(it -> it.leadsInEpoch() >= 0).ifPresent(log::onLeaderSeen);
+      }
+    }
     for (MirroredTopicImage topic : workload.mirrored()) {
       for (Log log : logsOf(topic)) {
         Standing here = shard.standing(log.id).orElse(null);
@@ -176,9 +188,7 @@ final class MirrorHistory {
           if (isCurrent && log.epoch != here.leadsInEpoch()) {
             onElected(log, broker, here);
           }
-          if (here.leadsInEpoch() >= log.fellInEpoch) {
-            log.committedEnd = Math.max(log.committedEnd, here.highWatermark());
-          }
+          log.onLeaderSeen(here);
           lookAtNewBatches(log, topic, shard, here, isCurrent);
         }
         if (here.logStartOffset() <= log.lastFiller) {

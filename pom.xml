@@ -65,6 +65,7 @@
     <slf4j.version>2.0.19</slf4j.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <aws.version>2.59.7</aws.version>
+    <msk-iam.version>2.4.0</msk-iam.version>
     <httpclient.version>5.6.5</httpclient.version>
     <httpcore.version>5.4.4</httpcore.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -1968,6 +1969,19 @@
           <artifactId>archunit-junit5</artifactId>
           <version>${archunit.version}</version>
           <scope>test</scope>
+        </dependency>
+        <!-- Amazon's own login at MSK, whose signatures the mirror's must equal. It runs on Gofka's AWS SDK. -->
+        <dependency>
+          <groupId>software.amazon.msk</groupId>
+          <artifactId>aws-msk-iam-auth</artifactId>
+          <version>${msk-iam.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <!-- Compares the public types with those of the last release. -->
         <dependency>

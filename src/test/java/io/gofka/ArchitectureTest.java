@@ -404,12 +404,12 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAPackage("com.hazelcast..");
 
-  /** Its classes are loaded only with a bucket, and the jar for tests lacks them. */
+  /** Its classes are loaded only with a bucket or AWS IAM, and the jar for tests lacks them. */
   @ArchTest
   static final ArchRule ONLY_THE_S3_CLIENT_KNOWS_THE_AWS_SDK =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.S3(Bucket|Connections|Credentials)(\\$.*)?")
+          .haveNameNotMatching(".*\\.(S3(Bucket|Connections|Credentials)|Aws(Signer|RoleKeys))(\\$.*)?")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("software.amazon..", "org.apache.hc..");

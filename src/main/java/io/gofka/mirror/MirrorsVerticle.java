@@ -13,6 +13,7 @@ import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.mirror.api.MirrorAddresses;
+import io.gofka.mirror.login.LoginMachine;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.config.BrokerConfig;
@@ -53,15 +54,15 @@ public final class MirrorsVerticle extends ImageVerticle {
   private RunningMirrors running;
 
   /**
-   * @param references see {@link SourceClients}
+   * @param passwords see {@link LoginMachine}, also for the keys
    * @param otherNodes for connections to them; empty when this node has none
    */
   public static Network clients(
-      UnaryOperator<String> references, Optional<RpcSettings> otherNodes) {
+      BrokerConfig config, UnaryOperator<String> passwords, UnaryOperator<String> keys, Optional<RpcSettings> otherNodes) {
     return (context, broker) ->
         new ClientConnector(
             context,
-            new SourceClients("broker " + broker.brokerId(), references),
+            new SourceClients(LoginMachine.ofBroker(broker.brokerId(), config, passwords, keys, System.getenv())),
             broker,
             otherNodes);
   }

@@ -4,6 +4,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ClientSecurity;
+import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Login;
 import io.gofka.client.connection.Secret;
@@ -12,8 +13,14 @@ import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.SaslProperties;
 import io.gofka.client.security.Secrets;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.decision.MirrorDecisions;
+import io.gofka.mirror.login.LoginMachine;
+import io.gofka.mirror.login.MskLogin;
+import io.gofka.mirror.login.OAuthLogin;
+import io.gofka.mirror.login.ReferencedKey;
+import io.gofka.mirror.login.SecretReferences;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.MetadataRequest;
@@ -26,72 +33,61 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /**
- * Makes clients of a mirror's source. The password in {@code sasl.jaas.config} may be a reference,
- * which is resolved for each login. Nothing else may, since messages repeat other properties.
+ * Makes clients of a mirror's source. The secrets among the properties may be references, which are
+ * resolved for each login.
  */
 public final class SourceClients {
   /** Less than the command line waits for a broker by default. */
   private static final int MAX_PROBE_MS = 20_000;
 
-  private static final Pattern REFERENCE = Pattern.compile("\\$\\{[A-Za-z_][\\w.-]*:[^}]*}");
+  private final LoginMachine machine;
 
-  private final String machine;
-  private final UnaryOperator<String> references;
-
-  /**
-   * @param machine where references are resolved, for messages
-   * @param references gives the value of one, or throws an IllegalArgumentException; may block
-   */
-  public SourceClients(String machine, UnaryOperator<String> references) {
+  public SourceClients(LoginMachine machine) {
     this.machine = machine;
-    this.references = references;
   }
 
   /**
-   * @throws IllegalArgumentException if a property or the user's name is a reference
-   */
-  public static void checkReferences(Map<String, String> properties) {
-    Map<String, String> texts = new HashMap<>(properties);
-    login(properties).ifPresent(login -> texts.put("the user's name", login.user()));
-    texts.forEach(
-        (name, text) -> {
-          if (REFERENCE.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                "Only the password in sasl.jaas.config can be a reference, not " + name);
-          }
-        });
-  }
-
-  private static Optional<Login> login(Map<String, String> properties) {
-    return Optional.ofNullable(properties.get(SaslProperties.JAAS)).flatMap(JaasLogin::parse);
-  }
-
-  /**
-   * @throws IllegalArgumentException see {@link #checkReferences}
+   * @throws IllegalArgumentException for a wrong login, or a login that the machine doesn't allow
    */
   public ClientBuilder builder(String mirror, String source, Map<String, String> properties) {
-    checkReferences(properties);
-    ClientBuilder client = new ClientBuilder(source);
+    SecretReferences.check(properties);
     Map<String, String> rest = new HashMap<>(properties);
     rest.putIfAbsent("client.id", "gofka-mirror-" + mirror);
-    for (Login login : login(properties).stream().toList()) {
-      String text = login.secret().get().join();
-      if (REFERENCE.matcher(text).matches()) {
-        Secret password =
-            Secrets.password(
-                "the password's reference on " + machine, () -> references.apply(text));
-        rest.remove(SaslProperties.JAAS);
-        client.security(
-            ClientSecurity.NONE.withLogin(
-                new Login(login.user(), password, Optional.empty(), login.isToken(), Map.of())));
-      }
+    Optional<Login> login =
+        MskLogin.find(properties)
+            .map(msk -> msk.login(machine, Clock.SYSTEM))
+            .or(() -> OAuthLogin.find(properties).map(oauth -> oauth.login(machine)));
+    if (login.isPresent()) {
+      rest.keySet().removeIf(name -> name.startsWith("sasl."));
+    } else {
+      login = withReferencedPassword(properties);
+      login.ifPresent(found -> rest.remove(SaslProperties.JAAS));
     }
+    Optional<ClientTls> tls = Optional.empty();
+    if (ReferencedKey.isIn(properties)) {
+      tls = Optional.of(ReferencedKey.tls(properties, machine));
+      rest.keySet().removeIf(name -> name.startsWith("ssl."));
+    }
+    ClientBuilder client =
+        new ClientBuilder(source).security(new ClientSecurity(tls, login, Optional.empty()));
     client.properties(rest);
     return client;
+  }
+
+  private Optional<Login> withReferencedPassword(Map<String, String> properties) {
+    return Optional.ofNullable(properties.get(SaslProperties.JAAS))
+        .flatMap(JaasLogin::parse)
+        .filter(login -> SecretReferences.isReference(login.secret().get().join()))
+        .map(
+            login -> {
+              Secret password =
+                  Secrets.password(
+                      "the password's reference on " + machine.name(),
+                      () -> machine.passwords().apply(login.secret().get().join()));
+              return new Login(login.user(), password, Optional.empty(), login.isToken(), Map.of());
+            });
   }
 
   /** Logs in with the request's properties, never with stored ones. Call it on the loop. */
@@ -128,6 +124,6 @@ public final class SourceClients {
     return new ApiException(
         isLogin ? ErrorCode.SASL_AUTHENTICATION_FAILED : ErrorCode.INVALID_CONFIG,
         "The source can't be used from %s: %s. Check --source and --source-config."
-            .formatted(machine, why));
+            .formatted(machine.name(), why));
   }
 }

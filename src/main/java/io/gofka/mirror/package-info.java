@@ -1,7 +1,7 @@
 /**
  * Mirrors: copies of another Kafka cluster's topics with the same offsets, timestamps and
  * transaction markers. Every request to the source goes through Gofka's client, and none writes.
- * {@link io.gofka.mirror.SourceClients} makes these clients.
+ * {@link io.gofka.mirror.SourceClients} makes these clients, with the logins of {@code login}.
  *
  * <p>In {@code copy}, each partition's leader fetches the source's batches and appends them. {@code
  * plan} compares the topics, settings and group offsets of both clusters. {@code verify} compares

@@ -3,8 +3,11 @@ package io.gofka.cli.login;
 import io.gofka.client.connection.Login;
 import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.SaslProperties;
-import io.gofka.client.security.SslProperties;
-import io.gofka.mirror.SourceClients;
+import io.gofka.client.security.WrongSetting;
+import io.gofka.mirror.login.MskLogin;
+import io.gofka.mirror.login.OAuthLogin;
+import io.gofka.mirror.login.ReferencedKey;
+import io.gofka.mirror.login.SecretReferences;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,26 +31,20 @@ public record SourceConfig(Map<String, String> properties, List<String> unused) 
    */
   public static SourceConfig read(Path file) {
     CommandConfig config = CommandConfig.read(file);
-    SourceClients.checkReferences(config.values());
-    if (config.mechanism().filter(Login.BEARER::equals).isPresent()) {
-      throw new IllegalArgumentException(
-          file + ": a mirror can't log in with OAUTHBEARER; use SCRAM, PLAIN or a certificate");
-    }
-    if (config.protocol().startsWith("SASL_")
-        && !config.values().containsKey(SaslProperties.JAAS)) {
-      throw new IllegalArgumentException(
-          file + ": give user and password in sasl.jaas.config, as for Kafka's Java clients");
-    }
-    Optional<SslProperties> tls = config.tls();
-    Optional<Login> login = config.login(Optional.empty());
+    SecretReferences.check(config.values());
     Map<String, String> properties = new TreeMap<>();
-    tls.map(SslProperties::withoutFiles).ifPresent(properties::putAll);
-    login.ifPresent(it -> properties.put(SaslProperties.JAAS, JaasLogin.text(it)));
-    login.flatMap(Login::mechanism).ifPresent(it -> properties.put(SaslProperties.MECHANISM, it));
-    if (tls.isPresent() || login.isPresent()) {
-      properties.put(
-          CommandConfig.PROTOCOL,
-          (login.isPresent() ? "SASL_" : "") + (tls.isPresent() ? "SSL" : "PLAINTEXT"));
+    try {
+      if (config.protocol().startsWith("SASL_")) {
+        properties.putAll(login(file, config));
+      }
+      if (config.tls().isPresent()) {
+        properties.putAll(ReferencedKey.withoutFiles(config.values()));
+      }
+    } catch (WrongSetting wrong) {
+      throw new IllegalArgumentException(file + ": " + wrong.getMessage(), wrong);
+    }
+    if (!config.protocol().equals("PLAINTEXT")) {
+      properties.put(CommandConfig.PROTOCOL, config.protocol());
     }
     Optional.ofNullable(config.values().get(FETCH_MAX_BYTES))
         .ifPresent(it -> properties.put(FETCH_MAX_BYTES, it));
@@ -56,6 +53,25 @@ public record SourceConfig(Map<String, String> properties, List<String> unused) 
         config.values().keySet().stream()
             .filter(it -> !CommandConfig.isAboutSecurity(it) && !it.equals(FETCH_MAX_BYTES))
             .toList());
+  }
+
+  private static Map<String, String> login(Path file, CommandConfig config) {
+    return MskLogin.find(config.values())
+        .map(MskLogin::properties)
+        .or(() -> OAuthLogin.find(config.values()).map(OAuthLogin::withoutFiles))
+        .orElseGet(() -> password(file, config));
+  }
+
+  private static Map<String, String> password(Path file, CommandConfig config) {
+    if (!config.values().containsKey(SaslProperties.JAAS)) {
+      throw new IllegalArgumentException(
+          file + ": give user and password in sasl.jaas.config, as for Kafka's Java clients");
+    }
+    Login login = config.login(Optional.empty()).orElseThrow();
+    Map<String, String> properties = new TreeMap<>();
+    properties.put(SaslProperties.JAAS, JaasLogin.text(login));
+    login.mechanism().ifPresent(it -> properties.put(SaslProperties.MECHANISM, it));
+    return properties;
   }
 
   /** Without the values, which have passwords and keys. */

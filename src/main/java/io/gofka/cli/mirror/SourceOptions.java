@@ -6,6 +6,8 @@ import io.gofka.cli.login.SourceConfig;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.mirror.SourceClients;
+import io.gofka.mirror.login.LoginMachine;
+import io.gofka.mirror.login.LoginMachine.AwsKeys;
 import io.gofka.node.config.file.References;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.tools.admin.Tools;
@@ -33,8 +35,8 @@ final class SourceOptions {
       names = "--source-config",
       paramLabel = "FILE",
       description =
-          "TLS and login at the source, as properties of Kafka's clients: PLAIN, SCRAM, or a"
-              + " client certificate. The password may be a reference such as $${env:NAME}. The brokers resolve the reference; 'verify' resolves it on this machine.")
+          "TLS and login at the source, as properties of Kafka's clients: PLAIN, SCRAM, OAuth, AWS IAM, or a"
+              + " client certificate. A password, client secret or key may be a reference such as $${env:NAME}. The brokers resolve the reference; 'verify' resolves it on this machine.")
   private Path file;
 
   boolean isGiven() {
@@ -61,15 +63,15 @@ final class SourceOptions {
   }
 
   /**
-   * Connects from this machine, which also resolves the password's reference, and runs a task.
+   * Connects from this machine, which also resolves the references, and runs a task.
    *
    * @return the exit code
    */
-  int use(ClientConnection connection, DescribedMirror mirror, ToIntFunction<Gofka> task) {
+  int use(ClientConnection connection, DescribedMirror mirror, AwsKeys awsKeys, ToIntFunction<Gofka> task) {
     Source source = read(connection, Optional.of(mirror));
     References here = new References(System.getenv(), List.of(), List.of());
     try (Gofka client =
-        new SourceClients("this machine", here::value)
+        new SourceClients(LoginMachine.ofUser(here::value, awsKeys))
             .builder(mirror.name(), source.address(), source.properties().orElse(Map.of()))
             .properties(Map.of("request.timeout.ms", connection.timeout().toMillis()))
             .connect()) {

@@ -9,6 +9,7 @@ import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.mirror.login.LoginMachine.AwsKeys;
 import io.gofka.mirror.verify.TopicVerifier;
 import io.gofka.mirror.verify.Verification;
 import io.gofka.protocol.PromotionStep;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code gofka mirror verify}. */
@@ -43,8 +45,17 @@ final class VerifyMirror implements Callable<Integer> {
   @Parameters(paramLabel = "MIRROR", description = "Name of the mirror.")
   private String name;
 
+  @Option(
+      names = "--aws-role",
+      description =
+          "For a source with AWS IAM: look for keys wherever Amazon's tools do, also in the default"
+              + " profile and the role of this pod or instance. Without it, the keys come from"
+              + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or from awsProfileName.")
+  private boolean awsRole;
+
   @Override
   public Integer call() {
+    AwsKeys awsKeys = awsRole ? AwsKeys.ANYWHERE : AwsKeys.NAMED_PROFILE;
     return connection.use(
         here -> {
           DescribedMirror mirror = MirrorCommand.find(Tools.of(here), name);
@@ -55,7 +66,7 @@ final class VerifyMirror implements Callable<Integer> {
                       "Mirror '"
                           + name
                           + "' has no topics to compare; promoted ones are left out."))
-              : source.use(connection, mirror, there -> verify(mirror, there, here));
+              : source.use(connection, mirror, awsKeys, there -> verify(mirror, there, here));
         });
   }
 

@@ -70,7 +70,8 @@ final class Authenticator {
    * @return the time in ms after which the connection must log in again; 0 for never
    */
   Future<Long> logIn(Channel channel, String with) {
-    return Future.fromCompletionStage(login.secret().get(), loop.context())
+    Secret ofHost = login.secret().forHost(channel.address().host());
+    return Future.fromCompletionStage(ofHost.get(), loop.context())
         .recover(cause -> Future.failedFuture(withoutSecret(channel, (ClientException) cause)))
         .compose(secret -> logIn(channel, with, secret));
   }
@@ -140,12 +141,15 @@ final class Authenticator {
         case NONE ->
             Scram.named(with)
                 .map(this::scram)
-                .orElseGet(
-                    () -> login.isBearer() ? bearer() : send("\0" + login.user() + "\0" + secret));
+                .orElseGet(() -> login.isBearer() ? bearer() : send(onlyMessage()));
         case UNSUPPORTED_SASL_MECHANISM -> throw chooseAnother();
         case ILLEGAL_SASL_STATE -> throw noLogins(channel);
         default -> throw denied(channel, error.toString());
       };
+    }
+
+    private String onlyMessage() {
+      return with.equals(Login.MSK_IAM) ? secret : "\0" + login.user() + "\0" + secret;
     }
 
     private RuntimeException chooseAnother() {

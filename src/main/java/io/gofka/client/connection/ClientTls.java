@@ -35,6 +35,14 @@ public sealed interface ClientTls {
     }
   }
 
+  /** For settings that change. The supplier may block. */
+  record Latest(Supplier<Stores> stores) implements Changing {
+    @Override
+    public SSLEngine engine(String host) {
+      return stores.get().engine(host);
+    }
+  }
+
   /** By Kafka's {@code ssl.*} settings. */
   final class Stores implements Changing {
     private final TlsSettings settings;

@@ -27,6 +27,9 @@ public record Login(
   public static final String PLAIN = "PLAIN";
   public static final String BEARER = "OAUTHBEARER";
 
+  /** Of Amazon MSK, for mirrors. The secret is the whole message. */
+  public static final String MSK_IAM = "AWS_MSK_IAM";
+
   /** Those for passwords with the strongest first, and that for tokens. */
   public static final List<String> MECHANISMS =
       List.of(Scram.SHA_512.mechanism(), Scram.SHA_256.mechanism(), PLAIN, BEARER);
@@ -64,7 +67,7 @@ public record Login(
   }
 
   boolean canChange() {
-    return secret instanceof ChangingSecret;
+    return !(secret instanceof Secret.Fixed);
   }
 
   /** The value of HTTP's header Authorization. */

@@ -34,6 +34,17 @@ public final class JaasLogin {
             login.isToken() ? " tokenauth=true" : "");
   }
 
+  /**
+   * What {@link #options} reads.
+   *
+   * @param module the class's name before {@code LoginModule}
+   */
+  public static String text(String module, Map<String, String> options) {
+    StringBuilder text = new StringBuilder(module + "LoginModule required");
+    options.forEach((name, value) -> text.append(' ' + name + '=' + quoted(value)));
+    return text + ";";
+  }
+
   private static String quoted(String text) {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
@@ -54,7 +65,7 @@ public final class JaasLogin {
   /**
    * @param modules pattern of the name before {@code LoginModule}
    */
-  static Optional<Map<String, String>> options(String modules, String text) {
+  public static Optional<Map<String, String>> options(String modules, String text) {
     Matcher whole = WHOLE.matcher(text);
     if (!whole.matches() || !whole.group(1).matches(modules)) {
       return Optional.empty();

@@ -103,6 +103,7 @@ public final class SaslProperties {
                 JAAS, "has the extension " + name + ", whose name or value RFC 7628 forbids");
           }
         });
+    given.ifPresent(login -> login.extensions().forEach(extensions::putIfAbsent));
     return Login.bearer(given.map(Login::secret).orElseGet(this::token), extensions);
   }
 

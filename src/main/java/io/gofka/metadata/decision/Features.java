@@ -61,6 +61,7 @@ public final class Features {
   static final short FIRST_METADATA_VERSION_WITH_ELR = 23;
 
   static final short FIRST_GOFKA_VERSION_WITH_MIRRORS = 2;
+  static final short FIRST_GOFKA_VERSION_WITH_SOURCE_LOGINS = 3;
   static final short FIRST_GOFKA_VERSION_WITH_MARKS = 3;
   static final short FIRST_GOFKA_VERSION_WITH_VALIDATION = 3;
   static final short FIRST_GOFKA_VERSION_WITH_KAFKA_4_4 = 3;

@@ -16,11 +16,13 @@ import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.AlterMirrorResponse;
 import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest.DeleteTopicState;
+import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirrorRemovalRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -51,13 +53,40 @@ public final class MirrorDecisions {
     MirrorAction action =
         MirrorAction.of(request.action())
             .orElseThrow(() -> invalid("unknown action " + request.action()));
+    List<MetadataRecord> levels = allowingLogin(image, request);
     List<MetadataRecord> records =
         switch (action) {
           case CREATE -> create(image, request);
           case SET -> List.of(changed(image, existing(image, request.name()), request));
           case REMOVE, REMOVE_WITH_TOPICS -> remove(image, request, action);
         };
-    return new Decision<>(records, new AlterMirrorResponse());
+    if (levels.isEmpty()) {
+      return new Decision<>(records, new AlterMirrorResponse());
+    }
+    // The login's level is above the level of the first mirror.
+    List<MetadataRecord> all = new ArrayList<>(levels);
+    records.stream().filter(record -> !(record instanceof FeatureLevelRecord)).forEach(all::add);
+    return new Decision<>(all, new AlterMirrorResponse());
+  }
+
+  /**
+   * The records that raise gofka.version for the request's login, if release 0.2.0 lacks that
+   * login. Its brokers would copy nothing, or get tokens from any file or URL.
+   *
+   * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that are too old
+   */
+  public static List<MetadataRecord> allowingLogin(ClusterImage image, AlterMirrorRequest request) {
+    Map<String, String> properties =
+        properties(Objects.requireNonNullElse(request.clientProperties(), List.of()));
+    boolean isNew =
+        properties.getOrDefault("sasl.mechanism", "").strip().matches("(?i)OAUTHBEARER|AWS_MSK_IAM")
+            || properties.getOrDefault("ssl.keystore.key", "").startsWith("${");
+    return isNew
+        ? FeatureDecisions.allowing(
+            image,
+            "this login for mirrors",
+            Features.FIRST_GOFKA_VERSION_WITH_SOURCE_LOGINS)
+        : List.of();
   }
 
   static MirrorImage existing(ClusterImage image, String name) {
@@ -182,11 +211,6 @@ public final class MirrorDecisions {
             "brokers open no files for a request: send the content in place of " + property.key());
       }
       String value = property.value().toString(UTF_8);
-      // Its properties can name a file with a token, which the broker would send to the source.
-      if (property.key().equals("sasl.mechanism")
-          && value.strip().equalsIgnoreCase("OAUTHBEARER")) {
-        throw invalid("a mirror can't log in with OAUTHBEARER: use SCRAM, PLAIN or a certificate");
-      }
       if (properties.put(property.key(), value) != null) {
         throw invalid(property.key() + " occurs twice in the request");
       }

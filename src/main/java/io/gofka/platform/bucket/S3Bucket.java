@@ -20,7 +20,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -70,12 +69,7 @@ final class S3Bucket implements Bucket {
   private volatile List<S3Client> candidates;
 
   static Bucket open(RemoteConfig config, Map<String, String> environment) {
-    return new S3Bucket(config, environment, S3Bucket::defaultChain, CALL_TIMEOUT);
-  }
-
-  private static AwsCredentialsProvider defaultChain() {
-    S3Connections.useForCredentials();
-    return DefaultCredentialsProvider.builder().build();
+    return new S3Bucket(config, environment, S3Credentials::defaultChain, CALL_TIMEOUT);
   }
 
   S3Bucket(
@@ -93,7 +87,8 @@ final class S3Bucket implements Bucket {
         new S3Credentials(
             variables,
             config.awsCredentials() ? Optional.of(awsChain.get()) : Optional.empty(),
-            failures);
+            failures::noKeys,
+            failures::noKeysInChain);
     boolean isLocal =
         address.endpoint().filter(uri -> BucketProxy.isLoopback(uri.getHost())).isPresent();
     http =

@@ -21,6 +21,7 @@ public final class BrokerConfigs {
           BrokerSaslKeys.LOGIN_KEYS,
           BrokerSaslKeys.BEARER_TOKEN_KEYS,
           BrokerSaslKeys.DELEGATION_TOKEN_KEYS,
+          BrokerSaslKeys.MIRROR_KEYS,
           BrokerAclKeys.PERMISSION_KEYS,
           BrokerClusterKeys.IDENTITY_KEYS,
           BrokerClusterKeys.CONTROLLER_KEYS,

@@ -93,7 +93,7 @@ final class BrokerRemoteKeys {
           ofText("gofka.remote.credentials", "environment", oneOf("environment", "aws")),
           "Where the keys come from. With environment: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY"
               + " and, if it is set, AWS_SESSION_TOKEN. With aws: also profiles, and the role of"
-              + " the pod or instance.");
+              + " the pod or instance. A mirror's login with AWS IAM uses the same keys.");
 
   static final ConfigKey<Long> GOFKA_REMOTE_CACHE_BYTES =
       REMOTE_KEYS.add(

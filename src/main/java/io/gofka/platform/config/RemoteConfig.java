@@ -79,7 +79,7 @@ public record RemoteConfig(
                 .map(URI::create),
             config.get(BrokerRemoteKeys.GOFKA_REMOTE_SSL_TRUSTSTORE_LOCATION),
             config.get(BrokerRemoteKeys.GOFKA_REMOTE_PREFIX),
-            config.get(BrokerRemoteKeys.GOFKA_REMOTE_CREDENTIALS).equals("aws"),
+            hasAwsCredentials(config),
             RemoteRequests.of(config),
             config
                 .find(BrokerRemoteKeys.GOFKA_REMOTE_CACHE_BYTES)
@@ -87,6 +87,11 @@ public record RemoteConfig(
             config.get(BrokerRemoteKeys.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND),
             config.get(BrokerRemoteKeys.REMOTE_LOG_READER_THREADS),
             config.get(BrokerRemoteKeys.REMOTE_FETCH_MAX_WAIT_MS)));
+  }
+
+  /** See {@link #awsCredentials}. It applies to mirrors, too, also without tiered storage. */
+  public static boolean hasAwsCredentials(BrokerConfig config) {
+    return config.get(BrokerRemoteKeys.GOFKA_REMOTE_CREDENTIALS).equals("aws");
   }
 
   /** This broker's own setting; the longest of all brokers counts. */

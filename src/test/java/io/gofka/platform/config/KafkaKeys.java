@@ -20,6 +20,8 @@ final class KafkaKeys {
       Set.of(
           "gofka.durability",
           "gofka.recovery.hold",
+          "gofka.mirror.allowed.token.urls",
+          "gofka.mirror.allowed.aws.hosts",
           "gofka.balance.enable",
           "gofka.balance.settle.ms",
           "gofka.balance.dead.broker.ms",

@@ -1,14 +1,18 @@
 package io.gofka.node.config.file;
 
 import io.gofka.node.config.LoginKeys;
+import io.gofka.node.config.NodeValues;
 import io.gofka.node.config.Setting;
+import java.nio.file.Files;
 import java.util.Collection;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Resolves the reference in a mirror's password. Whoever may create a mirror chooses the server
+ * Resolves the references in a mirror's login. Whoever may create a mirror chooses the server
  * that gets the value. So only providers with a limit answer, and never with a secret of this node,
  * for which the limit may have been set. Blocks; for any thread. No message has a value.
  */
@@ -39,6 +43,44 @@ public final class MirrorReferences implements UnaryOperator<String> {
           reference + " is a secret of this node, too; give the mirror a password of its own");
     }
     return value;
+  }
+
+  /**
+   * For a client certificate or its key. A key is never sent, but with a key of this node, a mirror
+   * could act as the node at any server.
+   *
+   * @throws IllegalArgumentException with the reason why there is no value
+   */
+  public String pem(String reference) {
+    String value = references.valueWithinLimit(reference);
+    if (!value.contains("-----BEGIN ")) {
+      throw new IllegalArgumentException(reference + " must give text in PEM");
+    }
+    Set<String> keys = privateKeys(value).collect(Collectors.toSet());
+    if (Stream.concat(secrets(), keyStores())
+        .flatMap(MirrorReferences::privateKeys)
+        .anyMatch(keys::contains)) {
+      throw new IllegalArgumentException(
+          reference + " is a key of this node, too; give the mirror a key of its own");
+    }
+    return value;
+  }
+
+  /** The Base64 of each, however its lines end. */
+  private static Stream<String> privateKeys(String text) {
+    return Pattern.compile("(?s)PRIVATE KEY-----(.*?)-----END [A-Z\\d ]*PRIVATE KEY")
+        .matcher(text)
+        .results()
+        .map(block -> block.group(1).replaceAll("\\\\[rn]|[\\s\\\\]", ""));
+  }
+
+  /** The content of this node's key stores. */
+  private Stream<String> keyStores() {
+    return settings.stream()
+        .filter(setting -> setting.key().matches(".*keystore(\\.location)?"))
+        .flatMap(setting -> NodeValues.paths(setting.value()).stream())
+        .filter(Files::isRegularFile)
+        .map(FileSettings::text);
   }
 
   private Stream<String> secrets() {

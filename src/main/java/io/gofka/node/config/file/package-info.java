@@ -4,6 +4,6 @@
  * <p>{@link FileSettings} chooses between {@link YamlSettings} and Kafka's {@code
  * server.properties} ({@link PropertiesSettings}); {@link JaasFile} reads the logins of Kafka's
  * broker. {@link References} expands values that refer to variables or other files, and {@link
- * MirrorReferences} those in the passwords of mirrors.
+ * MirrorReferences} those in the logins of mirrors.
  */
 package io.gofka.node.config.file;

@@ -1,0 +1,86 @@
+package io.gofka.mirror.login;
+
+import static io.gofka.platform.config.BrokerSaslKeys.GOFKA_MIRROR_ALLOWED_AWS_HOSTS;
+import static io.gofka.platform.config.BrokerSaslKeys.GOFKA_MIRROR_ALLOWED_TOKEN_URLS;
+
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.RemoteConfig;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The machine that logs in at a source, and what it allows a mirror's properties to use.
+ *
+ * @param name for messages
+ * @param passwords gives the value of a reference that is sent to a server, or throws an
+ *     IllegalArgumentException; may block
+ * @param keys the same for a certificate or its key, in PEM
+ * @param tokenUrls whether a token may come from this URL
+ * @param awsHosts whether this host may get a signature of the machine's AWS keys
+ */
+public record LoginMachine(
+    String name,
+    UnaryOperator<String> passwords,
+    UnaryOperator<String> keys,
+    Predicate<String> tokenUrls,
+    Predicate<String> awsHosts,
+    AwsKeys awsKeys,
+    Map<String, String> environment) {
+  /** Where AWS keys may come from. */
+  public enum AwsKeys {
+    ENVIRONMENT,
+    /** Also from the profile that a login names. */
+    NAMED_PROFILE,
+    /** Wherever Amazon's tools look, which includes the metadata service of an instance. */
+    ANYWHERE
+  }
+
+  /**
+   * @param config as the broker has read it at its start, so that no request can change it
+   */
+  public static LoginMachine ofBroker(
+      int id,
+      BrokerConfig config,
+      UnaryOperator<String> passwords,
+      UnaryOperator<String> keys,
+      Map<String, String> environment) {
+    List<String> hosts = config.get(GOFKA_MIRROR_ALLOWED_AWS_HOSTS);
+    return new LoginMachine(
+        "broker " + id,
+        passwords,
+        keys,
+        config.get(GOFKA_MIRROR_ALLOWED_TOKEN_URLS)::contains,
+        host -> hosts.stream().anyMatch(allowed -> covers(allowed, host)),
+        RemoteConfig.hasAwsCredentials(config) ? AwsKeys.ANYWHERE : AwsKeys.ENVIRONMENT,
+        environment);
+  }
+
+  /** The machine of a command, whose user has written the properties. */
+  public static LoginMachine ofUser(UnaryOperator<String> references, AwsKeys awsKeys) {
+    return new LoginMachine(
+        "this machine", references, references, any -> true, any -> true, awsKeys, System.getenv());
+  }
+
+  private static boolean covers(String allowed, String host) {
+    return allowed.startsWith("*.")
+        ? host.toLowerCase(Locale.ROOT).endsWith(allowed.substring(1).toLowerCase(Locale.ROOT))
+        : allowed.equalsIgnoreCase(host);
+  }
+
+  /** The text itself, or the value of the reference that it is. May block. */
+  String value(String name, String text) {
+    if (!SecretReferences.isReference(text)) {
+      return text;
+    }
+    return (SecretReferences.isPem(name) ? keys : passwords).apply(text);
+  }
+
+  /** Without the environment, which has keys. */
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -45,6 +45,17 @@ class SaslPropertiesTest {
         .orElseThrow();
   }
 
+  /** The command line and mirrors read a login first, and then give it to the client. */
+  @Test
+  void givenLoginKeepsItsExtensions() {
+    Login given = login(URL + "/token", CLIENT + " extension_logicalCluster=lkc-1;");
+    assertEquals(
+        Map.of("logicalCluster", "lkc-1"),
+        SaslProperties.read(Map.of(), Optional.empty(), Optional.of(given))
+            .orElseThrow()
+            .extensions());
+  }
+
   @Test
   void eachWayToWriteClientCredentialsGetsOneToken() {
     for (Login login :

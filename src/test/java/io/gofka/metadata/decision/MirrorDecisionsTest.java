@@ -13,6 +13,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.TopicWriters;
@@ -32,6 +33,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MirrorDecisionsTest {
   private static final List<AlterMirrorConfig> LOGIN =
@@ -89,6 +92,30 @@ class MirrorDecisionsTest {
         controller.refused(ErrorCode.UNSUPPORTED_VERSION, newMirror("m")).endsWith(": n3, n5"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "sasl.mechanism, ' oauthbearer'",
+    "sasl.mechanism, AWS_MSK_IAM",
+    "ssl.keystore.key, ${env:KEY}"
+  })
+  void newerLoginKeepsTheSecondReleaseOut(String key, String value) {
+    var login = List.of(new AlterMirrorConfig().key(key).value(Unpooled.copiedBuffer(value, UTF_8)));
+    ClusterImage upgraded = controller.image;
+    var second = new TreeMap<>(Features.supported());
+    second.put(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2));
+    var node = new ControllerImage(3, "n3", new UUID(3, 3), List.of(), Optional.empty(), second);
+    controller.image = Images.apply(upgraded, ToRecord.controller(node));
+    controller.ask(newMirror("m").clientProperties(LOGIN));
+    for (AlterMirrorRequest request : List.of(newMirror("other"), set())) {
+      String why = controller.refused(ErrorCode.UNSUPPORTED_VERSION, request.clientProperties(login));
+      assertTrue(why.endsWith("first: n3"), why);
+    }
+
+    controller.image = upgraded;
+    controller.ask(newMirror("m").clientProperties(login));
+    assertEquals((short) 3, controller.image.featureLevels().get(Features.GOFKA_VERSION));
+  }
+
   @Test
   void versionStaysAfterTheLastMirrorIsRemoved() {
     controller.ask(newMirror("m"));
@@ -112,10 +139,6 @@ class MirrorDecisionsTest {
         new AlterMirrorConfig()
             .key("ssl.keystore.location")
             .value(Unpooled.wrappedBuffer("hush".getBytes(UTF_8)));
-    var token =
-        new AlterMirrorConfig()
-            .key("sasl.mechanism")
-            .value(Unpooled.copiedBuffer("OAUTHBEARER", UTF_8));
     for (AlterMirrorRequest mistake :
         List.of(
             newMirror(""),
@@ -126,7 +149,6 @@ class MirrorDecisionsTest {
             newMirror("m").source("me:hush@old:9092"),
             newMirror("m").sourceClusterId(""),
             newMirror("m").sourceClusterId("a-cluster"),
-            newMirror("m").clientProperties(List.of(token)),
             newMirror("m").topics("("),
             newMirror("m").exclude("["),
             newMirror("m").exclude("(?!not-re2).*"),

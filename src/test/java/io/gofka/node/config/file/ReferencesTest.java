@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.tls.Identity;
+import io.gofka.common.tls.TestCertificates;
 import io.gofka.node.config.ConfigFiles;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
@@ -188,6 +190,40 @@ class ReferencesTest {
 
     assertEquals("x", ofMirrors().apply("${d:" + secrets + ":in}"));
     assertRefusedToMirrors("${d:FOLDER/secrets:out}", "doesn't allow");
+  }
+
+  @Test
+  void mirrorGetsAKeyInPemButNoKeyOfTheNode() throws IOException {
+    var ca = new TestCertificates("CA");
+    Path secrets = folder.resolve("secrets");
+    Identity listener = ca.node("listener");
+    Identity inline = ca.node("inline");
+    String mirrors = ca.client("CN=mirror").keyPem().strip();
+    Files.writeString(folder.resolve("node.pem"), TestCertificates.pem(listener));
+    Files.writeString(secrets.resolve("mirror"), mirrors);
+    Files.writeString(secrets.resolve("copy"), listener.chainPem() + listener.keyPem());
+    Files.writeString(secrets.resolve("inline"), inline.keyPem());
+    String own =
+        "ssl.keystore.location=FOLDER/node.pem\nlistener.name.ssl.ssl.keystore.key="
+            + inline.keyPem().replace('\n', ' ');
+    MirrorReferences references =
+        NodeConfigReader.read(file("server.properties", PROVIDERS + own), Map.of())
+            .mirrorReferences();
+
+    assertEquals(mirrors, references.pem("${d:" + secrets + ":mirror}"));
+    Map.of(
+            "copy", "a key of this node",
+            "inline", "a key of this node",
+            "key", "must give text in PEM",
+            "../node.pem", "doesn't allow")
+        .forEach(
+            (name, reason) -> {
+              String reference = "${d:" + secrets + ":" + name + "}";
+              String message =
+                  assertThrows(IllegalArgumentException.class, () -> references.pem(reference))
+                      .getMessage();
+              assertTrue(message.contains(reason), message);
+            });
   }
 
   private void assertRefusedToMirrors(String reference, String reason) throws IOException {

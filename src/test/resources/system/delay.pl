@@ -16,6 +16,8 @@ sub tap {
   open(my $tap, '+<', '/dev/net/tun') or die "/dev/net/tun: $!";
   binmode($tap);
   ioctl($tap, $TUNSETIFF, pack('Z16 S x22', $name, $TAP_WITHOUT_HEADER)) or die "$name: $!";
+  # A new address would disturb the browsers of other tests. Fails on a kernel without IPv6.
+  system('ip', 'link', 'set', $name, 'addrgenmode', 'none');
   system('ip', 'link', 'set', $name, 'master', $bridge, 'up') == 0 or die "$name in $bridge";
   return $tap;
 }

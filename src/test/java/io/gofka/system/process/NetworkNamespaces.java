@@ -17,6 +17,9 @@ import java.util.TreeSet;
  * <p>Needs root and iproute2, nothing else. Every host has a fixed hardware address and knows those
  * of the others without asking. A cut is a wrong address: what is sent to it goes to nobody, and
  * nobody is told, neither those who are connected nor those who connect.
+ *
+ * <p>No interface in the machine's own namespace gets an address. Chromium watches those addresses,
+ * and at each change it fails the waiting requests of other tests with ERR_NETWORK_CHANGED.
  */
 public final class NetworkNamespaces implements Hosts, AutoCloseable {
   private static final int ATTEMPTS = 50;
@@ -52,8 +55,9 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
   private void build(int size) {
     Runtime.getRuntime().addShutdownHook(onExit);
     must("ip", "link", "set", bridge(), "address", hardware(OUTSIDE));
-    must("ip", "addr", "add", ip(OUTSIDE) + "/24", "dev", bridge());
-    must("ip", "link", "set", bridge(), "up");
+    upWithoutAddress(bridge());
+    must("ip", "route", "add", "local", ip(OUTSIDE), "dev", bridge());
+    must("ip", "route", "add", ip(0) + "/24", "dev", bridge(), "src", ip(OUTSIDE));
     for (int id = 1; id <= size; id++) {
       nodes.add(id);
       must("ip", "netns", "add", namespace(id));
@@ -70,7 +74,8 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
           "eth0",
           "netns",
           namespace(id));
-      must("ip", "link", "set", outer, "master", bridge(), "up");
+      must("ip", "link", "set", outer, "master", bridge());
+      upWithoutAddress(outer);
       in(id, "link", "set", "lo", "up");
       in(id, "link", "set", "eth0", "address", hardware(id));
       in(id, "addr", "add", ip(id) + "/24", "dev", "eth0");
@@ -91,6 +96,11 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
           "nud",
           "permanent");
     }
+  }
+
+  private static void upWithoutAddress(String link) {
+    run("ip", "link", "set", link, "addrgenmode", "none"); // Fails on a kernel without IPv6.
+    must("ip", "link", "set", link, "up");
   }
 
   @Override
@@ -161,7 +171,7 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
    */
   public void delay(int node, int delayMs, int jitterMs) {
     must("ip", "link", "add", slowBridge(), "type", "bridge");
-    must("ip", "link", "set", slowBridge(), "up");
+    upWithoutAddress(slowBridge());
     try {
       delaying =
           new ProcessBuilder(

@@ -1,6 +1,7 @@
 package io.gofka.system.process;
 
 import static io.gofka.support.Hang.LIMIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +27,16 @@ class NetworkNamespacesIT {
     String connect = "exec 3<>/dev/tcp/" + hosts.address(to) + "/" + PORT;
     List<String> command = List.of("timeout", "2", "bash", "-c", connect);
     return ForkedProcess.run(hosts.on(from, command), LIMIT).exitCode() == 0;
+  }
+
+  /** At this network's interfaces. An address would disturb the browser of another test. */
+  private static List<String> addressesOfTheMachine(NetworkNamespaces hosts) {
+    String network = hosts.address(1).split("\\.", -1)[2];
+    return ForkedProcess.run(List.of("ip", "-o", "address"), LIMIT)
+        .out()
+        .lines()
+        .filter(line -> line.matches("\\d+: gofka-(br|slow)?" + network + "\\D.*"))
+        .toList();
   }
 
   @Test
@@ -57,6 +68,7 @@ class NetworkNamespacesIT {
       long begin = System.nanoTime();
       assertTrue(connects(hosts, 1, 2));
       assertTrue(System.nanoTime() - begin >= Duration.ofMillis(400).toNanos());
+      assertEquals(List.of(), addressesOfTheMachine(hosts));
       hosts.healAll();
       assertTrue(connects(hosts, 1, 2));
     }

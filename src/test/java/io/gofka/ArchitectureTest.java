@@ -409,7 +409,8 @@ class ArchitectureTest {
   static final ArchRule ONLY_THE_S3_CLIENT_KNOWS_THE_AWS_SDK =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(S3(Bucket|Connections|Credentials)|Aws(Signer|RoleKeys))(\\$.*)?")
+          .haveNameNotMatching(
+              ".*\\.(S3(Bucket|Connections|Credentials)|Aws(Signer|RoleKeys))(\\$.*)?")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("software.amazon..", "org.apache.hc..");

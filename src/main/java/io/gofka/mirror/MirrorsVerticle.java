@@ -58,11 +58,15 @@ public final class MirrorsVerticle extends ImageVerticle {
    * @param otherNodes for connections to them; empty when this node has none
    */
   public static Network clients(
-      BrokerConfig config, UnaryOperator<String> passwords, UnaryOperator<String> keys, Optional<RpcSettings> otherNodes) {
+      BrokerConfig config,
+      UnaryOperator<String> passwords,
+      UnaryOperator<String> keys,
+      Optional<RpcSettings> otherNodes) {
     return (context, broker) ->
         new ClientConnector(
             context,
-            new SourceClients(LoginMachine.ofBroker(broker.brokerId(), config, passwords, keys, System.getenv())),
+            new SourceClients(
+                LoginMachine.ofBroker(broker.brokerId(), config, passwords, keys, System.getenv())),
             broker,
             otherNodes);
   }

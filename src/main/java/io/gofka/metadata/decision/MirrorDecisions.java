@@ -83,9 +83,7 @@ public final class MirrorDecisions {
             || properties.getOrDefault("ssl.keystore.key", "").startsWith("${");
     return isNew
         ? FeatureDecisions.allowing(
-            image,
-            "this login for mirrors",
-            Features.FIRST_GOFKA_VERSION_WITH_SOURCE_LOGINS)
+            image, "this login for mirrors", Features.FIRST_GOFKA_VERSION_WITH_SOURCE_LOGINS)
         : List.of();
   }
 

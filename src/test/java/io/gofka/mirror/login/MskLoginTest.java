@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,17 +42,17 @@ class MskLoginTest {
   private static final String AMAZON = "software.amazon.msk.auth.iam.";
   private static final String ROLE = "awsRoleArn=\"arn:aws:iam::123456789012:role/mirror\"";
 
-  private volatile long timestampMs = 1_800_000_000_000L;
+  private final AtomicLong timestampMs = new AtomicLong(1_800_000_000_000L);
   private final Clock clock =
       new Clock() {
         @Override
         public long nowMs() {
-          return timestampMs;
+          return timestampMs.get();
         }
 
         @Override
         public long timestampMs() {
-          return timestampMs;
+          return timestampMs.get();
         }
       };
   private final Map<String, String> environment = new HashMap<>();
@@ -85,11 +86,16 @@ class MskLoginTest {
   private static Map<String, String> bearer() {
     String handler = AMAZON + "IAMOAuthBearerLoginCallbackHandler";
     return Map.of(
-        "security.protocol", "SASL_SSL",
-        "sasl.mechanism", "OAUTHBEARER",
-        "sasl.jaas.config", OAuthLogin.MODULE + "LoginModule required;",
-        "sasl.login.callback.handler.class", handler,
-        "sasl.client.callback.handler.class", handler);
+        "security.protocol",
+        "SASL_SSL",
+        "sasl.mechanism",
+        "OAUTHBEARER",
+        "sasl.jaas.config",
+        OAuthLogin.MODULE + "LoginModule required;",
+        "sasl.login.callback.handler.class",
+        handler,
+        "sasl.client.callback.handler.class",
+        handler);
   }
 
   /** As a broker gets the properties from the command line. */
@@ -120,8 +126,8 @@ class MskLoginTest {
   }
 
   /**
-   * Amazon's library reads the system's clock twice, so a signature at the turn of a second is valid
-   * for a second less. Stops the test's clock at the time of the signature.
+   * Amazon's library reads the system's clock twice, so a signature at the turn of a second is
+   * valid for a second less. Stops the test's clock at the time of the signature.
    */
   private MskMessage ofAmazon(Callable<MskMessage> signing) {
     var signed = new AtomicReference<MskMessage>();
@@ -131,7 +137,7 @@ class MskLoginTest {
           signed.set(signing.call());
           return signed.get().get("X-Amz-Expires").equals("900");
         });
-    timestampMs = signed.get().signedAt().toEpochMilli();
+    timestampMs.set(signed.get().signedAt().toEpochMilli());
     return signed.get();
   }
 
@@ -159,7 +165,8 @@ class MskLoginTest {
   @CsvSource({"''", "Fwo/GZX+Iv=="})
   void tokenEqualsThatOfAmazonsLibrary(String session) throws Exception {
     var request =
-        AuthenticationRequestParams.create("kafka.eu-central-1.amazonaws.com", keys(session), "any");
+        AuthenticationRequestParams.create(
+            "kafka.eu-central-1.amazonaws.com", keys(session), "any");
     MskMessage expected =
         ofAmazon(
             () -> {
@@ -170,7 +177,7 @@ class MskLoginTest {
 
     String token = message(login(bearer()), HOST);
     assertEquals(expected, MskMessage.ofToken(token));
-    assertEquals(timestampMs + 900_000, new IAMOAuthBearerToken(token).lifetimeMs());
+    assertEquals(timestampMs.get() + 900_000, new IAMOAuthBearerToken(token).lifetimeMs());
   }
 
   @Test
@@ -201,7 +208,7 @@ class MskLoginTest {
   void keysOfARoleAreRenewedAndServeUntilTheyExpire() {
     Login login = login(iam(ROLE + " awsRoleExternalId=x7 awsAddDefaultProviders=false"));
     assertEquals("ROLE1", keyId(login));
-    timestampMs += Duration.ofMinutes(29).toMillis();
+    timestampMs.addAndGet(Duration.ofMinutes(29).toMillis());
     assertEquals("ROLE1", keyId(login));
     assertEquals(
         List.of(
@@ -209,16 +216,16 @@ class MskLoginTest {
                 + "&RoleArn=arn:aws:iam::123456789012:role/mirror&RoleSessionName=gofka-mirror&ExternalId=x7"),
         sts.requests);
 
-    timestampMs += Duration.ofMinutes(1).toMillis();
+    timestampMs.addAndGet(Duration.ofMinutes(1).toMillis());
     assertEquals("ROLE2", keyId(login));
     sts.refuses = true;
-    timestampMs += Duration.ofMinutes(59).toMillis();
+    timestampMs.addAndGet(Duration.ofMinutes(59).toMillis());
     assertEquals("ROLE2", keyId(login));
-    timestampMs += Duration.ofMinutes(1).toMillis();
+    timestampMs.addAndGet(Duration.ofMinutes(1).toMillis());
     assertRefused(login, HOST, "role/mirror can't be assumed: not for [hidden]");
 
     sts.refuses = false;
-    timestampMs += Duration.ofMinutes(1).toMillis();
+    timestampMs.addAndGet(Duration.ofMinutes(1).toMillis());
     assertEquals("ROLE3", keyId(login));
   }
 

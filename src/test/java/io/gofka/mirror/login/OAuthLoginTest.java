@@ -1,5 +1,6 @@
 package io.gofka.mirror.login;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -7,14 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Login;
 import io.gofka.client.connection.Secret;
-import io.gofka.client.security.JaasLogin;
+import io.gofka.common.tls.FileTls;
 import io.gofka.common.tls.TestCertificates;
+import io.gofka.common.tls.TlsSettings;
 import io.gofka.mirror.SourceClients;
 import io.gofka.node.login.TestIssuer;
 import io.gofka.platform.config.BrokerConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +41,7 @@ class OAuthLoginTest {
   @TempDir Path folder;
 
   private final TestIssuer issuer = new TestIssuer();
-  private final String endpoint = issuer.url() + "/token";
+  private String endpoint = issuer.url() + "/token";
   private volatile String referenced = TestIssuer.SECRET;
 
   @AfterEach
@@ -99,17 +108,33 @@ class OAuthLoginTest {
   }
 
   @Test
-  void trustStoreOfTheEndpointIsSentAsPem() {
-    String pem = new TestCertificates("CA").ca().chainPem();
-    String store = TestCertificates.write(folder.resolve("ca.pem"), pem).toString();
-    String options = "clientId=a clientSecret=b oauth.ssl.truststore.location=" + store;
-    Map<String, String> sent =
-        OAuthLogin.find(properties(endpoint, options)).orElseThrow().withoutFiles();
+  void brokerTrustsTheEndpointsCaWithoutItsFile() throws IOException {
+    var ca = new TestCertificates("CA");
+    var tls = FileTls.load(TlsSettings.of(ca.trusting(ca.node("issuer"))), "The issuer").current();
+    var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(tls.context()));
+    server.createContext("/", OAuthLoginTest::giveToken);
+    server.start();
+    try {
+      endpoint = "https://127.0.0.1:" + server.getAddress().getPort();
+      Path store = TestCertificates.write(folder.resolve("ca.pem"), ca.ca().chainPem());
+      String options = "clientId=a clientSecret=${env:S} oauth.ssl.truststore.location=" + store;
+      Map<String, String> sent =
+          OAuthLogin.find(properties(endpoint, options)).orElseThrow().withoutFiles();
+      Files.delete(store);
 
-    assertEquals(
-        Map.of("clientId", "a", "clientSecret", "b", "ssl.truststore.certificates", pem),
-        JaasLogin.options("OAuthBearer", sent.get("sasl.jaas.config")).orElseThrow());
-    assertTrue(OAuthLogin.find(sent).orElseThrow().login(broker()).isBearer());
+      assertEquals(
+          "abc", OAuthLogin.find(sent).orElseThrow().login(broker()).secret().get().join());
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  private static void giveToken(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write("{\"access_token\":\"abc\"}".getBytes(UTF_8));
+    }
   }
 
   /** A request needn't come from the command line. */

@@ -35,8 +35,7 @@ class NetworkChangesIT {
     server.start();
     try {
       BROWSER.open("http://127.0.0.1:" + server.getAddress().getPort());
-      BROWSER.run(
-          "for (let i = 0; i < arguments[0]; i++) fetch('/held/' + i);", CONNECTIONS);
+      BROWSER.run("for (let i = 0; i < arguments[0]; i++) fetch('/held/' + i);", CONNECTIONS);
       Await.until("all connections are busy", () -> held.size() == CONNECTIONS);
       BROWSER.run("window.waiting = fetch('/next').then(answer => answer.statusText, String);");
 

@@ -23,6 +23,8 @@ import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -89,7 +91,7 @@ class SourceLoginIT {
               .with("config.providers.directory.param.allowed.paths", secrets.toString())
               .with("gofka.mirror.allowed.token.urls", endpoint)
               .withJvmOption("-Xlog:class+load:file=" + classes)
-              .allowingInLog("the token endpoint|Mirror old");
+              .allowingInLog("the token endpoint");
       target = new Side(new GofkaProcess(settings));
       try (var both = new MirrorFixture(source, target)) {
         source.createTopic("orders", 1, Map.of());
@@ -171,7 +173,12 @@ class SourceLoginIT {
         Side started = targetWithAwsKeys(sts)) {
       target = started;
       target.nodes().get(0).launch();
-      source.start().admin().createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
+      source
+          .start()
+          .admin()
+          .createTopics(List.of(new NewTopic("orders", 1, (short) 1)))
+          .all()
+          .get();
       Side.send(source.producer(Map.of()), "orders", 3);
       assertAmazonsLibraryLogsIn(msk, port);
       target.nodes().get(0).awaitReady();
@@ -179,7 +186,8 @@ class SourceLoginIT {
       Map<String, String> anyName = iam("");
       anyName.put("ssl.endpoint.identification.algorithm", "");
       String other = "--source=localhost:" + port;
-      assertPrints(1, "add localhost to gofka.mirror", "create", "x", other, CONFIG + file(anyName));
+      assertPrints(
+          1, "add localhost to gofka.mirror", "create", "x", other, CONFIG + file(anyName));
       String wrong = CONFIG + file(iam("awsProfileName=wrong"));
       assertPrints(1, "can't log in: [1]: Access denied", "create", "x", address, wrong);
       assertEquals(List.of(), msk.logins);
@@ -191,7 +199,12 @@ class SourceLoginIT {
       assertTrue(msk.logins.stream().allMatch(login -> login.startsWith("AWS_MSK_IAM ROLE")));
       Side.send(source.producer(Map.of()), "orders", 3);
       awaitRecords(6);
-      assertPrints(0, "6 records are equal", "verify", "old", CONFIG + file(iamBearer("awsProfileName=msk")));
+      assertPrints(
+          0,
+          "6 records are equal",
+          "verify",
+          "old",
+          CONFIG + file(iamBearer("awsProfileName=msk")));
       assertTrue(msk.logins.contains("OAUTHBEARER PROFILE"), msk.logins::toString);
 
       assertPrints(0, "is changed", "set", "old", CONFIG + file(iamBearer("awsProfileName=msk")));
@@ -200,6 +213,19 @@ class SourceLoginIT {
       Side.send(source.producer(Map.of()), "orders", 3);
       awaitRecords(9);
       assertKeepsNoSecret("X-Amz");
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void brokerRefusesAwsIamWhileTheControllerRunsAnEarlierRelease() throws Exception {
+    try (Cluster mixed = Cluster.separate(1, 1, BrokerSettings.ofCluster("mirror-mixed", "256m"))) {
+      ((GofkaProcess) mixed.node(1)).replaceJar(EarlierRelease.LATEST.jar());
+      mixed.start();
+      target = new Side(mixed.node(Cluster.FIRST_BROKER_ID));
+      String address = "--source=127.0.0.1:" + Ports.free();
+      assertPrints(
+          1, "without this login for mirrors", "create", "x", address, CONFIG + file(iam("")));
     }
   }
 
@@ -263,7 +289,8 @@ class SourceLoginIT {
     login.put("sasl.jaas.config", BEARER + " " + options + ";");
     for (String side : List.of("login", "client")) {
       login.put(
-          "sasl." + side + ".callback.handler.class", AMAZON + "IAMOAuthBearerLoginCallbackHandler");
+          "sasl." + side + ".callback.handler.class",
+          AMAZON + "IAMOAuthBearerLoginCallbackHandler");
     }
     return login;
   }

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Resolves the references in a mirror's login. Whoever may create a mirror chooses the server
- * that gets the value. So only providers with a limit answer, and never with a secret of this node,
- * for which the limit may have been set. Blocks; for any thread. No message has a value.
+ * Resolves the references in a mirror's login. Whoever may create a mirror chooses the server that
+ * gets the value. So only providers with a limit answer, and never with a secret of this node, for
+ * which the limit may have been set. Blocks; for any thread. No message has a value.
  */
 public final class MirrorReferences implements UnaryOperator<String> {
   private final References references;

@@ -1363,6 +1363,7 @@
                     <exclude>%regex[io.gofka.client.fetch.(RawBatches|RawFetcher|SessionFetcher)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.common.(ClusterSecret|FoundNodes?|LargeBuffers|MovableClock|NodeFaults)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.common.tls.(CertificateAuthority|PrincipalRules|ServerTls)[.$].*]</exclude>
+                    <exclude>io/gofka/common/kerberos/KerberosRules*</exclude>
                     <exclude>%regex[io.gofka.protocol.record.(BatchThinning|BatchValidator|Filler|RawRecords|Recompressor|RefusedSequences)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.schema.rest.Rest(Api|Request)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>

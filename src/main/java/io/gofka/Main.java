@@ -15,6 +15,7 @@ import io.gofka.node.EarlyStart;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.MemoryLimit;
 import io.gofka.node.NodeStarter;
+import java.io.File;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -45,9 +46,18 @@ public final class Main {
     }
   }
 
+  /** The JDK doesn't know the variable with which kinit finds its krb5.conf. */
+  private static void useKrb5ConfigOfKinit() {
+    String file = System.getenv().getOrDefault("KRB5_CONFIG", "");
+    if (!file.isEmpty() && !file.contains(File.pathSeparator)) {
+      System.getProperties().putIfAbsent("java.security.krb5.conf", file);
+    }
+  }
+
   static int run(String... args) {
     if (!isServer(args)) {
       LogStream.useStandardError();
+      useKrb5ConfigOfKinit();
     } else {
       MemoryLimit.OF_PROCESS.fitBuffers();
     }

@@ -27,6 +27,7 @@ public enum Need {
   IPROUTE(debian("iproute2")),
   JQ(debian("jq")),
   KCAT(debian("kcat")),
+  KERBEROS(debian("krb5-kdc, krb5-admin-server, krb5-user and libsasl2-modules-gssapi-mit")),
   KUBECTL(condaForge("kubernetes-client")),
   LIBRDKAFKA("librdkafka. Run .ci/install --long, or give its folder with -Dgofka.librdkafka"),
   OPENSSL(debian("openssl")),
@@ -116,6 +117,7 @@ public enum Need {
       case IPROUTE -> isOnPath("ip");
       case JQ -> isOnPath("jq");
       case KCAT -> isOnPath("kcat");
+      case KERBEROS -> isOnPath("kinit") && Files.isExecutable(Path.of("/usr/sbin/kadmin.local"));
       case KUBECTL -> isOnPath("kubectl");
       case LIBRDKAFKA -> Files.isDirectory(LIBRDKAFKA_FOLDER.resolve("include/librdkafka"));
       case OPENSSL -> isOnPath("openssl");

@@ -1,7 +1,5 @@
 package io.gofka.broker.network;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
@@ -124,7 +122,9 @@ final class ConnectionLogin implements ApiHandler<ApiMessage> {
         session.onHandshake(handshake.mechanism(), context.apiVersion() == 0);
         return Future.succeededFuture(Reply.of(handshakeResponse()));
       }
-      step = session.onMessage(((SaslAuthenticateRequest) request).authBytes().toString(UTF_8));
+      step =
+          session.onMessage(
+              ((SaslAuthenticateRequest) request).authBytes().toString(session.charset()));
     } catch (ApiException refused) {
       return fail(Refused.because("", refused.getMessage()), errorResponse(request, refused));
     }
@@ -143,6 +143,7 @@ final class ConnectionLogin implements ApiHandler<ApiMessage> {
   }
 
   private Future<Reply> onResult(ApiMessage request, LoginResult evaluated) {
+    boolean expectsLastAnswer = session.expectsLastAnswer();
     LoginResult result = session.onResult(evaluated, clock.nowMs(), clock.timestampMs());
     if (result instanceof Refused refused) {
       String message = "Authentication failed: " + refused.forClient();
@@ -153,17 +154,19 @@ final class ConnectionLogin implements ApiHandler<ApiMessage> {
     if (result instanceof Accepted accepted) {
       cancelDeadline();
       connection.authenticated(accepted.principal());
-      return answer(accepted.answer(), session.lifetimeMs());
+      return expectsLastAnswer
+          ? answer(accepted.answer(), session.lifetimeMs())
+          : Future.succeededFuture(Reply.NOTHING);
     }
     return answer(((Challenge) result).answer(), 0);
   }
 
-  private static Future<Reply> answer(String message, long lifetimeMs) {
+  private Future<Reply> answer(String message, long lifetimeMs) {
     return Future.succeededFuture(
         Reply.of(
             new SaslAuthenticateResponse()
                 .errorMessage(null)
-                .authBytes(Unpooled.wrappedBuffer(message.getBytes(UTF_8)))
+                .authBytes(Unpooled.wrappedBuffer(message.getBytes(session.charset())))
                 .sessionLifetimeMs(lifetimeMs)));
   }
 

@@ -35,7 +35,7 @@ public final class CompletionCommand implements Callable<Integer> {
 
   /** What the command line has of these options is passed on to the command that lists names. */
   private static final String CONNECTION_OPTIONS =
-      "profile user password-file token-file sasl-mechanism tls-ca tls-cert tls-key command-config"
+      "profile user password-file token-file sasl-mechanism keytab tls-ca tls-cert tls-key command-config"
           + " registry";
 
   @Spec private CommandSpec spec;

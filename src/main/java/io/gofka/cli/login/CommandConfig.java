@@ -161,6 +161,10 @@ public final class CommandConfig {
     return upper;
   }
 
+  boolean logsInByKerberos() {
+    return protocol().startsWith("SASL_") && SaslProperties.asksForKerberos(values, mechanism());
+  }
+
   /** Whether the file itself says that a login goes without TLS. */
   boolean logsInWithoutTls() {
     return protocol().equals("SASL_PLAINTEXT");
@@ -173,7 +177,7 @@ public final class CommandConfig {
     if (!protocol().startsWith("SASL_")) {
       return Optional.empty();
     }
-    Optional<String> own = mechanism(); // The better message for GSSAPI.
+    Optional<String> own = mechanism();
     try {
       return Optional.of(
           SaslProperties.read(values, only.or(() -> own), Optional.empty())

@@ -3,6 +3,7 @@ package io.gofka.cli.login;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Login;
 import io.gofka.client.security.JaasLogin;
+import io.gofka.client.security.KerberosProperties;
 import io.gofka.client.security.SaslProperties;
 import io.gofka.client.security.SslProperties;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ public final class LoginOptions {
   private static final String PASSWORD_FILE = "--password-file";
   private static final String TOKEN_FILE = "--token-file";
   private static final String MECHANISM = "--sasl-mechanism";
+  private static final String KEYTAB = "--keytab";
   private static final String TLS = "--tls";
   private static final String CA = "--tls-ca";
   private static final String CERTIFICATE = "--tls-cert";
@@ -60,8 +62,15 @@ public final class LoginOptions {
       names = MECHANISM,
       paramLabel = "MECHANISM",
       description =
-          "Use only this mechanism. Default: SCRAM-SHA-512, SCRAM-SHA-256 or, with TLS, PLAIN, as offered.")
+          "Use only this mechanism. Default: SCRAM-SHA-512, SCRAM-SHA-256 or, with TLS, PLAIN, as offered."
+              + " GSSAPI logs in by Kerberos with the ticket of kinit.")
   private String mechanism;
+
+  @Option(
+      names = KEYTAB,
+      paramLabel = "FILE",
+      description = "Log in by Kerberos with this keytab, as the principal that --user names.")
+  private String keytab;
 
   @Option(names = TLS, description = "Encrypt, and trust the CAs that Java knows.")
   private boolean tls;
@@ -201,6 +210,9 @@ public final class LoginOptions {
     }
 
     private Map<String, String> asProperties(Login login) {
+      if (login.isKerberos()) {
+        return KerberosProperties.read(ownKerberos().orElseGet(config::values)).asProperties();
+      }
       Map<String, String> sasl = new HashMap<>();
       if (login.isBearer()) {
         sasl.putAll(tokenFile().orElseGet(config::values));
@@ -265,7 +277,33 @@ public final class LoginOptions {
       return Optional.of(properties);
     }
 
+    /** The properties of a Kerberos login that options or variables ask for. */
+    private Optional<Map<String, String>> ownKerberos() {
+      Optional<String> keytab = value(KEYTAB);
+      Optional<String> only = value(MECHANISM);
+      boolean isNamed = only.filter(Login.GSSAPI::equalsIgnoreCase).isPresent();
+      boolean hasOtherOption =
+          options.apply(TOKEN_FILE).or(() -> options.apply(PASSWORD_FILE)).isPresent()
+              || (options.apply(MECHANISM).isPresent() && !isNamed);
+      if (!isNamed && keytab.isEmpty()) {
+        return Optional.empty();
+      }
+      if (hasOtherOption) {
+        if (options.apply(KEYTAB).isPresent()
+            || (isNamed && options.apply(MECHANISM).isPresent())) {
+          throw new IllegalArgumentException(
+              "A login by Kerberos takes no password, token or other mechanism");
+        }
+        return Optional.empty(); // Options take precedence over variables.
+      }
+      return Optional.of(KerberosLogin.properties(config, value(USER), keytab));
+    }
+
     private Optional<Login> login() {
+      Optional<Map<String, String>> kerberos = ownKerberos();
+      if (kerberos.isPresent()) {
+        return Optional.of(KerberosProperties.read(kerberos.get()).login());
+      }
       Optional<String> only =
           value(MECHANISM).map(name -> CommandConfig.mechanism(MECHANISM, name));
       Optional<Login> login = ownLogin(only).or(() -> config.login(only));
@@ -297,7 +335,8 @@ public final class LoginOptions {
           new Login(
               user.get(),
               password(user.get(), PASSWORD_FILE, PASSWORD_VARIABLE),
-              only.or(config::mechanism).filter(name -> !name.equals(Login.BEARER)),
+              only.or(config::mechanism)
+                  .filter(name -> !name.equals(Login.BEARER) && !name.equals(Login.GSSAPI)),
               false));
     }
 

@@ -47,6 +47,7 @@ final class Authenticator {
   private final Login login;
   private final List<String> usable;
   private final SecureRandom random = new SecureRandom();
+  private final Optional<KerberosInitiator> kerberos;
   private String mechanism;
   private Salting salting;
   private String saltedText;
@@ -57,6 +58,16 @@ final class Authenticator {
     this.login = login;
     this.usable = login.mechanisms(isEncrypted);
     this.mechanism = usable.get(0);
+    this.kerberos =
+        login.isKerberos()
+            ? Optional.of(new KerberosInitiator(loop, login.secret()))
+            : Optional.empty();
+  }
+
+  void close() {
+    if (kerberos.isPresent()) {
+      kerberos.get().close();
+    }
   }
 
   /** The mechanism for a new connection. */
@@ -136,6 +147,11 @@ final class Authenticator {
 
     Future<SaslAuthenticateResponse> after(SaslHandshakeResponse handshake) {
       ErrorCode error = ErrorCode.of(handshake.errorCode());
+      if (error == ErrorCode.NONE && kerberos.isPresent()) {
+        return kerberos
+            .get()
+            .logIn(channel.address().host(), this::send, cause -> withoutSecret(channel, cause));
+      }
       return switch (error) {
         case NONE ->
             Scram.named(with)
@@ -202,11 +218,13 @@ final class Authenticator {
     }
 
     private Future<SaslAuthenticateResponse> send(String message) {
+      return send(message.getBytes(UTF_8));
+    }
+
+    private Future<SaslAuthenticateResponse> send(byte[] message) {
       return channel
           .exchange(
-              Call.of(
-                  new SaslAuthenticateRequest()
-                      .authBytes(Unpooled.wrappedBuffer(message.getBytes(UTF_8)))))
+              Call.of(new SaslAuthenticateRequest().authBytes(Unpooled.wrappedBuffer(message))))
           .map(this::accepted);
     }
 
@@ -220,6 +238,12 @@ final class Authenticator {
 
     private ClientException refusal(String why) {
       login.secret().onRefused(secret);
+      if (login.isKerberos() && why.contains("invalid credentials")) { // All that Kafka tells.
+        return denied(
+            channel,
+            shown(why)
+                + "; check the broker's clock, and that its keytab has its principal's current key");
+      }
       String hint =
           others().isEmpty()
               ? ""

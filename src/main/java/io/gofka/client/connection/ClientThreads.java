@@ -40,13 +40,18 @@ public final class ClientThreads {
 
   /** At most so many threads; further tasks wait in their order. */
   public static ExecutorService atMost(int threads, String name) {
+    return atMost(threads, Integer.MAX_VALUE, name);
+  }
+
+  /** The same, but a task is rejected while so many tasks wait. */
+  static ExecutorService atMost(int threads, int waiting, String name) {
     var pool =
         new ThreadPoolExecutor(
             threads,
             threads,
             IDLE_SECONDS,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
+            new LinkedBlockingQueue<>(waiting),
             named(name));
     pool.allowCoreThreadTimeOut(true);
     return pool;

@@ -231,6 +231,7 @@ final class Connector {
 
   Future<Void> close() {
     faults.close();
+    authenticator.ifPresent(Authenticator::close);
     return resources.close();
   }
 

@@ -3,6 +3,7 @@ package io.gofka.client.connection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.common.Scram;
+import io.gofka.common.kerberos.KerberosOptions;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A user and its password, or a bearer token.
+ * A user and its password, a bearer token, or Kerberos tickets.
  *
  * @param user with a bearer token, only a name for messages
  * @param mechanism the only one to use; empty for the strongest that a broker offers
@@ -24,12 +25,13 @@ public record Login(
     Optional<String> mechanism,
     boolean isToken,
     Map<String, String> extensions) {
+  public static final String GSSAPI = KerberosOptions.MECHANISM;
   public static final String PLAIN = "PLAIN";
   public static final String BEARER = "OAUTHBEARER";
 
-  /** Those for passwords with the strongest first, and that for tokens. */
+  /** Those for passwords with the strongest first, then those for tokens and tickets. */
   public static final List<String> MECHANISMS =
-      List.of(Scram.SHA_512.mechanism(), Scram.SHA_256.mechanism(), PLAIN, BEARER);
+      List.of(Scram.SHA_512.mechanism(), Scram.SHA_256.mechanism(), PLAIN, BEARER, GSSAPI);
 
   public Login {
     requireText(user, "user");
@@ -59,16 +61,26 @@ public record Login(
     return new Login(user, secret, Optional.of(only), isToken, extensions);
   }
 
+  public boolean isKerberos() {
+    return mechanism.equals(Optional.of(GSSAPI));
+  }
+
   public boolean isBearer() {
     return mechanism.equals(Optional.of(BEARER));
   }
 
   boolean canChange() {
-    return secret instanceof ChangingSecret;
+    return !(secret instanceof Secret.Fixed);
   }
 
   /** The value of HTTP's header Authorization. */
   public CompletableFuture<String> authorization() {
+    if (isKerberos()) {
+      return CompletableFuture.failedFuture(
+          new ClientException(
+              ClientException.Kind.LOGIN_REFUSED,
+              "Kerberos is only for Kafka's protocol; give a password or a token for HTTP"));
+    }
     return secret.get().thenApply(text -> isBearer() ? "Bearer " + text : basic(text));
   }
 

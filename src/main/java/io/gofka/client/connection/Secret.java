@@ -3,7 +3,7 @@ package io.gofka.client.connection;
 import java.util.concurrent.CompletableFuture;
 
 /** A password or bearer token, which is asked for at each login. Can be used from any thread. */
-public sealed interface Secret permits Secret.Fixed, ChangingSecret {
+public interface Secret {
   /** Doesn't block. Fails with a {@link ClientException}, in bounded time. */
   CompletableFuture<String> get();
 

@@ -24,7 +24,7 @@ final class SecurityProperties {
       text(
           SaslProperties.MECHANISM,
           "",
-          "The only mechanism for a login: SCRAM-SHA-512, SCRAM-SHA-256, PLAIN or OAUTHBEARER."
+          "The only mechanism for a login: SCRAM-SHA-512, SCRAM-SHA-256, PLAIN, OAUTHBEARER or GSSAPI."
               + " Default for a password: the first of these that the broker offers; PLAIN only"
               + " over TLS.");
   private static final Property<String> PROTOCOL =

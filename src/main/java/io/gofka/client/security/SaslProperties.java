@@ -8,6 +8,7 @@ import io.gofka.client.connection.ClientSettings.Pauses;
 import io.gofka.client.connection.Login;
 import io.gofka.client.connection.Secret;
 import io.gofka.common.Clock;
+import io.gofka.common.kerberos.KerberosOptions;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -46,6 +47,12 @@ public final class SaslProperties {
    */
   public static Optional<Login> read(
       Map<String, String> all, Optional<String> mechanism, Optional<Login> given) {
+    if (given.isEmpty() && asksForKerberos(all, mechanism)) {
+      return Optional.of(KerberosProperties.read(all).login());
+    }
+    if (given.isPresent() && mechanism.equals(Optional.of(Login.GSSAPI))) {
+      throw new WrongSetting(MECHANISM, "GSSAPI can't be used together with login or bearerToken");
+    }
     SaslProperties properties = new SaslProperties(all);
     boolean isBearer =
         mechanism.isPresent()
@@ -70,6 +77,19 @@ public final class SaslProperties {
     return login.map(found -> mechanism.map(found::withMechanism).orElse(found));
   }
 
+  /**
+   * Whether {@link KerberosProperties} has to read these properties. GSSAPI is Kafka's default
+   * mechanism, so its files may not name it.
+   */
+  public static boolean asksForKerberos(Map<String, String> all, Optional<String> mechanism) {
+    if (mechanism.isPresent()) {
+      return mechanism.get().equals(Login.GSSAPI);
+    }
+    return all.containsKey(JAAS)
+        ? all.get(JAAS).matches("(?s)\\s*\\S*Krb5LoginModule\\s.*")
+        : all.containsKey(KerberosOptions.SERVICE_SETTING);
+  }
+
   private Optional<Login> password() {
     return take(JAAS)
         .map(
@@ -81,7 +101,7 @@ public final class SaslProperties {
                                 JAAS,
                                 "must be Kafka's ScramLoginModule or PlainLoginModule, followed by:"
                                     + " required username=\"…\" password=\"…\"; or"
-                                    + " sasl.mechanism must be OAUTHBEARER")));
+                                    + " sasl.mechanism must be OAUTHBEARER or GSSAPI")));
   }
 
   private Login bearer(Optional<Login> given) {

@@ -88,6 +88,6 @@ public final class ListenerWarnings {
       return false;
     }
     SaslConfig sasl = new SaslConfig(listener);
-    return sasl.plainUsers().isEmpty() && sasl.bearer().isEmpty();
+    return sasl.plainUsers().isEmpty() && sasl.bearer().isEmpty() && !sasl.offersGssapi();
   }
 }

@@ -6,6 +6,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
+import io.gofka.common.kerberos.KerberosOptions;
 import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -60,6 +61,9 @@ public final class LoginVerticle extends ImageVerticle {
 
   private SecureRandom random;
 
+  /** Null until a listener offers GSSAPI. */
+  private KerberosLogins kerberos;
+
   /**
    * @param config from the file and the environment; none of its SASL settings is dynamic
    */
@@ -79,6 +83,7 @@ public final class LoginVerticle extends ImageVerticle {
     }
     return followMetadata()
         .compose(next -> handlers.serve(LoginAddresses.SASL_STEP, this::evaluate))
+        .compose(next -> checkKeytabs())
         .compose(next -> handlers.serve(LoginAddresses.CHECK_PASSWORD, this::checkForAllListeners));
   }
 
@@ -99,12 +104,26 @@ public final class LoginVerticle extends ImageVerticle {
     return new SaslConfig(config.listener(listener));
   }
 
+  private Future<?> checkKeytabs() {
+    return Future.all(
+        saslListeners().stream()
+            .filter(listener -> sasl(listener).offersGssapi())
+            .map(listener -> kerberos().check(listener))
+            .toList());
+  }
+
+  private KerberosLogins kerberos() {
+    kerberos = kerberos == null ? new KerberosLogins(vertx, config) : kerberos;
+    return kerberos;
+  }
+
   private Future<LoginResult> evaluate(SaslStep step) {
     try {
       return switch (step.mechanism()) {
         case PlainMessage.MECHANISM ->
             check(PlainMessage.parse(step.message()), passwords(step.listener()));
         case BearerMessage.MECHANISM -> bearer(step);
+        case KerberosOptions.MECHANISM -> kerberos().evaluate(step);
         default -> scram(Scram.named(step.mechanism()).orElseThrow(), step);
       };
     } catch (InvalidMessageException invalid) {

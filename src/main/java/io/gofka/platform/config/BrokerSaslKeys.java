@@ -45,8 +45,8 @@ public final class BrokerSaslKeys {
       LOGIN_KEYS.add(
           ofList("sasl.enabled.mechanisms", "SCRAM-SHA-256,SCRAM-SHA-512,PLAIN", ANY),
           "Mechanisms with which clients of SASL listeners log in. If this isn't set,"
-              + " OAUTHBEARER is offered, too, once it has an issuer or a URL of keys. GSSAPI,"
-              + " Kafka's default, is not supported.");
+              + " OAUTHBEARER is offered, too, once it has an issuer or a URL of keys. So is"
+              + " GSSAPI, once the JAAS text has a Krb5LoginModule.");
 
   public static final ConfigKey<String> SASL_JAAS_CONFIG =
       LOGIN_KEYS.add(
@@ -54,6 +54,7 @@ public final class BrokerSaslKeys {
               "sasl.jaas.config",
               new ValueRule(JaasText.FORM, text -> JaasConfig.parse((String) text) != null)),
           "Users of PLAIN in addition to the SCRAM users, as options `user_NAME=\"password\"`."
+              + " For GSSAPI, a Krb5LoginModule with the node's keytab and principal."
               + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`. Options for a broker's"
               + " own login, such as `username`, have no effect; others are refused.");
 
@@ -69,7 +70,26 @@ public final class BrokerSaslKeys {
               "sasl.server.max.receive.size",
               512 * 1024,
               atLeast(1).or(-1, "for socket.request.max.bytes")),
-          "Largest request in bytes before the login. Only OAUTHBEARER gets more than 64 KiB.");
+          "Largest request in bytes before the login. Only OAUTHBEARER and GSSAPI get more than 64 KiB.");
+
+  static final ConfigKey<List<String>> SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES =
+      LOGIN_KEYS.add(
+          ofList(
+              "sasl.kerberos.principal.to.local.rules",
+              "DEFAULT",
+              readableBy(
+                  "each DEFAULT or of the form RULE:[n:format](filter)s/pattern/replacement/",
+                  rules ->
+                      rules.equals(List.of("DEFAULT"))
+                          || KerberosConfig.areRules((List<?>) rules))),
+          "Rules that turn a Kerberos principal into a user; the first that applies decides."
+              + " DEFAULT takes the first component of a principal of the default realm.");
+
+  static final ConfigKey<String> SASL_KERBEROS_SERVICE_NAME =
+      LOGIN_KEYS.add(
+          ofText("sasl.kerberos.service.name", null, ANY),
+          "With the JAAS option `principal=\"*\"`, the service whose principals in the keytab are"
+              + " used; kafka if this isn't set. Otherwise, that option names the service.");
 
   static final KeySection BEARER_TOKEN_KEYS = new KeySection("Logins: bearer tokens");
 

@@ -38,6 +38,10 @@ public record JaasConfig(Map<String, String> plainUsers, List<String> ownLogin) 
     Map<String, String> users = new HashMap<>();
     List<String> ownLogin = new ArrayList<>();
     for (JaasModule module : JaasText.modules(text)) {
+      if (module.isKrb5()) {
+        var unused = KerberosConfig.optionsOf(module);
+        continue;
+      }
       requireKnown(module);
       module
           .options()
@@ -60,7 +64,7 @@ public record JaasConfig(Map<String, String> plainUsers, List<String> ownLogin) 
           "without the module "
               + module.className()
               + ": Gofka has Kafka's PlainLoginModule, ScramLoginModule and OAuthBearerLoginModule"
-              + " built in, and loads no others");
+              + " and the JDK's Krb5LoginModule built in, and loads no others");
     }
   }
 

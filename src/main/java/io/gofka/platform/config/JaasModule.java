@@ -1,5 +1,6 @@
 package io.gofka.platform.config;
 
+import io.gofka.common.kerberos.KerberosOptions;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,6 +18,10 @@ public record JaasModule(String className, Map<String, String> options) {
   /** The class without its package. */
   public String name() {
     return className.substring(className.lastIndexOf('.') + 1);
+  }
+
+  boolean isKrb5() {
+    return className.equals(KerberosOptions.MODULE);
   }
 
   /** As a value of {@code sasl.jaas.config}, with the passwords. */

@@ -16,6 +16,7 @@ import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_JWKS_ENDP
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME;
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_SERVER_MAX_RECEIVE_SIZE;
 
+import io.gofka.common.kerberos.KerberosOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,9 +26,10 @@ import java.util.Optional;
 /** The SASL settings of one listener. Immutable; {@link BrokerSaslKeys} explains the settings. */
 public final class SaslConfig {
   private static final String OAUTHBEARER = "OAUTHBEARER";
+  private static final String GSSAPI = KerberosOptions.MECHANISM;
 
   private static final List<String> SUPPORTED =
-      List.of("SCRAM-SHA-256", "SCRAM-SHA-512", "PLAIN", OAUTHBEARER);
+      List.of("SCRAM-SHA-256", "SCRAM-SHA-512", "PLAIN", OAUTHBEARER, GSSAPI);
 
   /**
    * How bearer tokens are checked.
@@ -63,7 +65,23 @@ public final class SaslConfig {
     if (!listener.isSet(SASL_ENABLED_MECHANISMS) && hasKeys()) {
       mechanisms.add(OAUTHBEARER);
     }
+    if (!listener.isSet(SASL_ENABLED_MECHANISMS) && hasKrb5Module()) {
+      mechanisms.add(GSSAPI);
+    }
     return mechanisms;
+  }
+
+  /** {@link KerberosConfig} has the settings then. */
+  public boolean offersGssapi() {
+    return mechanisms().contains(GSSAPI);
+  }
+
+  private boolean hasKrb5Module() {
+    return listener
+        .ofMechanism(GSSAPI)
+        .find(SASL_JAAS_CONFIG)
+        .filter(text -> JaasText.modules(text).stream().anyMatch(JaasModule::isKrb5))
+        .isPresent();
   }
 
   /** 0 for no limit. */
@@ -152,7 +170,9 @@ public final class SaslConfig {
     if (mechanisms.isEmpty() || !SUPPORTED.containsAll(mechanisms)) {
       return mistake(listener, SASL_ENABLED_MECHANISMS, "some of " + String.join(", ", SUPPORTED));
     }
-    return usersOfAnotherMechanism().or(this::bearerMistake);
+    return usersOfAnotherMechanism()
+        .or(this::bearerMistake)
+        .or(() -> offersGssapi() ? KerberosConfig.mistake(listener) : Optional.empty());
   }
 
   private Optional<ConfigError> usersOfAnotherMechanism() {

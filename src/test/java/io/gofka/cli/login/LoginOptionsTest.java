@@ -9,6 +9,7 @@ import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Login;
+import io.gofka.client.security.KerberosProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,13 +99,43 @@ class LoginOptionsTest {
             SCRAM + "password=hush;",
             "sasl.jaas.config must be",
             SCRAM + "username=a password=hush;\nsasl.mechanism=GSSAPI",
-            "not GSSAPI");
+            "Krb5LoginModule for GSSAPI");
     for (var mistake : mistakes.entrySet()) {
       LoginOptions.Given given = properties(mistake.getKey());
       String message = assertThrows(IllegalArgumentException.class, given::security).getMessage();
       assertTrue(message.contains(mistake.getValue()), message);
       assertFalse(message.contains("hush"), message);
     }
+  }
+
+  @Test
+  void profileKeepsTheKeytabAndTheServiceOfTheFile() throws IOException {
+    String kerberos =
+        "security.protocol=SASL_PLAINTEXT\nsasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule"
+            + " required useTicketCache=true serviceName=bus;";
+    Map<String, String> options =
+        Map.of("--user", "ann", "--keytab", "ann.keytab", "--command-config", file(kerberos));
+
+    var kept = KerberosProperties.read(given(options, Map.of()).asProperties());
+
+    assertEquals(Optional.of("ann"), kept.options().principal());
+    assertEquals(Optional.of(Path.of("ann.keytab").toAbsolutePath()), kept.options().keytab());
+    assertEquals("bus", kept.service());
+  }
+
+  @Test
+  void keytabNeedsAPrincipalAndNoPassword() {
+    Map<Map<String, String>, String> mistakes =
+        Map.of(
+            Map.of("--keytab", "k"), "--keytab needs --user",
+            Map.of("--keytab", "k", "--user", "ann", "--password-file", "p"), "takes no password",
+            Map.of("--keytab", "k", "--sasl-mechanism", "PLAIN"), "or other mechanism");
+    mistakes.forEach(
+        (options, told) -> {
+          var mistake =
+              assertThrows(IllegalArgumentException.class, given(options, Map.of())::security);
+          assertTrue(mistake.getMessage().contains(told), mistake::getMessage);
+        });
   }
 
   @Test

@@ -143,7 +143,7 @@ class LoginSettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "kafka.sasl.enabled.mechanisms: GSSAPI | some of SCRAM-SHA-256",
+        "kafka.sasl.enabled.mechanisms: DIGEST-MD5 | some of SCRAM-SHA-256",
         "kafka.sasl.enabled.mechanisms: OAUTHBEARER | unsigned tokens are never accepted",
         "login.oauth.issuer: https://127.0.0.1 | together with login.oauth.audience",
         "login.oauth: {issuer: name, audience: a} | login.oauth.issuer is \"name\", but must be a URL",

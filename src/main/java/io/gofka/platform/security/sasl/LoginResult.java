@@ -1,6 +1,7 @@
 package io.gofka.platform.security.sasl;
 
 import io.gofka.common.Principal;
+import java.util.Optional;
 
 /** The result of a password, or of one message of a SASL exchange. */
 public sealed interface LoginResult {
@@ -16,18 +17,30 @@ public sealed interface LoginResult {
     public static final long NEVER = Long.MAX_VALUE;
 
     /** A user whose credential doesn't expire. */
-    static Accepted user(String name, String answer) {
+    public static Accepted user(String name, String answer) {
       return new Accepted(new Principal("User", name), NEVER, false, answer);
     }
   }
 
   /**
-   * The exchange goes on; only SCRAM has a second message.
+   * The exchange goes on; only SCRAM and GSSAPI have several messages.
    *
    * @param first the client's first message
    * @param answer the server's first message
+   * @param continuation for a mechanism whose state isn't in these two messages
    */
-  record Challenge(String first, String answer) implements LoginResult {}
+  record Challenge(String first, String answer, Optional<Continuation> continuation)
+      implements LoginResult {
+    public Challenge(String first, String answer) {
+      this(first, answer, Optional.empty());
+    }
+  }
+
+  /** Evaluates the next message of one exchange. May block. */
+  @FunctionalInterface
+  interface Continuation {
+    LoginResult evaluate(String message);
+  }
 
   /**
    * The login has failed.

@@ -1,11 +1,16 @@
 package io.gofka.platform.security.sasl;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.kerberos.KerberosOptions;
 import io.gofka.platform.security.sasl.LoginResult.Accepted;
 import io.gofka.platform.security.sasl.LoginResult.Challenge;
 import io.gofka.platform.security.sasl.LoginResult.Refused;
+import java.nio.charset.Charset;
 import java.util.Optional;
 
 /**
@@ -20,7 +25,7 @@ import java.util.Optional;
  * must answer each request before it reads the next one.
  */
 public final class SaslSession {
-  /** Frames during a login, except for bearer tokens. A client id alone may have 32 kB. */
+  /** Frames during a login, except for tokens and tickets. A client id alone may have 32 kB. */
   static final int SMALL_FRAME_BYTES = 64 * 1024;
 
   /** What a request means for the login. */
@@ -179,9 +184,23 @@ public final class SaslSession {
 
   /** The size of the next frame while a login is in progress. */
   public int maxFrameBytes() {
-    return phase != Phase.HANDSHAKE && mechanism.equals(BearerMessage.MECHANISM)
+    return phase != Phase.HANDSHAKE && (mechanism.equals(BearerMessage.MECHANISM) || isGssapi())
         ? settings.maxMessageBytes()
         : Math.min(SMALL_FRAME_BYTES, settings.maxMessageBytes());
+  }
+
+  /** Of the mechanism's messages. The messages of GSSAPI are binary: each byte is a character. */
+  public Charset charset() {
+    return isGssapi() ? ISO_8859_1 : UTF_8;
+  }
+
+  /** Whether the client reads an answer to its last message. Ask before {@link #onResult}. */
+  public boolean expectsLastAnswer() {
+    return !(expectsBareMessage() && isGssapi());
+  }
+
+  private boolean isGssapi() {
+    return mechanism.equals(KerberosOptions.MECHANISM);
   }
 
   /** The chosen mechanism; empty before the handshake. */

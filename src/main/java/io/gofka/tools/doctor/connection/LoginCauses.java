@@ -32,6 +32,7 @@ record LoginCauses(HostPort address, ClientSecurity security) {
     }
     return offered
         .flatMap(this::mismatch)
+        .or(() -> kind.flatMap(known -> ofKerberos(known, failure)))
         .orElseGet(
             () -> kind.filter(Kind::isDenied).isPresent() ? refused(failure) : silent(failure));
   }
@@ -63,14 +64,33 @@ record LoginCauses(HostPort address, ClientSecurity security) {
                 + " client's mechanism to the broker's sasl.enabled.mechanisms."));
   }
 
+  /** The client's own message has the remedy for each cause that it knows. */
+  private Optional<Obstacle> ofKerberos(Kind kind, Throwable failure) {
+    if (security.login().filter(Login::isKerberos).isEmpty()
+        || !(kind == Kind.LOGIN_REFUSED || Words.reason(failure).contains("can't log in"))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Obstacle(
+            Check.LOGIN,
+            kind.isDenied() ? Cause.LOGIN_REFUSED : Cause.NO_ANSWER,
+            Words.reason(failure) + ".",
+            "To test Kerberos alone, run kinit, and then kvno with the broker's principal. The"
+                + " broker's log says why it refuses a ticket."));
+  }
+
   private Obstacle required(List<String> offered) {
     return new Obstacle(
         Check.LOGIN,
         Cause.LOGIN_REQUIRED,
         "The listener at %s requires a login by %s, and the client has none."
             .formatted(address, String.join(" or ", offered)),
-        "Set security.protocol to SASL_%s, with sasl.mechanism and sasl.jaas.config, or give --user."
-            .formatted(protocol()));
+        "Set security.protocol to SASL_%s, with sasl.mechanism and sasl.jaas.config, or give %s."
+            .formatted(
+                protocol(),
+                offered.equals(List.of(Login.GSSAPI))
+                    ? "--sasl-mechanism GSSAPI after kinit"
+                    : "--user"));
   }
 
   private String protocol() {

@@ -54,7 +54,8 @@ final class RightsCheck {
     this.tools = tools;
     this.node = node;
     this.intent = intent;
-    this.user = login.filter(it -> !it.isBearer() && !it.isToken()).map(Login::user);
+    this.user =
+        login.filter(it -> !it.isBearer() && !it.isToken() && !it.isKerberos()).map(Login::user);
   }
 
   Finding ofTopic(String name) {

@@ -1,0 +1,2 @@
+/** Logins by Kerberos, with MIT's KDC on a loopback address. */
+package io.gofka.system.kerberos;

@@ -7,6 +7,11 @@ public interface Secret {
   /** Doesn't block. Fails with a {@link ClientException}, in bounded time. */
   CompletableFuture<String> get();
 
+  /** The secret for a login at this host. */
+  default Secret forHost(String host) {
+    return this;
+  }
+
   /** A node has refused this value. */
   default void onRefused(String value) {}
 

@@ -1,5 +1,6 @@
 package io.gofka.common.kerberos;
 
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -62,14 +63,16 @@ public enum KerberosError {
 
   /** The JDK's own words for the first cause, in one line. */
   public static String detail(Throwable failure) {
-    String text = failure.getClass().getSimpleName();
+    Optional<String> text = Optional.empty();
+    Throwable first = failure;
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      first = cause;
       String message = cause.getMessage();
       // The innermost exception of a KDC's refusal is about parsing that refusal as a ticket.
       if (message != null && !message.endsWith("(906)")) {
-        text = message;
+        text = Optional.of(message);
       }
     }
-    return text.replaceAll("\\p{Cntrl}", " ").strip();
+    return text.orElse(first.getClass().getSimpleName()).replaceAll("\\p{Cntrl}", " ").strip();
   }
 }

@@ -290,6 +290,7 @@ class KerberosIT {
   void nodeTakesItsNewKeyWhileItRuns() throws IOException {
     try (Gofka running = client(SHORT_PORT, ann())) {
       assertServed(running);
+      int before = node.log().length();
       Path next = kdc.newKey(SERVICE, "next.keytab");
       assertDenied("the keytab must have that principal's current key", ann());
 
@@ -299,7 +300,6 @@ class KerberosIT {
         assertServed(client);
       }
       // The running client still has a ticket for the old key, and must replace it by itself.
-      int before = node.log().length();
       Await.until(
           "the old ticket is refused",
           () -> {

@@ -63,13 +63,20 @@ record ConfigProvider(String name, Kind kind, Optional<String> limit) {
     }
     if (kind != Kind.ENV) {
       Path file = file(parts(target)).normalize();
-      require(
-          NodeValues.paths(limit.get()).stream()
-              .filter(file::startsWith)
-              .anyMatch(allowed -> staysWithin(file, allowed)),
-          file);
+      require(hasWithinLimit(file), file);
     }
     return value(target, environment);
+  }
+
+  /**
+   * @param file normalized
+   */
+  boolean hasWithinLimit(Path file) {
+    return kind != Kind.ENV
+        && limit.isPresent()
+        && NodeValues.paths(limit.get()).stream()
+            .filter(file::startsWith)
+            .anyMatch(allowed -> staysWithin(file, allowed));
   }
 
   private static boolean staysWithin(Path file, Path allowed) {

@@ -5,6 +5,7 @@ import io.gofka.node.config.Mistake;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.Setting;
 import io.gofka.node.config.file.ConfigProvider.Kind;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +60,11 @@ public final class References {
   /** The same, but only from a provider that has a limit. */
   String valueWithinLimit(String reference) {
     return provider(reference).valueWithinLimit(target(reference), environment);
+  }
+
+  /** Whether the limit of a provider allows this file. */
+  boolean isWithinLimit(Path file) {
+    return providers.values().stream().anyMatch(it -> it.hasWithinLimit(file.normalize()));
   }
 
   private ConfigProvider provider(String reference) {

@@ -28,6 +28,8 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
 /**
@@ -58,11 +60,11 @@ public final class MirrorsVerticle extends ImageVerticle {
    * @param otherNodes for connections to them; empty when this node has none
    */
   public static Network clients(
-      BrokerConfig config, UnaryOperator<String> passwords, UnaryOperator<String> keys, Optional<RpcSettings> otherNodes) {
+      BrokerConfig config, UnaryOperator<String> passwords, UnaryOperator<String> keys, Consumer<Path> kerberosFiles, Optional<RpcSettings> otherNodes) {
     return (context, broker) ->
         new ClientConnector(
             context,
-            new SourceClients(LoginMachine.ofBroker(broker.brokerId(), config, passwords, keys, System.getenv())),
+            new SourceClients(LoginMachine.ofBroker(broker.brokerId(), config, passwords, keys, kerberosFiles, System.getenv())),
             broker,
             otherNodes);
   }

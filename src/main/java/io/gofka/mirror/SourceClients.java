@@ -16,6 +16,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.decision.MirrorDecisions;
+import io.gofka.mirror.login.KerberosSourceLogin;
 import io.gofka.mirror.login.LoginMachine;
 import io.gofka.mirror.login.MskLogin;
 import io.gofka.mirror.login.OAuthLogin;
@@ -28,6 +29,7 @@ import io.gofka.protocol.message.MetadataResponse;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,7 +60,8 @@ public final class SourceClients {
     Optional<Login> login =
         MskLogin.find(properties)
             .map(msk -> msk.login(machine, Clock.SYSTEM))
-            .or(() -> OAuthLogin.find(properties).map(oauth -> oauth.login(machine)));
+            .or(() -> OAuthLogin.find(properties).map(oauth -> oauth.login(machine)))
+            .or(() -> byKerberos(properties));
     if (login.isPresent()) {
       rest.keySet().removeIf(name -> name.startsWith("sasl."));
     } else {
@@ -74,6 +77,17 @@ public final class SourceClients {
         new ClientBuilder(source).security(new ClientSecurity(tls, login, Optional.empty()));
     client.properties(rest);
     return client;
+  }
+
+  /** Must take every login that the client would read as a login by Kerberos. */
+  private Optional<Login> byKerberos(Map<String, String> properties) {
+    Optional<String> mechanism =
+        Optional.ofNullable(properties.get(SaslProperties.MECHANISM))
+            .map(name -> name.strip().toUpperCase(Locale.ROOT))
+            .filter(name -> !name.isEmpty());
+    return SaslProperties.asksForKerberos(properties, mechanism)
+        ? Optional.of(KerberosSourceLogin.login(properties, machine))
+        : Optional.empty();
   }
 
   private Optional<Login> withReferencedPassword(Map<String, String> properties) {

@@ -4,6 +4,7 @@ import io.gofka.client.connection.Login;
 import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.SaslProperties;
 import io.gofka.client.security.WrongSetting;
+import io.gofka.mirror.login.KerberosSourceLogin;
 import io.gofka.mirror.login.MskLogin;
 import io.gofka.mirror.login.OAuthLogin;
 import io.gofka.mirror.login.ReferencedKey;
@@ -59,7 +60,14 @@ public record SourceConfig(Map<String, String> properties, List<String> unused) 
     return MskLogin.find(config.values())
         .map(MskLogin::properties)
         .or(() -> OAuthLogin.find(config.values()).map(OAuthLogin::withoutFiles))
+        .or(() -> kerberos(config))
         .orElseGet(() -> password(file, config));
+  }
+
+  private static Optional<Map<String, String>> kerberos(CommandConfig config) {
+    return config.logsInByKerberos()
+        ? Optional.of(KerberosSourceLogin.read(config.values()).asProperties())
+        : Optional.empty();
   }
 
   private static Map<String, String> password(Path file, CommandConfig config) {

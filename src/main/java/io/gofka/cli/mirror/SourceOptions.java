@@ -35,7 +35,7 @@ final class SourceOptions {
       names = "--source-config",
       paramLabel = "FILE",
       description =
-          "TLS and login at the source, as properties of Kafka's clients: PLAIN, SCRAM, OAuth, AWS IAM, or a"
+          "TLS and login at the source, as properties of Kafka's clients: PLAIN, SCRAM, OAuth, Kerberos, AWS IAM, or a"
               + " client certificate. A password, client secret or key may be a reference such as $${env:NAME}. The brokers resolve the reference; 'verify' resolves it on this machine.")
   private Path file;
 

@@ -86,7 +86,7 @@ public final class SaslProperties {
       return mechanism.get().equals(Login.GSSAPI);
     }
     return all.containsKey(JAAS)
-        ? all.get(JAAS).matches("(?s)\\s*\\S*Krb5LoginModule\\s.*")
+        ? all.get(JAAS).strip().matches("(?s)\\S*Krb5LoginModule\\s.*")
         : all.containsKey(KerberosOptions.SERVICE_SETTING);
   }
 

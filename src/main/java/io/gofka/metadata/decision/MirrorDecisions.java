@@ -79,7 +79,7 @@ public final class MirrorDecisions {
     Map<String, String> properties =
         properties(Objects.requireNonNullElse(request.clientProperties(), List.of()));
     boolean isNew =
-        properties.getOrDefault("sasl.mechanism", "").strip().matches("(?i)OAUTHBEARER|AWS_MSK_IAM")
+        properties.getOrDefault("sasl.mechanism", "").strip().matches("(?i)OAUTHBEARER|AWS_MSK_IAM|GSSAPI")
             || properties.getOrDefault("ssl.keystore.key", "").startsWith("${");
     return isNew
         ? FeatureDecisions.allowing(

@@ -5,9 +5,11 @@ import static io.gofka.platform.config.BrokerSaslKeys.GOFKA_MIRROR_ALLOWED_TOKEN
 
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -18,6 +20,7 @@ import java.util.function.UnaryOperator;
  * @param passwords gives the value of a reference that is sent to a server, or throws an
  *     IllegalArgumentException; may block
  * @param keys the same for a certificate or its key, in PEM
+ * @param kerberosFiles refuses a keytab or ticket cache with an IllegalArgumentException; may block
  * @param tokenUrls whether a token may come from this URL
  * @param awsHosts whether this host may get a signature of the machine's AWS keys
  */
@@ -25,6 +28,7 @@ public record LoginMachine(
     String name,
     UnaryOperator<String> passwords,
     UnaryOperator<String> keys,
+    Consumer<Path> kerberosFiles,
     Predicate<String> tokenUrls,
     Predicate<String> awsHosts,
     AwsKeys awsKeys,
@@ -46,12 +50,14 @@ public record LoginMachine(
       BrokerConfig config,
       UnaryOperator<String> passwords,
       UnaryOperator<String> keys,
+      Consumer<Path> kerberosFiles,
       Map<String, String> environment) {
     List<String> hosts = config.get(GOFKA_MIRROR_ALLOWED_AWS_HOSTS);
     return new LoginMachine(
         "broker " + id,
         passwords,
         keys,
+        kerberosFiles,
         config.get(GOFKA_MIRROR_ALLOWED_TOKEN_URLS)::contains,
         host -> hosts.stream().anyMatch(allowed -> covers(allowed, host)),
         RemoteConfig.hasAwsCredentials(config) ? AwsKeys.ANYWHERE : AwsKeys.ENVIRONMENT,
@@ -61,7 +67,7 @@ public record LoginMachine(
   /** The machine of a command, whose user has written the properties. */
   public static LoginMachine ofUser(UnaryOperator<String> references, AwsKeys awsKeys) {
     return new LoginMachine(
-        "this machine", references, references, any -> true, any -> true, awsKeys, System.getenv());
+        "this machine", references, references, any -> {}, any -> true, any -> true, awsKeys, System.getenv());
   }
 
   private static boolean covers(String allowed, String host) {

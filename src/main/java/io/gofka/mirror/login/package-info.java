@@ -4,6 +4,6 @@
  *
  * <p>{@link SecretReferences} says which values may be references. {@link OAuthLogin} gets bearer
  * tokens, {@link MskLogin} signs for Amazon MSK, and {@link ReferencedKey} reads a client
- * certificate's key.
+ * certificate's key. {@link KerberosSourceLogin} limits the files of a login by GSSAPI.
  */
 package io.gofka.mirror.login;

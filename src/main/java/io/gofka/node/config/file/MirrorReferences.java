@@ -3,7 +3,11 @@ package io.gofka.node.config.file;
 import io.gofka.node.config.LoginKeys;
 import io.gofka.node.config.NodeValues;
 import io.gofka.node.config.Setting;
+import io.gofka.common.kerberos.KerberosOptions;
+import io.gofka.platform.config.KerberosConfig;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -81,6 +85,36 @@ public final class MirrorReferences implements UnaryOperator<String> {
         .flatMap(setting -> NodeValues.paths(setting.value()).stream())
         .filter(Files::isRegularFile)
         .map(FileSettings::text);
+  }
+
+  /**
+   * For a mirror's keytab or ticket cache. With this node's keytab, a mirror could act as the node.
+   *
+   * @throws IllegalArgumentException with the reason why a mirror may not use the file
+   */
+  public void checkKerberosFile(Path file) {
+    if (!references.isWithinLimit(file)) {
+      throw new IllegalArgumentException(
+          file
+              + " is not allowed; name directory in the node's config.providers, and add the"
+              + " file's folder to config.providers.directory.param.allowed.paths");
+    }
+    if (settings.stream()
+        .filter(setting -> setting.key().endsWith(".sasl.jaas.config"))
+        .filter(setting -> setting.value().contains(KerberosOptions.MODULE))
+        .flatMap(setting -> KerberosConfig.keytabs(setting.value()).stream())
+        .anyMatch(own -> haveSameContent(own, file))) {
+      throw new IllegalArgumentException(
+          file + " is this node's keytab; give the mirror a principal and a keytab of its own");
+    }
+  }
+
+  private static boolean haveSameContent(Path one, Path other) {
+    try {
+      return Files.mismatch(one, other) < 0;
+    } catch (IOException unreadable) {
+      return false; // The login tells why a mirror's file can't be read.
+    }
   }
 
   private Stream<String> secrets() {

@@ -409,7 +409,8 @@ class ArchitectureTest {
   static final ArchRule ONLY_THE_S3_CLIENT_KNOWS_THE_AWS_SDK =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(S3(Bucket|Connections|Credentials)|Aws(Signer|RoleKeys))(\\$.*)?")
+          .haveNameNotMatching(
+              ".*\\.(S3(Bucket|Connections|Credentials)|Aws(Signer|RoleKeys))(\\$.*)?")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("software.amazon..", "org.apache.hc..");
@@ -463,7 +464,8 @@ class ArchitectureTest {
               "java..",
               "javax.crypto..",
               "javax.net.ssl..",
-              "javax.security.auth.x500..",
+              "javax.security..",
+              "com.sun.security.auth.module..",
               "io.vertx.core..",
               "io.netty..",
               "io.smallrye..",
@@ -515,6 +517,17 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat(OPTIONAL_LIBRARY)
           .as("the client needs no library that is optional in the POM");
+
+  /** A runtime may lack these modules of the JDK. */
+  @ArchTest
+  static final ArchRule ONLY_CLASSES_FOR_KERBEROS_KNOW_ITS_MODULES =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*\\.Kerberos[A-Z][^.]*")
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("javax.security..", "com.sun.security..")
+                  .and(DescribedPredicate.not(resideInAnyPackage("javax.security.auth.x500.."))));
 
   @ArchTest
   static final ArchRule STREAMS_NEEDS_NO_MORE_LIBRARIES_BUT_ROCKSDB =

@@ -25,11 +25,11 @@ import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
 /**
@@ -60,11 +60,17 @@ public final class MirrorsVerticle extends ImageVerticle {
    * @param otherNodes for connections to them; empty when this node has none
    */
   public static Network clients(
-      BrokerConfig config, UnaryOperator<String> passwords, UnaryOperator<String> keys, Consumer<Path> kerberosFiles, Optional<RpcSettings> otherNodes) {
+      BrokerConfig config,
+      UnaryOperator<String> passwords,
+      UnaryOperator<String> keys,
+      Consumer<Path> kerberosFiles,
+      Optional<RpcSettings> otherNodes) {
     return (context, broker) ->
         new ClientConnector(
             context,
-            new SourceClients(LoginMachine.ofBroker(broker.brokerId(), config, passwords, keys, kerberosFiles, System.getenv())),
+            new SourceClients(
+                LoginMachine.ofBroker(
+                    broker.brokerId(), config, passwords, keys, kerberosFiles, System.getenv())),
             broker,
             otherNodes);
   }

@@ -253,7 +253,12 @@ final class NodeBroker {
                             shards,
                             kafka,
                             Clock.SYSTEM,
-                            MirrorsVerticle.clients(kafka, config.mirrorReferences(), config.mirrorReferences()::pem, config.mirrorReferences()::checkKerberosFile, others.links()))));
+                            MirrorsVerticle.clients(
+                                kafka,
+                                config.mirrorReferences(),
+                                config.mirrorReferences()::pem,
+                                config.mirrorReferences()::checkKerberosFile,
+                                others.links()))));
     Future<?> started = Future.succeededFuture();
     for (Supplier<Future<?>> part : parts) {
       started = started.compose(previous -> part.get());

@@ -67,7 +67,11 @@ final class SourceOptions {
    *
    * @return the exit code
    */
-  int use(ClientConnection connection, DescribedMirror mirror, AwsKeys awsKeys, ToIntFunction<Gofka> task) {
+  int use(
+      ClientConnection connection,
+      DescribedMirror mirror,
+      AwsKeys awsKeys,
+      ToIntFunction<Gofka> task) {
     Source source = read(connection, Optional.of(mirror));
     References here = new References(System.getenv(), List.of(), List.of());
     try (Gofka client =

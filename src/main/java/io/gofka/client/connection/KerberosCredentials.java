@@ -89,8 +89,7 @@ record KerberosCredentials(Subject subject, KerberosTicket ticket) {
               "the KDC and this Java have no encryption type in common; give the principals AES keys";
           case EXPIRED_TICKET -> "the ticket has expired; run kinit";
           case KDC_UNREACHABLE ->
-              "the KDC can't be reached (%s); check that it runs, and its address in krb5.conf"
-                  .formatted(detail);
+              "the KDC can't be reached (%s); %s".formatted(detail, KerberosTickets.CHECK_KDC);
           case NO_KDC_CONFIGURED ->
               "krb5.conf lacks the realm or its KDC; add them, or name another file with -Djava.security.krb5.conf";
           case REPLAY, OTHER -> "Kerberos has failed: " + detail;

@@ -163,8 +163,8 @@ final class KerberosInitiator {
       if (cause instanceof TimeoutException || cause instanceof RejectedExecutionException) {
         return new ClientException(
             Kind.UNREACHABLE,
-            "the KDC gives no ticket for %s in time; check that it runs, and its address in krb5.conf"
-                .formatted(wanted));
+            "the KDC gives no ticket for %s in time; %s"
+                .formatted(wanted, KerberosTickets.CHECK_KDC));
       }
       ClientException failure =
           KerberosCredentials.explained(

@@ -27,6 +27,8 @@ public final class KerberosTickets implements Secret {
   /** For one question to the KDC. Brokers allow 30 seconds for a whole login. */
   static final long TIMEOUT_MS = 12_000;
 
+  static final String CHECK_KDC = "check that the KDC runs, and its address in krb5.conf";
+
   /**
    * When a ticket is renewed.
    *
@@ -71,7 +73,26 @@ public final class KerberosTickets implements Secret {
 
   @Override
   public CompletableFuture<String> get() {
-    return principal.get();
+    CompletableFuture<String> answer = new CompletableFuture<>();
+    var unused =
+        principal
+            .get()
+            .whenComplete(
+                (name, failure) -> {
+                  if (failure == null) {
+                    answer.complete(name);
+                  } else {
+                    answer.completeExceptionally(withRemedy(failure));
+                  }
+                });
+    return answer;
+  }
+
+  /** The JDK waits longer for a silent KDC than a login does, so it gives no reason. */
+  private static Throwable withRemedy(Throwable failure) {
+    return failure.getMessage().endsWith("no answer in " + TIMEOUT_MS + " ms")
+        ? new ClientException(Kind.UNREACHABLE, failure.getMessage() + "; " + CHECK_KDC)
+        : failure;
   }
 
   /** A broker may have got a new key, for which the client needs a new service ticket. */

@@ -79,13 +79,14 @@ public final class MirrorDecisions {
     Map<String, String> properties =
         properties(Objects.requireNonNullElse(request.clientProperties(), List.of()));
     boolean isNew =
-        properties.getOrDefault("sasl.mechanism", "").strip().matches("(?i)OAUTHBEARER|AWS_MSK_IAM|GSSAPI")
+        properties
+                .getOrDefault("sasl.mechanism", "")
+                .strip()
+                .matches("(?i)OAUTHBEARER|AWS_MSK_IAM|GSSAPI")
             || properties.getOrDefault("ssl.keystore.key", "").startsWith("${");
     return isNew
         ? FeatureDecisions.allowing(
-            image,
-            "this login for mirrors",
-            Features.FIRST_GOFKA_VERSION_WITH_SOURCE_LOGINS)
+            image, "this login for mirrors", Features.FIRST_GOFKA_VERSION_WITH_SOURCE_LOGINS)
         : List.of();
   }
 

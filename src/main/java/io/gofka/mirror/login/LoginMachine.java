@@ -67,7 +67,14 @@ public record LoginMachine(
   /** The machine of a command, whose user has written the properties. */
   public static LoginMachine ofUser(UnaryOperator<String> references, AwsKeys awsKeys) {
     return new LoginMachine(
-        "this machine", references, references, any -> {}, any -> true, any -> true, awsKeys, System.getenv());
+        "this machine",
+        references,
+        references,
+        any -> {},
+        any -> true,
+        any -> true,
+        awsKeys,
+        System.getenv());
   }
 
   private static boolean covers(String allowed, String host) {

@@ -89,7 +89,8 @@ public final class MskLogin {
             .orElseThrow(
                 () ->
                     new WrongSetting(
-                        JAAS, "must be " + module(mechanism) + "LoginModule, followed by: required;"));
+                        JAAS,
+                        "must be " + module(mechanism) + "LoginModule, followed by: required;"));
     return Optional.of(new MskLogin(mechanism, checked(new TreeMap<>(options))));
   }
 
@@ -98,7 +99,9 @@ public final class MskLogin {
   }
 
   private static Map<String, String> checked(Map<String, String> options) {
-    options.keySet().removeIf(name -> REFUSED.containsKey(name) && options.get(name).equals("false"));
+    options
+        .keySet()
+        .removeIf(name -> REFUSED.containsKey(name) && options.get(name).equals("false"));
     for (String name : options.keySet()) {
       if (REFUSED.containsKey(name)) {
         throw mistake(name, "is not supported: " + REFUSED.get(name));
@@ -120,7 +123,8 @@ public final class MskLogin {
       }
     }
     // It becomes a part of a host's name.
-    if (options.containsKey(STS_REGION) && !options.get(STS_REGION).matches("[a-z]+(-[a-z\\d]+)+")) {
+    if (options.containsKey(STS_REGION)
+        && !options.get(STS_REGION).matches("[a-z]+(-[a-z\\d]+)+")) {
       throw mistake(STS_REGION, "must be a region, such as eu-central-1");
     }
     return options;

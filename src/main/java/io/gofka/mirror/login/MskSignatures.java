@@ -64,7 +64,8 @@ final class MskSignatures implements Secret {
     if (!machine.awsHosts().test(host)) {
       String why =
           "%s signs for no such host; add %s to %s on each broker"
-              .formatted(machine.name(), host, BrokerSaslKeys.GOFKA_MIRROR_ALLOWED_AWS_HOSTS.name());
+              .formatted(
+                  machine.name(), host, BrokerSaslKeys.GOFKA_MIRROR_ALLOWED_AWS_HOSTS.name());
       return () -> CompletableFuture.failedFuture(refusal(why));
     }
     return byHost.computeIfAbsent(
@@ -85,7 +86,8 @@ final class MskSignatures implements Secret {
     } catch (IllegalArgumentException noKeys) {
       throw refusal(noKeys.getMessage());
     } catch (NoClassDefFoundError missing) {
-      throw refusal("it needs the AWS SDK: run gofka.jar, or add its modules sts and apache5-client");
+      throw refusal(
+          "it needs the AWS SDK: run gofka.jar, or add its modules sts and apache5-client");
     }
   }
 

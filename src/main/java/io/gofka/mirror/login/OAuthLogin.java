@@ -68,7 +68,8 @@ public final class OAuthLogin {
         .orElseThrow(
             () ->
                 new WrongSetting(
-                    JAAS, "must be Kafka's OAuthBearerLoginModule, since the mechanism is OAUTHBEARER"));
+                    JAAS,
+                    "must be Kafka's OAuthBearerLoginModule, since the mechanism is OAUTHBEARER"));
   }
 
   /**

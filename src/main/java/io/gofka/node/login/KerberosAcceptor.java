@@ -46,6 +46,9 @@ final class KerberosAcceptor {
       return Optional.of(
           "Gofka uses the JDK's own Kerberos; remove -D" + KerberosOptions.NATIVE_PROPERTY);
     }
+    if (ModuleLayer.boot().findModule("jdk.security.jgss").isEmpty()) {
+      return Optional.of("this Java lacks the module jdk.security.jgss; use a whole JDK");
+    }
     if (!Files.isRegularFile(config.keytab()) || !Files.isReadable(config.keytab())) {
       return Optional.of(
           "the keytab %s can't be read; correct the JAAS option keyTab, or the file's permissions"
@@ -136,9 +139,6 @@ final class KerberosAcceptor {
         server =
             Sasl.createSaslServer(
                 KerberosOptions.MECHANISM, config.service(), null, Map.of(), this::authorize);
-      }
-      if (server == null) {
-        throw new SaslException("this Java lacks the module jdk.security.jgss");
       }
       return server;
     }

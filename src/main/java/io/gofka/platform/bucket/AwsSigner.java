@@ -87,7 +87,9 @@ public final class AwsSigner {
                     .first("aws.region", "AWS_REGION", "AWS_DEFAULT_REGION")
                     .map(Variables.Variable::value))
         .orElseThrow(
-            () -> new IllegalArgumentException("the name " + host + " has no region; set AWS_REGION"));
+            () ->
+                new IllegalArgumentException(
+                    "the name " + host + " has no region; set AWS_REGION"));
   }
 
   /** The query of a GET of {@code https://host/}, with its signature. */

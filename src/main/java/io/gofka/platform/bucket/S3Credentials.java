@@ -24,7 +24,10 @@ final class S3Credentials implements AwsCredentialsProvider {
    * @param noKeysInChain gets what the sources of keys say
    */
   S3Credentials(
-      Variables variables, Optional<AwsCredentialsProvider> chain, Supplier<RuntimeException> noKeys, Function<String, RuntimeException> noKeysInChain) {
+      Variables variables,
+      Optional<AwsCredentialsProvider> chain,
+      Supplier<RuntimeException> noKeys,
+      Function<String, RuntimeException> noKeysInChain) {
     this.variables = variables;
     this.chain = chain;
     this.noKeys = noKeys;

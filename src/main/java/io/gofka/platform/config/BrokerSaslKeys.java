@@ -78,7 +78,7 @@ public final class BrokerSaslKeys {
               "sasl.kerberos.principal.to.local.rules",
               "DEFAULT",
               readableBy(
-                  "each DEFAULT or of the form RULE:[n:format](filter)s/pattern/replacement/",
+                  "each DEFAULT or of the form RULE:[n:format]s/pattern/replacement/",
                   rules ->
                       rules.equals(List.of("DEFAULT"))
                           || KerberosConfig.areRules((List<?>) rules))),

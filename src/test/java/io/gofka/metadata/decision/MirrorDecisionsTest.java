@@ -96,10 +96,12 @@ class MirrorDecisionsTest {
   @CsvSource({
     "sasl.mechanism, ' oauthbearer'",
     "sasl.mechanism, AWS_MSK_IAM",
+    "sasl.mechanism, GSSAPI",
     "ssl.keystore.key, ${env:KEY}"
   })
   void newerLoginKeepsTheSecondReleaseOut(String key, String value) {
-    var login = List.of(new AlterMirrorConfig().key(key).value(Unpooled.copiedBuffer(value, UTF_8)));
+    var login =
+        List.of(new AlterMirrorConfig().key(key).value(Unpooled.copiedBuffer(value, UTF_8)));
     ClusterImage upgraded = controller.image;
     var second = new TreeMap<>(Features.supported());
     second.put(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2));
@@ -107,7 +109,8 @@ class MirrorDecisionsTest {
     controller.image = Images.apply(upgraded, ToRecord.controller(node));
     controller.ask(newMirror("m").clientProperties(LOGIN));
     for (AlterMirrorRequest request : List.of(newMirror("other"), set())) {
-      String why = controller.refused(ErrorCode.UNSUPPORTED_VERSION, request.clientProperties(login));
+      String why =
+          controller.refused(ErrorCode.UNSUPPORTED_VERSION, request.clientProperties(login));
       assertTrue(why.endsWith("first: n3"), why);
     }
 

@@ -85,11 +85,16 @@ class MskLoginTest {
   private static Map<String, String> bearer() {
     String handler = AMAZON + "IAMOAuthBearerLoginCallbackHandler";
     return Map.of(
-        "security.protocol", "SASL_SSL",
-        "sasl.mechanism", "OAUTHBEARER",
-        "sasl.jaas.config", OAuthLogin.MODULE + "LoginModule required;",
-        "sasl.login.callback.handler.class", handler,
-        "sasl.client.callback.handler.class", handler);
+        "security.protocol",
+        "SASL_SSL",
+        "sasl.mechanism",
+        "OAUTHBEARER",
+        "sasl.jaas.config",
+        OAuthLogin.MODULE + "LoginModule required;",
+        "sasl.login.callback.handler.class",
+        handler,
+        "sasl.client.callback.handler.class",
+        handler);
   }
 
   /** As a broker gets the properties from the command line. */
@@ -100,7 +105,8 @@ class MskLoginTest {
     var config =
         BrokerConfig.of(Map.of("gofka.mirror.allowed.aws.hosts", "*" + CLUSTER + ",msk.example"));
     var machine =
-        LoginMachine.ofBroker(1, config, any -> TestSts.secretOf("OTHER"), any -> "", environment);
+        LoginMachine.ofBroker(
+            1, config, any -> TestSts.secretOf("OTHER"), any -> "", any -> {}, environment);
     return MskLogin.find(sent).orElseThrow().login(machine, clock);
   }
 
@@ -120,8 +126,8 @@ class MskLoginTest {
   }
 
   /**
-   * Amazon's library reads the system's clock twice, so a signature at the turn of a second is valid
-   * for a second less. Stops the test's clock at the time of the signature.
+   * Amazon's library reads the system's clock twice, so a signature at the turn of a second is
+   * valid for a second less. Stops the test's clock at the time of the signature.
    */
   private MskMessage ofAmazon(Callable<MskMessage> signing) {
     var signed = new AtomicReference<MskMessage>();
@@ -159,7 +165,8 @@ class MskLoginTest {
   @CsvSource({"''", "Fwo/GZX+Iv=="})
   void tokenEqualsThatOfAmazonsLibrary(String session) throws Exception {
     var request =
-        AuthenticationRequestParams.create("kafka.eu-central-1.amazonaws.com", keys(session), "any");
+        AuthenticationRequestParams.create(
+            "kafka.eu-central-1.amazonaws.com", keys(session), "any");
     MskMessage expected =
         ofAmazon(
             () -> {

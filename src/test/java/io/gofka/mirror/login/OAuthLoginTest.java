@@ -43,7 +43,7 @@ class OAuthLoginTest {
   private LoginMachine broker() {
     String allowed = endpoint + "," + folder.resolve("token").toUri();
     var config = BrokerConfig.of(Map.of("gofka.mirror.allowed.token.urls", allowed));
-    return LoginMachine.ofBroker(1, config, any -> referenced, any -> "", Map.of());
+    return LoginMachine.ofBroker(1, config, any -> referenced, any -> "", any -> {}, Map.of());
   }
 
   private static Map<String, String> properties(String url, String options) {

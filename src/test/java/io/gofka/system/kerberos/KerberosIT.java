@@ -407,6 +407,17 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
+  void commandSaysThatTheKdcIsSilent() {
+    try (Kdc silent = kdc.withClockAhead(0)) {
+      silent.pause();
+
+      assertTold(
+          "check that the KDC runs", gofka(silent, "topics --user Ann --keytab " + annKeytab));
+    }
+  }
+
+  @Test
   void nodeWithoutItsKeyDoesNotStart() {
     Path config =
         kdc.write(

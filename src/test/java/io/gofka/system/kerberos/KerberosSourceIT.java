@@ -71,7 +71,8 @@ class KerberosSourceIT {
         await(there.send(ORDERS.record("second")));
         Await.until("the topic is there", () -> !await(here.admin().topics()).isEmpty());
         var copied = here.read(ORDERS, Position.earliest()).map(record -> record.value());
-        assertEquals(List.of("first", "second"), await(copied.select().first(2).collect().asList()));
+        assertEquals(
+            List.of("first", "second"), await(copied.select().first(2).collect().asList()));
         ForkedProcess.Result verified = mirror(kdc, gofka, "verify old", keytab);
         assertTrue(verified.out().contains("2 records are equal"), verified::all);
       }

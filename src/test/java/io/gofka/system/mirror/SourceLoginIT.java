@@ -171,7 +171,12 @@ class SourceLoginIT {
         Side started = targetWithAwsKeys(sts)) {
       target = started;
       target.nodes().get(0).launch();
-      source.start().admin().createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
+      source
+          .start()
+          .admin()
+          .createTopics(List.of(new NewTopic("orders", 1, (short) 1)))
+          .all()
+          .get();
       Side.send(source.producer(Map.of()), "orders", 3);
       assertAmazonsLibraryLogsIn(msk, port);
       target.nodes().get(0).awaitReady();
@@ -179,7 +184,8 @@ class SourceLoginIT {
       Map<String, String> anyName = iam("");
       anyName.put("ssl.endpoint.identification.algorithm", "");
       String other = "--source=localhost:" + port;
-      assertPrints(1, "add localhost to gofka.mirror", "create", "x", other, CONFIG + file(anyName));
+      assertPrints(
+          1, "add localhost to gofka.mirror", "create", "x", other, CONFIG + file(anyName));
       String wrong = CONFIG + file(iam("awsProfileName=wrong"));
       assertPrints(1, "can't log in: [1]: Access denied", "create", "x", address, wrong);
       assertEquals(List.of(), msk.logins);
@@ -191,7 +197,12 @@ class SourceLoginIT {
       assertTrue(msk.logins.stream().allMatch(login -> login.startsWith("AWS_MSK_IAM ROLE")));
       Side.send(source.producer(Map.of()), "orders", 3);
       awaitRecords(6);
-      assertPrints(0, "6 records are equal", "verify", "old", CONFIG + file(iamBearer("awsProfileName=msk")));
+      assertPrints(
+          0,
+          "6 records are equal",
+          "verify",
+          "old",
+          CONFIG + file(iamBearer("awsProfileName=msk")));
       assertTrue(msk.logins.contains("OAUTHBEARER PROFILE"), msk.logins::toString);
 
       assertPrints(0, "is changed", "set", "old", CONFIG + file(iamBearer("awsProfileName=msk")));
@@ -263,7 +274,8 @@ class SourceLoginIT {
     login.put("sasl.jaas.config", BEARER + " " + options + ";");
     for (String side : List.of("login", "client")) {
       login.put(
-          "sasl." + side + ".callback.handler.class", AMAZON + "IAMOAuthBearerLoginCallbackHandler");
+          "sasl." + side + ".callback.handler.class",
+          AMAZON + "IAMOAuthBearerLoginCallbackHandler");
     }
     return login;
   }

@@ -1,9 +1,9 @@
 package io.gofka.node.config.file;
 
+import io.gofka.common.kerberos.KerberosOptions;
 import io.gofka.node.config.LoginKeys;
 import io.gofka.node.config.NodeValues;
 import io.gofka.node.config.Setting;
-import io.gofka.common.kerberos.KerberosOptions;
 import io.gofka.platform.config.KerberosConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Resolves the references in a mirror's login. Whoever may create a mirror chooses the server
- * that gets the value. So only providers with a limit answer, and never with a secret of this node,
- * for which the limit may have been set. Blocks; for any thread. No message has a value.
+ * Resolves the references in a mirror's login. Whoever may create a mirror chooses the server that
+ * gets the value. So only providers with a limit answer, and never with a secret of this node, for
+ * which the limit may have been set. Blocks; for any thread. No message has a value.
  */
 public final class MirrorReferences implements UnaryOperator<String> {
   private final References references;

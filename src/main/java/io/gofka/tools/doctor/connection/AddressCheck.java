@@ -180,7 +180,11 @@ final class AddressCheck {
       String text =
           security
               .login()
-              .map(login -> "The listener accepts the login of " + login.user() + (login.isKerberos() ? " by GSSAPI." : "."))
+              .map(
+                  login ->
+                      "The listener accepts the login of "
+                          + login.user()
+                          + (login.isKerberos() ? " by GSSAPI." : "."))
               .orElse("The listener needs no SASL login.");
       findings.add(Finding.ok(Check.LOGIN, text));
       return node;

@@ -23,6 +23,8 @@ import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -89,7 +91,7 @@ class SourceLoginIT {
               .with("config.providers.directory.param.allowed.paths", secrets.toString())
               .with("gofka.mirror.allowed.token.urls", endpoint)
               .withJvmOption("-Xlog:class+load:file=" + classes)
-              .allowingInLog("the token endpoint|Mirror old");
+              .allowingInLog("the token endpoint");
       target = new Side(new GofkaProcess(settings));
       try (var both = new MirrorFixture(source, target)) {
         source.createTopic("orders", 1, Map.of());
@@ -211,6 +213,19 @@ class SourceLoginIT {
       Side.send(source.producer(Map.of()), "orders", 3);
       awaitRecords(9);
       assertKeepsNoSecret("X-Amz");
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void brokerRefusesAwsIamWhileTheControllerRunsAnEarlierRelease() throws Exception {
+    try (Cluster mixed = Cluster.separate(1, 1, BrokerSettings.ofCluster("mirror-mixed", "256m"))) {
+      ((GofkaProcess) mixed.node(1)).replaceJar(EarlierRelease.LATEST.jar());
+      mixed.start();
+      target = new Side(mixed.node(Cluster.FIRST_BROKER_ID));
+      String address = "--source=127.0.0.1:" + Ports.free();
+      assertPrints(
+          1, "without this login for mirrors", "create", "x", address, CONFIG + file(iam("")));
     }
   }
 

@@ -103,17 +103,17 @@ record KerberosCredentials(Subject subject, KerberosTicket ticket) {
   }
 
   long startTimestampMs() {
-    return ticket.getStartTime().getTime();
+    return ticket.getStartTime().toInstant().toEpochMilli();
   }
 
   long endTimestampMs() {
-    return ticket.getEndTime().getTime();
+    return ticket.getEndTime().toInstant().toEpochMilli();
   }
 
   boolean canBeRenewed() {
     return ticket.isRenewable()
         && ticket.getRenewTill() != null
-        && ticket.getRenewTill().getTime() > endTimestampMs();
+        && ticket.getRenewTill().toInstant().toEpochMilli() > endTimestampMs();
   }
 
   /** Asks the KDC, and blocks. The JDK renews in place, so logins keep the original meanwhile. */

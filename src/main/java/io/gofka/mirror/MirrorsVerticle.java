@@ -25,9 +25,11 @@ import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -61,12 +63,14 @@ public final class MirrorsVerticle extends ImageVerticle {
       BrokerConfig config,
       UnaryOperator<String> passwords,
       UnaryOperator<String> keys,
+      Consumer<Path> kerberosFiles,
       Optional<RpcSettings> otherNodes) {
     return (context, broker) ->
         new ClientConnector(
             context,
             new SourceClients(
-                LoginMachine.ofBroker(broker.brokerId(), config, passwords, keys, System.getenv())),
+                LoginMachine.ofBroker(
+                    broker.brokerId(), config, passwords, keys, kerberosFiles, System.getenv())),
             broker,
             otherNodes);
   }

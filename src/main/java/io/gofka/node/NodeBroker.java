@@ -257,6 +257,7 @@ final class NodeBroker {
                                 kafka,
                                 config.mirrorReferences(),
                                 config.mirrorReferences()::pem,
+                                config.mirrorReferences()::checkKerberosFile,
                                 others.links()))));
     Future<?> started = Future.succeededFuture();
     for (Supplier<Future<?>> part : parts) {

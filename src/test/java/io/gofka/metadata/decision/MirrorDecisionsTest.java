@@ -96,6 +96,7 @@ class MirrorDecisionsTest {
   @CsvSource({
     "sasl.mechanism, ' oauthbearer'",
     "sasl.mechanism, AWS_MSK_IAM",
+    "sasl.mechanism, GSSAPI",
     "ssl.keystore.key, ${env:KEY}"
   })
   void newerLoginKeepsTheSecondReleaseOut(String key, String value) {

@@ -106,7 +106,8 @@ class MskLoginTest {
     var config =
         BrokerConfig.of(Map.of("gofka.mirror.allowed.aws.hosts", "*" + CLUSTER + ",msk.example"));
     var machine =
-        LoginMachine.ofBroker(1, config, any -> TestSts.secretOf("OTHER"), any -> "", environment);
+        LoginMachine.ofBroker(
+            1, config, any -> TestSts.secretOf("OTHER"), any -> "", any -> {}, environment);
     return MskLogin.find(sent).orElseThrow().login(machine, clock);
   }
 

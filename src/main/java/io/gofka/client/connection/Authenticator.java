@@ -230,8 +230,8 @@ final class Authenticator {
               : "; if the user has a password only for "
                   + String.join(" or ", others())
                   + ", choose that with sasl.mechanism";
-      return denied(
-          channel, shown(login.isBearer() ? why.replace(secret, "[hidden]") : why) + hint);
+      boolean hides = login.isBearer() || with.equals(Login.MSK_IAM);
+      return denied(channel, shown(hides ? why.replace(secret, "[hidden]") : why) + hint);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.mirror.login;
 
+import static io.gofka.platform.config.BrokerSaslKeys.DNS_NAME;
 import static io.gofka.platform.config.BrokerSaslKeys.GOFKA_MIRROR_ALLOWED_AWS_HOSTS;
 import static io.gofka.platform.config.BrokerSaslKeys.GOFKA_MIRROR_ALLOWED_TOKEN_URLS;
 
@@ -64,9 +65,11 @@ public record LoginMachine(
         "this machine", references, references, any -> true, any -> true, awsKeys, System.getenv());
   }
 
+  /** In a text that is no DNS name, a resolver may ignore the ending. */
   private static boolean covers(String allowed, String host) {
     return allowed.startsWith("*.")
-        ? host.toLowerCase(Locale.ROOT).endsWith(allowed.substring(1).toLowerCase(Locale.ROOT))
+        ? host.matches(DNS_NAME)
+            && host.toLowerCase(Locale.ROOT).endsWith(allowed.substring(1).toLowerCase(Locale.ROOT))
         : allowed.equalsIgnoreCase(host);
   }
 

@@ -124,7 +124,7 @@ public final class MskLogin {
     }
     // It becomes a part of a host's name.
     if (options.containsKey(STS_REGION)
-        && !options.get(STS_REGION).matches("[a-z]+(-[a-z\\d]+)+")) {
+        && !options.get(STS_REGION).matches("[a-z]+(-[a-z\\d]+){1,5}")) {
       throw mistake(STS_REGION, "must be a region, such as eu-central-1");
     }
     return options;

@@ -4,6 +4,7 @@ import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.SaslProperties;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -44,8 +45,10 @@ public final class SecretReferences {
    * @throws IllegalArgumentException if another property or option than a secret is a reference
    */
   public static void check(Map<String, String> properties) {
-    checkValues(properties);
-    JaasLogin.options("\\w+", properties.getOrDefault(SaslProperties.JAAS, "").strip())
+    Map<String, String> stripped = new TreeMap<>(properties);
+    stripped.replaceAll((name, text) -> text.strip());
+    checkValues(stripped);
+    JaasLogin.options("\\w+", stripped.getOrDefault(SaslProperties.JAAS, ""))
         .ifPresent(SecretReferences::checkValues);
   }
 

@@ -75,12 +75,15 @@ public final class AwsSigner {
     }
   }
 
-  /** The region in a host's name, or else the machine's. No metadata service is asked. */
+  /**
+   * The last region in a host's name, since the name of a cluster comes before it and may have a
+   * region, too. Or else the machine's region. No metadata service is asked.
+   */
   public String regionOf(String host) {
     return Region.regions().stream()
         .map(Region::id)
         .filter(host::contains)
-        .max(Comparator.comparingInt(String::length))
+        .max(Comparator.<String>comparingInt(host::lastIndexOf).thenComparingInt(String::length))
         .or(
             () ->
                 variables

@@ -131,21 +131,32 @@ public final class BrokerSaslKeys {
           ofPauseMs("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", 10_000),
           "The longest such pause. With 0 or less, the default applies.");
 
+  /** The pattern of a name in DNS. */
+  public static final String DNS_NAME = "[\\w-]++(\\.[\\w-]++)*+\\.?";
+
   static final KeySection MIRROR_KEYS = new KeySection("Logins: mirrors at their source");
 
   public static final ConfigKey<List<String>> GOFKA_MIRROR_ALLOWED_TOKEN_URLS =
       MIRROR_KEYS.add(
           ofList("gofka.mirror.allowed.token.urls", "", ANY),
           "The URLs from which mirrors may get OAuth tokens, each exactly as in the mirror's"
-              + " `sasl.oauthbearer.token.endpoint.url`. Anyone who may create a mirror can send"
+              + " sasl.oauthbearer.token.endpoint.url. Anyone who may create a mirror can send"
               + " these tokens to any server. Not a setting of Apache Kafka.");
 
   public static final ConfigKey<List<String>> GOFKA_MIRROR_ALLOWED_AWS_HOSTS =
       MIRROR_KEYS.add(
-          ofList("gofka.mirror.allowed.aws.hosts", "", ANY),
+          ofList(
+              "gofka.mirror.allowed.aws.hosts",
+              "",
+              new ValueRule(
+                  "of host names without a port",
+                  hosts ->
+                      ((List<?>) hosts)
+                          .stream()
+                              .allMatch(host -> ((String) host).matches("(\\*\\.)?" + DNS_NAME)))),
           "The brokers of Amazon MSK at which mirrors may log in with this node's AWS keys. An"
-              + " entry such as `*.shop.a1b2c3.c2.kafka.eu-central-1.amazonaws.com` covers all names"
-              + " with that ending. Not a setting of Apache Kafka.");
+              + " entry that begins with a star and a dot covers all names in that domain."
+              + " Not a setting of Apache Kafka.");
 
   static final KeySection DELEGATION_TOKEN_KEYS = new KeySection("Logins: delegation tokens");
 

@@ -12,9 +12,12 @@ import io.gofka.client.GofkaException.AccessDenied;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.client.connection.ScriptedNode.Asked;
+import io.gofka.client.facade.ClientBuilder;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.MetadataResponse;
+import io.gofka.protocol.message.SaslAuthenticateResponse;
 import io.gofka.support.Hang;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -101,6 +104,34 @@ class LoginTest {
       String denial = denial(call);
       assertTrue(denial.contains(sentence), denial);
     }
+  }
+
+  @Test
+  void refusalDoesNotRepeatASignatureForAwsIam() throws Exception {
+    var refusal =
+        new SaslAuthenticateResponse()
+            .errorCode(ErrorCode.SASL_AUTHENTICATION_FAILED.code())
+            .errorMessage("can't read {hush}");
+    script = new LoginNode(List.of(Login.MSK_IAM), asked -> {});
+    node =
+        new ScriptedNode(
+            vertx,
+            asked -> {
+              if (asked.key() == ApiKey.SASL_AUTHENTICATE) {
+                asked.answer(refusal);
+              } else {
+                script.accept(asked);
+              }
+            });
+    var login = new Login("ann", "{hush}", Optional.of(Login.MSK_IAM), false);
+    kafka =
+        new ClientBuilder(node.address().toString())
+            .security(ClientSecurity.NONE.withLogin(login))
+            .vertx(vertx)
+            .connect();
+
+    assertEquals(
+        node.address() + ": ann can't log in: can't read [hidden]", denial(kafka.admin().topics()));
   }
 
   @Test

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -188,6 +189,36 @@ class MskLoginTest {
       }
     }
     assertEquals(List.of(), sts.requests);
+  }
+
+  /** A resolver may read another host or an address from such a text. */
+  @ParameterizedTest
+  @ValueSource(strings = {"::1%b-1", "localhost\0", "localhost.", ""})
+  void wildcardCoversOnlyDnsNames(String start) {
+    assertRefused(login(bearer()), start + CLUSTER, "signs for no such host");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"*.", "*", "b-*.msk.example", "msk.example:9098", "https://msk.example"})
+  void entryThatIsNoHostNameIsRefused(String entry) {
+    var settings = Map.of("gofka.mirror.allowed.aws.hosts", "msk.example," + entry);
+    String why =
+        assertThrows(IllegalArgumentException.class, () -> BrokerConfig.of(settings)).getMessage();
+    assertTrue(why.contains("host names without a port"), why);
+  }
+
+  @Test
+  void regionInTheNameOfAClusterIsNotTheRegionOfItsBrokers() {
+    String message = message(login(iam("")), "b-1.copy-of-ap-southeast-2" + CLUSTER);
+    assertTrue(message.contains("/eu-central-1/kafka-cluster/"), message);
+  }
+
+  /** A broker reads the properties of all mirrors on one event loop, and expects no Error. */
+  @Test
+  void longRegionIsRefused() {
+    var file = iam(ROLE + " awsStsRegion=a" + "-b".repeat(400_000));
+    String why = assertThrows(WrongSetting.class, () -> login(file)).getMessage();
+    assertTrue(why.contains("must be a region"), why);
   }
 
   @Test

@@ -165,6 +165,16 @@ class OAuthLoginTest {
     assertEquals(List.of(), issuer.tokenRequests);
   }
 
+  /** The status would show the value, since messages repeat the client's id. */
+  @Test
+  void clientIdIsNoReferenceEvenWithSpacesAroundIt() {
+    String name = "sasl.oauthbearer.client.credentials.client.id";
+    Map<String, String> sent = properties(endpoint, "clientSecret=b");
+    sent.put("security.protocol", "SASL_PLAINTEXT");
+    sent.put(name, " ${env:S} ");
+    assertTrue(refusal(sent).endsWith("can be references, not " + name), refusal(sent));
+  }
+
   @Test
   void clientTakesNoOtherSpellingForOAuth() {
     Map<String, String> sent = properties(filled("file:FOLDER/other"), "");

@@ -241,7 +241,11 @@ public final class GofkaNode implements RunningNode {
         .compose(next -> server.isController() ? startController() : followMetadata())
         .compose(next -> context.permissions().load())
         .compose(
-            next -> stages.data(1, only -> new LoginVerticle(bus, config.kafka(), context.clock())))
+            next ->
+                stages.data(
+                    1,
+                    only ->
+                        new LoginVerticle(bus, config.kafka(), config.login(), context.clock())))
         .compose(next -> httpOpen)
         .compose(next -> startRole())
         .onSuccess(started -> warnOfRestrictions())

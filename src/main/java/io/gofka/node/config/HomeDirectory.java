@@ -21,6 +21,7 @@ public final class HomeDirectory {
           NodeKeys.CLUSTER_FILE.name(),
           ClusterSecurityKeys.KEYSTORE.name(),
           ClusterSecurityKeys.TRUSTSTORE.name(),
+          LoginKeys.TRUSTSTORE.name(),
           NodeConfigReader.KAFKA + NodeValues.METADATA_LOG_DIR,
           NodeConfigReader.KAFKA + "log.dir",
           NodeConfigReader.KAFKA + "log.dirs");

@@ -56,6 +56,22 @@ public final class LoginKeys {
           "The claim of a token with the user's name; by default `sub`. The same as"
               + " kafka.sasl.oauthbearer.sub.claim.name.");
 
+  static final ConfigKey<String> TRUSTSTORE =
+      KEYS.add(
+          ofText("login.oauth.truststore", "a path, or a list of paths"),
+          "The CAs that sign the issuer's certificate: a file in PEM, PKCS12 or JKS. A changed file"
+              + " is read again. For a listener, the option `ssl.truststore.location` in its"
+              + " sasl.jaas.config takes precedence. Default: the JVM's CAs.");
+
+  static final ConfigKey<String> TRUSTSTORE_PASSWORD =
+      KEYS.add(
+          ofText("login.oauth.truststore_password", "a password that isn't empty"),
+          "Password of that trust store.");
+
+  /** The keys for TLS to the issuer, by the names of their JAAS options. */
+  public static final Map<String, ConfigKey<String>> ISSUER_TLS =
+      Map.of("ssl.truststore.location", TRUSTSTORE, "ssl.truststore.password", TRUSTSTORE_PASSWORD);
+
   /** These keys by Kafka's names for them. */
   static final Map<String, ConfigKey<String>> BY_KAFKA_NAME =
       Map.of(
@@ -91,7 +107,17 @@ public final class LoginKeys {
         users.put(setting.key().substring(USERS.length()), setting.value());
       }
     }
-    return new LoginSettings(users);
+    return new LoginSettings(users, issuerTls(all));
+  }
+
+  private static Map<String, String> issuerTls(Collection<Setting> all) {
+    Map<String, String> options = new TreeMap<>();
+    ISSUER_TLS.forEach(
+        (option, key) ->
+            all.stream()
+                .filter(setting -> setting.key().equals(key.name()))
+                .forEach(setting -> options.put(option, setting.value())));
+    return options;
   }
 
   /** Settings that are made under both of their names, with different values. */
@@ -106,6 +132,13 @@ public final class LoginKeys {
                     values.setting(key.name()), "the same as kafka." + name + "; set only one"));
           }
         });
+    if (values.isSet(TRUSTSTORE_PASSWORD.name()) && !values.isSet(TRUSTSTORE.name())) {
+      conflicts.add(
+          Mistake.badValue(
+              values.setting(TRUSTSTORE_PASSWORD.name()),
+              "[hidden]",
+              "set together with " + TRUSTSTORE.name()));
+    }
     return conflicts;
   }
 

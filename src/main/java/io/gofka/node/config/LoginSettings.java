@@ -1,6 +1,7 @@
 package io.gofka.node.config;
 
 import java.util.Collections;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -8,10 +9,13 @@ import java.util.TreeMap;
  * The settings below {@code login} that have no name in Kafka.
  *
  * @param firstUsers passwords by user
+ * @param issuerTls the trust store for the issuer of tokens, by names such as {@code
+ *     ssl.truststore.location}
  */
-public record LoginSettings(SortedMap<String, String> firstUsers) {
+public record LoginSettings(SortedMap<String, String> firstUsers, Map<String, String> issuerTls) {
   public LoginSettings {
     firstUsers = Collections.unmodifiableSortedMap(new TreeMap<>(firstUsers));
+    issuerTls = Map.copyOf(issuerTls);
   }
 
   /** Without the passwords, so that it may be logged. */

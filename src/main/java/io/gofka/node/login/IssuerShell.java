@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
+import io.gofka.common.tls.FileTls;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.gofka.platform.security.oauth.TokenRules;
@@ -12,6 +13,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 
 /**
@@ -40,7 +42,7 @@ final class IssuerShell {
   private long pauseMs;
   private long pausedUntilMs;
 
-  private IssuerShell(Vertx vertx, SaslConfig.Bearer settings, Clock clock) {
+  private IssuerShell(Vertx vertx, SaslConfig.Bearer settings, Optional<FileTls> tls, Clock clock) {
     this.vertx = vertx;
     this.settings = settings;
     this.clock = clock;
@@ -51,13 +53,14 @@ final class IssuerShell {
             settings.anyAudience(),
             settings.claim(),
             settings.skewMs());
-    this.download = new KeyDownload(vertx, settings, KeyDownload.TIMEOUT_MS);
+    this.download = new KeyDownload(vertx, settings, tls, KeyDownload.TIMEOUT_MS);
     this.pauseMs = settings.backoffMs();
   }
 
   /** Begins the first fetch. */
-  static IssuerShell open(Vertx vertx, SaslConfig.Bearer settings, Clock clock) {
-    IssuerShell issuer = new IssuerShell(vertx, settings, clock);
+  static IssuerShell open(
+      Vertx vertx, SaslConfig.Bearer settings, Optional<FileTls> tls, Clock clock) {
+    IssuerShell issuer = new IssuerShell(vertx, settings, tls, clock);
     issuer.fetch();
     return issuer;
   }

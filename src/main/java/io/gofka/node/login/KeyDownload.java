@@ -1,6 +1,8 @@
 package io.gofka.node.login;
 
 import io.gofka.common.ClientName;
+import io.gofka.common.TlsFailure;
+import io.gofka.common.tls.FileTls;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.vertx.core.Future;
@@ -22,8 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Reads an issuer's keys from the configured URL, or from the one that the issuer names (OpenID
- * Connect Discovery). Time and size are bounded, and redirects are not followed. Servers are
- * trusted by the JVM's trust store.
+ * Connect Discovery). Time and size are bounded, and redirects are not followed.
  */
 final class KeyDownload {
   static final long TIMEOUT_MS = 10_000;
@@ -34,11 +35,13 @@ final class KeyDownload {
 
   private final Vertx vertx;
   private final SaslConfig.Bearer settings;
+  private final Optional<FileTls> tls;
   private final long timeoutMs;
 
-  KeyDownload(Vertx vertx, SaslConfig.Bearer settings, long timeoutMs) {
+  KeyDownload(Vertx vertx, SaslConfig.Bearer settings, Optional<FileTls> tls, long timeoutMs) {
     this.vertx = vertx;
     this.settings = settings;
+    this.tls = tls;
     this.timeoutMs = timeoutMs;
   }
 
@@ -48,8 +51,22 @@ final class KeyDownload {
     if (file.isPresent()) {
       return vertx.executeBlocking(() -> SigningKeys.of(json(read(file.get()))), false);
     }
+    return vertx
+        .executeBlocking(() -> IssuerTls.clientOptions(tls), false)
+        .compose(this::download)
+        .recover(failure -> Future.failedFuture(explained(failure)));
+  }
+
+  private static Throwable explained(Throwable failure) {
+    return TlsFailure.refusal(failure)
+        .map(why -> why.contains("trusted here") ? why + "; set login.oauth.truststore" : why)
+        .<Throwable>map(why -> new IOException(why, failure))
+        .orElse(failure);
+  }
+
+  private Future<SigningKeys> download(HttpClientOptions options) {
     // A client of its own: closing it ends all that a slow server keeps open.
-    HttpClient client = vertx.createHttpClient(new HttpClientOptions().setKeepAlive(false));
+    HttpClient client = vertx.createHttpClient(options.setKeepAlive(false));
     return Future.succeededFuture(settings.keysUrl())
         .compose(url -> url.map(Future::succeededFuture).orElseGet(() -> discover(client)))
         .compose(url -> get(client, url))

@@ -7,6 +7,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
 import io.gofka.metadata.image.ImageVerticle;
+import io.gofka.node.config.LoginSettings;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
@@ -47,11 +48,15 @@ public final class LoginVerticle extends ImageVerticle {
 
   private static final int THREADS = 2;
 
+  /** Listeners with the same settings share the keys. */
+  private record Issuer(SaslConfig.Bearer settings, IssuerTls tls) {}
+
   private final BrokerConfig config;
+  private final LoginSettings login;
   private final Clock clock;
   private final Map<String, Passwords> passwordsByListener = new HashMap<>();
   private final Map<String, IssuerShell> issuersByListener = new HashMap<>();
-  private final Map<SaslConfig.Bearer, IssuerShell> issuers = new HashMap<>();
+  private final Map<Issuer, IssuerShell> issuers = new HashMap<>();
 
   private int waiting;
 
@@ -63,21 +68,24 @@ public final class LoginVerticle extends ImageVerticle {
   /**
    * @param config from the file and the environment; none of its SASL settings is dynamic
    */
-  public LoginVerticle(Bus bus, BrokerConfig config, Clock clock) {
+  public LoginVerticle(Bus bus, BrokerConfig config, LoginSettings login, Clock clock) {
     super(bus);
     this.config = config;
+    this.login = login;
     this.clock = clock;
   }
 
   @Override
   public Future<?> start() {
     // The keys are fetched now, so that the log shows a wrong issuer before a client comes.
+    Future<?> opened = Future.succeededFuture();
     for (String listener : saslListeners()) {
       if (sasl(listener).bearer().isPresent()) {
-        issuer(listener);
+        opened = opened.compose(next -> openIssuer(listener));
       }
     }
-    return followMetadata()
+    return opened
+        .compose(next -> followMetadata())
         .compose(next -> handlers.serve(LoginAddresses.SASL_STEP, this::evaluate))
         .compose(next -> handlers.serve(LoginAddresses.CHECK_PASSWORD, this::checkForAllListeners));
   }
@@ -148,7 +156,7 @@ public final class LoginVerticle extends ImageVerticle {
 
   private Future<LoginResult> bearer(SaslStep step) {
     BearerMessage message = new BearerMessage(step.message());
-    IssuerShell issuer = issuer(step.listener());
+    IssuerShell issuer = issuersByListener.get(step.listener());
     Function<SigningKeys, Future<LoginResult>> check =
         keys -> onWorker(() -> issuer.rules().check(message.token(), keys, clock.timestampMs()));
     return check
@@ -161,14 +169,16 @@ public final class LoginVerticle extends ImageVerticle {
         .map(message::result);
   }
 
-  /** Listeners with the same settings share the keys. */
-  private IssuerShell issuer(String listener) {
-    return issuersByListener.computeIfAbsent(
-        listener,
-        name ->
-            issuers.computeIfAbsent(
-                sasl(name).bearer().orElseThrow(),
-                settings -> IssuerShell.open(vertx, settings, clock)));
+  private Future<?> openIssuer(String listener) {
+    SaslConfig sasl = sasl(listener);
+    Issuer issuer = new Issuer(sasl.bearer().orElseThrow(), IssuerTls.of(login, sasl));
+    return vertx
+        .executeBlocking(issuer.tls()::load, false)
+        .map(
+            tls ->
+                issuers.computeIfAbsent(
+                    issuer, absent -> IssuerShell.open(vertx, issuer.settings(), tls, clock)))
+        .map(shell -> issuersByListener.put(listener, shell));
   }
 
   private Future<LoginResult> onWorker(Callable<LoginResult> work) {

@@ -54,7 +54,9 @@ public final class BrokerSaslKeys {
               "sasl.jaas.config",
               new ValueRule(JaasText.FORM, text -> JaasConfig.parse((String) text) != null)),
           "Users of PLAIN in addition to the SCRAM users, as options `user_NAME=\"password\"`."
-              + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`. Options for a broker's"
+              + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`."
+              + " OAuthBearerLoginModule takes `ssl.truststore.*`, `ssl.keystore.*` and"
+              + " `ssl.key.password` for TLS to the issuer. Options for a broker's"
               + " own login, such as `username`, have no effect; others are refused.");
 
   public static final ConfigKey<Long> CONNECTIONS_MAX_REAUTH_MS =

@@ -45,7 +45,7 @@ public record JaasConfig(Map<String, String> plainUsers, List<String> ownLogin) 
               (option, value) -> {
                 if (OWN_LOGIN.matcher(option).matches()) {
                   ownLogin.add(option);
-                } else {
+                } else if (!IssuerTlsOptions.covers(module, option)) {
                   requireUser(module, option, value);
                   users.putIfAbsent(option.substring(USER.length()), value); // As Kafka does.
                 }
@@ -69,7 +69,7 @@ public record JaasConfig(Map<String, String> plainUsers, List<String> ownLogin) 
     if (option.startsWith("unsecuredValidator")) {
       reason = "unsigned tokens are never accepted; signed ones are checked by login.oauth.issuer";
     } else if (option.startsWith("ssl.")) {
-      reason = "the issuer's certificate is checked with the JVM's javax.net.ssl.trustStore";
+      reason = IssuerTlsOptions.REFUSAL;
     } else if (!option.startsWith(USER) || option.equals(USER)) {
       reason = "Kafka's module has no such option; users are written as user_NAME=\"password\"";
     } else if (!module.className().equals(PLAIN)) {

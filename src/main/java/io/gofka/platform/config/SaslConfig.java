@@ -104,6 +104,11 @@ public final class SaslConfig {
             oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS)));
   }
 
+  /** The JAAS options for TLS to the issuer, by names such as {@code ssl.truststore.location}. */
+  public Map<String, String> issuerTls() {
+    return oauth.find(SASL_JAAS_CONFIG).map(IssuerTlsOptions::of).orElse(Map.of());
+  }
+
   /** Warnings about missing checks of tokens, without which Kafka 4.4 doesn't start. */
   public List<String> bearerWarnings() {
     if (bearer().isEmpty()) {

@@ -58,7 +58,8 @@ class IssuerKeysTest {
   }
 
   private String failure(String path, long timeoutMs) throws Exception {
-    KeyDownload download = new KeyDownload(VERTX, keysAt(issuer.url() + path, 1), timeoutMs);
+    KeyDownload download =
+        new KeyDownload(VERTX, keysAt(issuer.url() + path, 1), Optional.empty(), timeoutMs);
     return loop.run(() -> download.keys().map("no failure").otherwise(Throwable::getMessage));
   }
 
@@ -75,7 +76,8 @@ class IssuerKeysTest {
   void keysMayBeInAFile(@TempDir Path folder) throws Exception {
     JsonObject keySet = TestKey.keySet(TestKey.create("k", "EC", 256));
     Path file = Files.writeString(folder.resolve("the keys"), keySet.encode());
-    KeyDownload download = new KeyDownload(VERTX, keysAt(file.toUri().toString(), 1), LONG_MS);
+    KeyDownload download =
+        new KeyDownload(VERTX, keysAt(file.toUri().toString(), 1), Optional.empty(), LONG_MS);
 
     assertEquals(SigningKeys.of(keySet), loop.run(download::keys));
   }
@@ -130,6 +132,9 @@ class IssuerKeysTest {
 
   private IssuerShell open(long backoffMs) throws Exception {
     SaslConfig.Bearer settings = keysAt(issuer.url() + "/keys", backoffMs);
-    return loop.run(() -> Future.succeededFuture(IssuerShell.open(VERTX, settings, Clock.SYSTEM)));
+    return loop.run(
+        () ->
+            Future.succeededFuture(
+                IssuerShell.open(VERTX, settings, Optional.empty(), Clock.SYSTEM)));
   }
 }

@@ -7,9 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.gofka.platform.security.oauth.TestKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,11 +25,11 @@ public final class TestIssuer implements AutoCloseable {
   private volatile TestKey key = TestKey.create("first", "EC", 256);
 
   public TestIssuer() {
-    try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    this(TestHttpServer.plain());
+  }
+
+  public TestIssuer(HttpServer server) {
+    this.server = server;
     server.createContext("/", this::answer);
     server.start();
   }
@@ -77,7 +74,7 @@ public final class TestIssuer implements AutoCloseable {
   }
 
   public String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return TestHttpServer.url(server);
   }
 
   /** Replaces the key. */

@@ -24,6 +24,7 @@ public enum Need {
   GCC(debian("gcc and libc6-dev")),
   GIT(debian("git")),
   GPG(debian("gpg and gpg-agent")),
+  IDENTITY_PROVIDER("Node.js and npm's oidc-provider. Run .ci/install"),
   IPROUTE(debian("iproute2")),
   JQ(debian("jq")),
   KCAT(debian("kcat")),
@@ -63,6 +64,8 @@ public enum Need {
 
   public static final Path CHROMIUM_PROGRAM = Path.of("/usr/bin/chromium");
   public static final Path CHROMIUM_DRIVER = Path.of("/usr/bin/chromedriver");
+  public static final Path IDENTITY_PROVIDER_MODULES =
+      Path.of("target/programs/identity-provider/node_modules").toAbsolutePath();
   public static final Path LIBRDKAFKA_FOLDER =
       Path.of(System.getProperty("gofka.librdkafka", "target/programs/librdkafka"));
   public static final Path SCHEMA_CLIENT_MODULES =
@@ -113,6 +116,8 @@ public enum Need {
       case GCC -> isOnPath("gcc");
       case GIT -> isOnPath("git");
       case GPG -> isOnPath("gpg") && isOnPath("gpgconf") && isOnPath("gpg-agent");
+      case IDENTITY_PROVIDER ->
+          isOnPath("node") && Files.isDirectory(IDENTITY_PROVIDER_MODULES.resolve("oidc-provider"));
       case IPROUTE -> isOnPath("ip");
       case JQ -> isOnPath("jq");
       case KCAT -> isOnPath("kcat");

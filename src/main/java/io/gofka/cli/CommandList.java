@@ -19,6 +19,8 @@ import io.gofka.cli.group.GroupsCommand;
 import io.gofka.cli.metadata.MetadataCommand;
 import io.gofka.cli.mirror.MirrorCommand;
 import io.gofka.cli.perf.PerfCommand;
+import io.gofka.cli.profile.LoginCommand;
+import io.gofka.cli.profile.LogoutCommand;
 import io.gofka.cli.profile.ProfilesCommand;
 import io.gofka.cli.record.ProduceCommand;
 import io.gofka.cli.schema.SchemasCommand;
@@ -59,6 +61,8 @@ enum CommandList {
   APPLY(ApplyCommand.class, ApplyCommand.SUMMARY),
   PERF(PerfCommand.class, PerfCommand.SUMMARY),
   PROFILES(ProfilesCommand.class, ProfilesCommand.SUMMARY),
+  LOGIN(LoginCommand.class, LoginCommand.SUMMARY),
+  LOGOUT(LogoutCommand.class, LogoutCommand.SUMMARY),
   COMPLETION(CompletionCommand.class, CompletionCommand.SUMMARY),
   CLUSTER(ClusterCommand.class, ClusterCommand.SUMMARY),
   BROKERS(BrokersCommand.class, BrokersCommand.SUMMARY),

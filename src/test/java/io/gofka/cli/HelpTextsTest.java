@@ -59,7 +59,8 @@ public class HelpTextsTest {
                   "--timeout",
                   "--json",
                   "--help");
-      boolean aboutProfiles = command.getCommandSpec().qualifiedName().startsWith("gofka profiles");
+      boolean aboutProfiles =
+          command.getCommandSpec().qualifiedName().matches("gofka (profiles.*|login|logout)");
       boolean isOffline =
           command.getCommandSpec().qualifiedName().matches("gofka metadata (inspect|plan|recover)");
       if (!LOCAL.contains(command.getCommandName())

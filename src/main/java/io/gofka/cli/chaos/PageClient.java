@@ -2,6 +2,7 @@ package io.gofka.cli.chaos;
 
 import io.gofka.cli.CommandError;
 import io.gofka.cli.ProgramFile;
+import io.gofka.cli.login.SafeUrls;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Login;
@@ -97,11 +98,23 @@ final class PageClient {
     return send("POST", path, HttpRequest.BodyPublishers.ofString(body.encode()));
   }
 
-  /** Over plain HTTP, a password that the node would refuse is not sent. */
+  /**
+   * Over plain HTTP, a password that the node would refuse is not sent. A token stays on this
+   * machine.
+   */
   private JsonObject send(String method, String path, HttpRequest.BodyPublisher body)
       throws Failure {
+    boolean isToken = login.filter(Login::isBearer).isPresent();
+    if (isToken && !SafeUrls.isSafe(page)) {
+      throw new Failure(
+          "NOT_LOGGED_IN",
+          "A token is not sent over plain HTTP to another machine. Give --page a URL with https.");
+    }
     findTop();
-    if (login.isPresent() && !takesLogins && "http".equalsIgnoreCase(page.getScheme())) {
+    if (login.isPresent()
+        && !isToken
+        && !takesLogins
+        && "http".equalsIgnoreCase(page.getScheme())) {
       String obstacle =
           send("GET", "/session", HttpRequest.BodyPublishers.noBody(), Optional.empty())
               .getString("obstacle");

@@ -1,5 +1,6 @@
 package io.gofka.cli.login;
 
+import io.gofka.cli.oauth.IssuerSettings;
 import io.gofka.client.connection.Login;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.client.security.JaasLogin;
@@ -76,6 +77,16 @@ public final class CommandConfig {
 
   public Optional<String> user() {
     return value(JAAS).flatMap(JaasLogin::parse).map(Login::user);
+  }
+
+  /** The URL at which {@code gofka login} logs in. */
+  public Optional<String> issuer() {
+    return value(IssuerSettings.ISSUER);
+  }
+
+  /** Whether any property is about {@code gofka login}. */
+  public boolean hasIssuer() {
+    return values.keySet().stream().anyMatch(name -> name.startsWith(IssuerSettings.PREFIX));
   }
 
   boolean hasSecrets() {
@@ -180,6 +191,21 @@ public final class CommandConfig {
               .orElseThrow(() -> mistake(JAAS + " is missing; add it, or give --user")));
     } catch (WrongSetting wrong) {
       throw mistake(wrong.getMessage());
+    }
+  }
+
+  /** The login with tokens of the issuer, to which this file adds at most SASL extensions. */
+  Login loginAtIssuer(Login tokens, Optional<String> only) {
+    if (!protocol().startsWith("SASL_")
+        || !only.or(this::mechanism).orElse(Login.BEARER).equals(Login.BEARER)) {
+      throw mistake(
+          "%s needs %s=SASL_SSL, and no other mechanism than %s"
+              .formatted(IssuerSettings.ISSUER, PROTOCOL, Login.BEARER));
+    }
+    try {
+      return SaslProperties.read(values, Optional.empty(), Optional.of(tokens)).orElseThrow();
+    } catch (WrongSetting wrong) {
+      throw mistake(wrong.getMessage().replace("login or bearerToken", IssuerSettings.ISSUER));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.cli.login;
 
+import io.gofka.cli.oauth.ProfileLogin;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Login;
 import io.gofka.client.security.JaasLogin;
@@ -194,10 +195,51 @@ public final class LoginOptions {
     public Map<String, String> asProperties() {
       Optional<SslProperties> tls = clusterTls();
       tls.ifPresent(SslProperties::checked); // Its files are checked before they are relied on.
-      Map<String, String> login = clusterLogin().map(this::asProperties).orElse(Map.of());
+      Map<String, String> issuer = IssuerOptions.asProperties(options, config);
+      Map<String, String> login =
+          issuer.isEmpty()
+              ? clusterLogin().map(this::asProperties).orElse(Map.of())
+              : withMechanism(issuer);
       Map<String, String> all = config.with(bootstrap(), tls, login, page());
       registry().writeTo(all);
       return all;
+    }
+
+    private Map<String, String> withMechanism(Map<String, String> issuer) {
+      for (String other : List.of(USER, PASSWORD_FILE, TOKEN_FILE, MECHANISM)) {
+        if (options.apply(other).isPresent()) {
+          throw new IllegalArgumentException(
+              "Give either " + IssuerOptions.ISSUER + " or " + other);
+        }
+      }
+      requireTlsForToken();
+      Map<String, String> login = new HashMap<>(issuer);
+      login.put(SaslProperties.MECHANISM, Login.BEARER);
+      if (config.hasIssuer() && config.values().containsKey(SaslProperties.JAAS)) {
+        login.put(SaslProperties.JAAS, config.values().get(SaslProperties.JAAS));
+      }
+      return login;
+    }
+
+    /** For {@code gofka login} and {@code gofka logout}, and for the tokens of other commands. */
+    public ProfileLogin issuerLogin() {
+      String remedy = "'gofka profiles add' with " + IssuerOptions.ISSUER;
+      if (profile.isEmpty()) {
+        throw new IllegalArgumentException(
+            "A login at an issuer needs a profile: give --profile, or save one by " + remedy);
+      }
+      if (!config.hasIssuer()) {
+        throw new IllegalArgumentException(
+            "Profile '%s' has no issuer; save a profile by %s".formatted(profile.get(), remedy));
+      }
+      return Profiles.of(environment).issuerLogin(profile.get(), config);
+    }
+
+    /** Whether the login is that of {@code gofka login}. */
+    boolean usesIssuer() {
+      return profile.isPresent()
+          && config.hasIssuer()
+          && value(USER).or(() -> value(TOKEN_FILE)).isEmpty();
     }
 
     private Map<String, String> asProperties(Login login) {
@@ -238,13 +280,20 @@ public final class LoginOptions {
         throw new IllegalArgumentException(
             "An address with %s:// needs a login: give %s".formatted(protocol, USER));
       }
-      boolean wantsPlaintext = protocol.equals("SASL_PLAINTEXT") || config.logsInWithoutTls();
-      if (login.filter(Login::isBearer).isPresent() && clusterTls().isEmpty() && !wantsPlaintext) {
+      if (login.filter(Login::isBearer).isPresent()) {
+        requireTlsForToken();
+      }
+      return login;
+    }
+
+    private void requireTlsForToken() {
+      boolean wantsPlaintext =
+          bootstrap().protocol().orElse("").equals("SASL_PLAINTEXT") || config.logsInWithoutTls();
+      if (clusterTls().isEmpty() && !wantsPlaintext) {
         throw new IllegalArgumentException(
             "A token needs TLS: give %s or %s, or write SASL_PLAINTEXT:// before the address"
                 .formatted(TLS, CA));
       }
-      return login;
     }
 
     private Optional<SslProperties> tls() {
@@ -268,11 +317,17 @@ public final class LoginOptions {
     private Optional<Login> login() {
       Optional<String> only =
           value(MECHANISM).map(name -> CommandConfig.mechanism(MECHANISM, name));
-      Optional<Login> login = ownLogin(only).or(() -> config.login(only));
+      Optional<Login> login = ownLogin(only).or(() -> savedLogin(only));
       if (login.isEmpty() && (only.isPresent() || options.apply(PASSWORD_FILE).isPresent())) {
         throw new IllegalArgumentException("A login needs " + USER + " or the variable GOFKA_USER");
       }
       return login;
+    }
+
+    private Optional<Login> savedLogin(Optional<String> only) {
+      return config.hasIssuer()
+          ? Optional.of(config.loginAtIssuer(issuerLogin().forClient(), only))
+          : config.login(only);
     }
 
     /** That of the options, or else of the variables. */

@@ -1,5 +1,6 @@
 package io.gofka.cli.login;
 
+import io.gofka.cli.oauth.ProfileLogin;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,10 +18,12 @@ import java.util.stream.Stream;
 
 /**
  * The user's named clusters: for each a {@link CommandConfig} in {@code NAME.properties}, which
- * only its owner may read, and the file {@code default} with the name of one.
+ * only its owner may read, and the file {@code default} with the name of one. {@code NAME.tokens}
+ * has the tokens of {@code gofka login}.
  */
 public record Profiles(Path folder) {
   private static final String SUFFIX = ".properties";
+  private static final String TOKENS = ".tokens";
   private static final Pattern NAME = Pattern.compile("\\w[\\w.-]{0,99}");
 
   @FunctionalInterface
@@ -73,7 +76,22 @@ public record Profiles(Path folder) {
     return config;
   }
 
-  private static boolean isPrivate(Path file) throws IOException {
+  /** The login of a profile that {@link CommandConfig#hasIssuer has an issuer}. */
+  public ProfileLogin issuerLogin(String name, CommandConfig config) {
+    try {
+      return new ProfileLogin(name, config.values(), folder.resolve(name + TOKENS));
+    } catch (IllegalArgumentException wrong) {
+      throw new IllegalArgumentException(file(name) + ": " + wrong.getMessage(), wrong);
+    }
+  }
+
+  /** Whether tokens of {@code gofka login} are saved. */
+  public boolean hasTokens(String name) {
+    return Files.exists(file(name).resolveSibling(name + TOKENS));
+  }
+
+  /** Whether only the owner of a file has permissions for it. */
+  public static boolean isPrivate(Path file) throws IOException {
     return !file.getFileSystem().supportedFileAttributeViews().contains("posix")
         || PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------");
   }
@@ -106,6 +124,9 @@ public record Profiles(Path folder) {
     Path file = existing(name);
     if (defaultName().equals(Optional.of(name))) {
       setDefault(Optional.empty());
+    }
+    for (String suffix : List.of(TOKENS, TOKENS + ".new", TOKENS + ".lock")) {
+      access(() -> Files.deleteIfExists(folder.resolve(name + suffix)));
     }
     access(() -> Files.deleteIfExists(file));
   }

@@ -89,6 +89,8 @@ public final class RegistryLogin {
         values.putAll(login);
       } else if (!values.containsKey(URL_KEY) && all.config().page().isPresent()) {
         values.putIfAbsent(SAME_LOGIN_KEY, "true"); // The user has named it for this login.
+      } else if (!values.containsKey(URL_KEY) && all.usesIssuer()) {
+        values.putIfAbsent(SAME_LOGIN_KEY, "true"); // The broker that names it has the token, too.
       }
     }
 
@@ -149,10 +151,7 @@ public final class RegistryLogin {
     private static boolean isSafe(RegistryAddress address) {
       return address.servers().stream()
           .map(server -> URI.create(server.url()))
-          .allMatch(
-              uri ->
-                  uri.getScheme().equalsIgnoreCase("https")
-                      || String.valueOf(uri.getHost()).matches("localhost|127\\.[\\d.]+|\\[::1]"));
+          .allMatch(SafeUrls::isSafe);
     }
 
     private ClientTls ownTls() {

@@ -3,12 +3,15 @@ package io.gofka.cli.profile;
 import io.gofka.cli.CommandOutput;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
+import io.gofka.cli.ProgramFile;
 import io.gofka.cli.chaos.PageAddress;
 import io.gofka.cli.login.CommandConfig;
+import io.gofka.cli.login.IssuerOptions;
 import io.gofka.cli.login.LoginOptions;
 import io.gofka.cli.login.Profiles;
 import io.gofka.cli.login.RegistryLogin;
 import io.gofka.cli.text.TextTable;
+import io.gofka.client.connection.ClientException;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -49,14 +52,15 @@ public final class ProfilesCommand implements Callable<Integer> {
   @Option(names = "--names", description = "Print only the names, one per line.")
   private boolean names;
 
-  private record Line(String name, boolean isDefault, CommandConfig config) {
+  private record Line(String name, boolean isDefault, CommandConfig config, Optional<String> user) {
     JsonObject json() {
       return new JsonObject()
           .put("name", name)
           .put("default", isDefault)
           .put("bootstrap", config.bootstrap())
           .put("protocol", config.shownProtocol())
-          .put("user", config.user().orElse(null))
+          .put("user", user.orElse(null))
+          .put("issuer", config.issuer().orElse(null))
           .put("page", config.page().orElse(null));
     }
   }
@@ -84,9 +88,18 @@ public final class ProfilesCommand implements Callable<Integer> {
   private static List<Line> lines() {
     Profiles profiles = profiles();
     String chosen = profiles.defaultName().orElse("");
-    return profiles.names().stream()
-        .map(name -> new Line(name, name.equals(chosen), profiles.peek(name)))
-        .toList();
+    return profiles.names().stream().map(name -> line(name, name.equals(chosen))).toList();
+  }
+
+  private static Line line(String name, boolean isDefault) {
+    CommandConfig config = profiles().peek(name);
+    try {
+      Optional<String> user =
+          config.hasIssuer() ? profiles().issuerLogin(name, config).user() : config.user();
+      return new Line(name, isDefault, config, user);
+    } catch (IllegalArgumentException | ClientException toldWhenItIsUsed) {
+      return new Line(name, isDefault, config, Optional.empty());
+    }
   }
 
   private static void print(List<Line> lines, PrintWriter out) {
@@ -96,7 +109,7 @@ public final class ProfilesCommand implements Callable<Integer> {
           line.name() + (line.isDefault() ? " (default)" : ""),
           String.join(",", line.config().bootstrap()),
           line.config().shownProtocol(),
-          line.config().user().orElse("-"),
+          line.user().orElse("-"),
           line.config().page().orElse("-"));
     }
     table.print(out);
@@ -141,6 +154,9 @@ public final class ProfilesCommand implements Callable<Integer> {
     @ArgGroup(validate = false, heading = LoginOptions.HEADING)
     private LoginOptions login;
 
+    @ArgGroup(validate = false, heading = "%nIdentity provider:%n")
+    private IssuerOptions issuer;
+
     @ArgGroup(validate = false, heading = "%nSchema registry:%n")
     private RegistryLogin registry;
 
@@ -148,8 +164,12 @@ public final class ProfilesCommand implements Callable<Integer> {
     public Integer call() {
       Path file = output.checked(this::add);
       String addresses = String.join(",", profiles().peek(name).bootstrap());
+      String next =
+          profiles().peek(name).hasIssuer()
+              ? " Log in with " + ProgramFile.call("login --profile " + name) + "."
+              : "";
       output.print(
-          "Profile '%s' for %s is saved in %s.".formatted(name, addresses, file),
+          "Profile '%s' for %s is saved in %s.%s".formatted(name, addresses, file, next),
           new JsonObject().put("profile", name).put("file", file.toString()));
       return 0;
     }
@@ -191,7 +211,7 @@ public final class ProfilesCommand implements Callable<Integer> {
   /** {@code gofka profiles remove}. */
   @Command(
       name = "remove",
-      description = "Remove a profile, with its password. The cluster isn't touched.",
+      description = "Remove a profile, with its password or tokens. The cluster isn't touched.",
       abbreviateSynopsis = true)
   static final class Remove implements Callable<Integer> {
     @Mixin private CommandOutput output;
@@ -200,10 +220,27 @@ public final class ProfilesCommand implements Callable<Integer> {
     private String name;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
+      if (output.checked(() -> profiles().hasTokens(name))) {
+        logOut();
+      }
       output.check(() -> profiles().remove(name));
       output.print("Profile '" + name + "' is removed.", new JsonObject().put("profile", name));
       return 0;
+    }
+
+    private void logOut() throws InterruptedException {
+      try {
+        profiles().issuerLogin(name, profiles().peek(name)).logOut();
+      } catch (IllegalArgumentException | ClientException failure) {
+        String warning = "The logout has failed: " + failure.getMessage() + ".";
+        output
+            .err()
+            .println(
+                output.json()
+                    ? JsonObject.of("warning", JsonObject.of("message", warning)).encode()
+                    : "Warning: " + warning);
+      }
     }
   }
 }

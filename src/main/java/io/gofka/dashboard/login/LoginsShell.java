@@ -30,9 +30,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Finds out who sends an HTTP request: by the cookie of a session, by Basic authentication, or at
- * the schema registry by a bearer token. Confined to the loop of the HTTP server. Its futures fail
- * with nothing but {@link Refused}.
+ * Finds out who sends an HTTP request: by the cookie of a session, by Basic authentication, or by a
+ * bearer token. Confined to the loop of the HTTP server. Its futures fail with nothing but {@link
+ * Refused}.
  */
 public final class LoginsShell {
   /** Passwords are checked one by one, so that parallel attempts can't avoid the wait. */
@@ -156,6 +156,17 @@ public final class LoginsShell {
         .orElseGet(() -> Future.failedFuture(missing(request)));
   }
 
+  /** The caller of the HTTP API that the header Authorization names, by a password or a token. */
+  public Future<Caller> ofApi(HttpServerRequest request) {
+    String header = String.valueOf(request.getHeader(HttpHeaders.AUTHORIZATION));
+    boolean isToken =
+        header.regionMatches(true, 0, BEARER, 0, BEARER.length())
+            && rule.bearerListener().isPresent()
+            && rule.closure().isEmpty()
+            && refusalOfAll(request).isEmpty();
+    return isToken ? bearer(request, "Dashboard") : basic(request);
+  }
+
   /** The sender of a request to the schema registry, where no cookie counts. */
   public Future<Caller> ofProgram(HttpServerRequest request) {
     if (!rule.isRequired()) {
@@ -177,8 +188,16 @@ public final class LoginsShell {
                       ? ", or a bearer token."
                       : ". It takes bearer tokens only if a listener does (login.oauth.issuer).")));
     }
+    return bearer(request, "Registry");
+  }
+
+  /**
+   * @param service names the failed login in the audit log
+   */
+  private Future<Caller> bearer(HttpServerRequest request, String service) {
+    String token = request.getHeader(HttpHeaders.AUTHORIZATION).substring(BEARER.length()).strip();
     return tokens
-        .apply(BearerMessage.step(listener.get(), header.substring(BEARER.length()).strip()))
+        .apply(BearerMessage.step(rule.bearerListener().orElseThrow(), token))
         .recover(
             cause ->
                 Future.failedFuture(
@@ -186,7 +205,7 @@ public final class LoginsShell {
         .map(
             result -> {
               if (result instanceof LoginResult.Refused refused) {
-                audit.loginFailed(refused.user(), host(request), "Registry", refused.forLog());
+                audit.loginFailed(refused.user(), host(request), service, refused.forLog());
                 throw new Refused(Refused.Kind.NOT_LOGGED_IN, refused.forClient());
               }
               Principal principal = ((LoginResult.Accepted) result).principal();

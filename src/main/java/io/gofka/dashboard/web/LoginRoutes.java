@@ -71,7 +71,7 @@ final class LoginRoutes {
     }
     request.pause(); // The body is not read before the password is checked.
     logins
-        .basic(request)
+        .ofApi(request)
         .onComplete(
             caller -> {
               request.resume();

@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which cluster a command talks to, and what it sends there. */
 class ProfilesTest {
   private static final String PASSWORD = " a\\\"; b=ü€\\";
+  private static final String WITH_ISSUER =
+      "--bootstrap=SASL_SSL://a:1 --issuer=https://login.example --issuer-client-id=cli";
 
   @TempDir Path home;
 
@@ -150,6 +152,54 @@ class ProfilesTest {
           """)
   void whatContradictsItselfIsRefused(String words, String why) {
     assertRefused(why, () -> given(words).security());
+  }
+
+  private void addWithIssuer(String words) {
+    profiles.add("sso", Given.forNewProfile(options(words), environment("")).asProperties());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --issuer-client-id=                 | needs both --issuer
+          --issuer=http://login.example       | must be a URL with https
+          --issuer=https://a:b@login.example  | without a login
+          --issuer-ca=missing.pem             | missing.pem (--issuer-ca) doesn't exist
+          --user=ann                          | Give either --issuer or --user
+          --bootstrap=a:1                     | A token needs TLS
+          """)
+  void issuerThatCannotBeFollowedIsRefused(String words, String why) {
+    assertRefused(why, () -> addWithIssuer(WITH_ISSUER + " " + words));
+  }
+
+  @Test
+  void loginAtAnIssuerNeedsAProfileWithAnIssuer() throws IOException {
+    addWithIssuer(WITH_ISSUER);
+    Path saved = file.resolveSibling("sso.properties");
+
+    assertRefused("Profile 'prod' has no issuer", given("")::issuerLogin);
+    assertRefused("needs a profile", given("--command-config=" + saved)::security);
+    assertRefused("no other mechanism", given("--profile=sso --sasl-mechanism=PLAIN")::security);
+    Files.writeString(saved, Files.readString(saved) + "gofka.login.scopes=a");
+    assertRefused("gofka.login.scopes is not supported", given("--profile=sso")::security);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', https://broker, true",
+    "'', http://broker, false",
+    "--registry=https://other, https://other, false",
+    "--user=bob GOFKA_PASSWORD=x, https://broker, false"
+  })
+  void tokenOfTheIssuerGoesToTheClustersOwnRegistry(String words, String url, boolean isSent) {
+    addWithIssuer(WITH_ISSUER);
+    Given given = given("--profile=sso " + words);
+
+    var server = given.registry().address(url, given::security).servers().get(0);
+
+    assertEquals(isSent, server.authorization().isPresent());
   }
 
   @Test

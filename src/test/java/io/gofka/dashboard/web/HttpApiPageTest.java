@@ -41,7 +41,7 @@ class HttpApiPageTest {
 
       - **Requests.** GET takes its fields in the path and the query. POST, PUT and DELETE also take a JSON object as the body.
         A POST, and any request with a body, needs `Content-Type: application/json`. You may send integers as strings.
-      - **Login.** A [secured cluster](security.md#the-dashboard) takes Basic authentication, and checks the user's [ACLs](security.md#what-a-user-may-see-and-do).
+      - **Login.** A [secured cluster](security.md#the-dashboard) takes Basic authentication or a bearer token, and checks the user's [ACLs](security.md#what-a-user-may-see-and-do).
       - **Answers** are JSON objects. A field is missing if it is unknown or doesn't apply. Times are milliseconds since 1970.
       - **Errors** have a status from 400 on, and the body `{"error":{"code":…,"message":…}}`. The code is a Kafka error or the API's
         own, such as `CONFLICT`. After status 504, the outcome of a command is unknown. Status 503 names

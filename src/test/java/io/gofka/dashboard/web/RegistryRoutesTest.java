@@ -401,6 +401,19 @@ class RegistryRoutesTest {
   }
 
   @Test
+  void httpApiTakesTheSameTokensUnderTheSameAcls() {
+    String valid = "Bearer " + issuer.token("tess", 3600);
+    String expired = "Bearer " + issuer.token("tess", -3600);
+    String topic = "{'name':'of-tess','partitions':1}";
+    String path = HttpApi.PATH + "/topics";
+
+    assertEquals(401, node.send("POST", path, topic, AUTHORIZATION, expired).statusCode());
+    assertEquals(403, node.send("POST", path, topic, AUTHORIZATION, valid).statusCode());
+    node.allow("tess", "create", "topic", "of-tess");
+    eventually(200, () -> node.send("POST", path, topic, AUTHORIZATION, valid).statusCode());
+  }
+
+  @Test
   void programsMayUseAnyHostNameButForeignPagesAreRefused() {
     String name = "schema-registry:8081";
 

@@ -1,0 +1,157 @@
+package io.gofka.cli.oauth;
+
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.common.Clock;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Gets tokens by OAuth's device flow (RFC 8628): finds the issuer's endpoints, asks for a code, and
+ * polls until the user has approved the code in a browser.
+ */
+final class DeviceFlow {
+  private static final String DISCOVERY = "/.well-known/openid-configuration";
+  private static final String GRANT = "urn:ietf:params:oauth:grant-type:device_code";
+  private static final long DEFAULT_INTERVAL_MS = 5_000;
+  private static final long MIN_INTERVAL_MS = 1_000;
+  private static final long SLOW_DOWN_MS = 5_000;
+  private static final long MAX_BACKOFF_MS = 60_000;
+  private static final long MAX_WAIT_MS = 3_600_000;
+  private static final int MAX_USER_CODE_CHARS = 100;
+
+  /** Lets time pass between polls. */
+  @FunctionalInterface
+  interface Pause {
+    void last(long ms) throws InterruptedException;
+  }
+
+  private final IssuerSettings settings;
+  private final IssuerHttp http;
+  private final Clock clock;
+  private final Pause pause;
+
+  DeviceFlow(IssuerSettings settings, IssuerHttp http, Clock clock, Pause pause) {
+    this.settings = settings;
+    this.http = http;
+    this.clock = clock;
+    this.pause = pause;
+  }
+
+  Tokens run(Consumer<DeviceCode> show) throws InterruptedException {
+    Answer description = discover();
+    URI deviceEndpoint =
+        description
+            .url("device_authorization_endpoint")
+            .orElseThrow(
+                () ->
+                    description.refusal(
+                        "has no device_authorization_endpoint; switch the device flow on at the issuer"));
+    Registration registration =
+        new Registration(
+            settings.issuer(),
+            settings.clientId(),
+            description
+                .url("token_endpoint")
+                .orElseThrow(() -> description.missing("token_endpoint")),
+            description.url("revocation_endpoint"));
+    Answer started = start(deviceEndpoint);
+    String secret = started.code("device_code").orElseThrow(() -> started.missing("device_code"));
+    DeviceCode code = codeIn(started);
+    show.accept(code);
+    long intervalMs = started.millis("interval").orElse(DEFAULT_INTERVAL_MS);
+    return poll(registration, secret, Math.max(MIN_INTERVAL_MS, intervalMs), code.lifetimeMs());
+  }
+
+  /** OpenID Connect Discovery, 4. */
+  private Answer discover() {
+    URI url = URI.create(settings.issuer().replaceFirst("/$", "") + DISCOVERY);
+    Answer description = http.get(url).successful();
+    String name =
+        description
+            .text("issuer")
+            .orElseThrow(() -> description.refusal("describes no issuer; check the issuer's URL"));
+    if (!name.equals(settings.issuer())) {
+      throw description.refusal(
+          "describes the issuer %s, but the profile has %s; both must be the same"
+              .formatted(Answer.shown(name), settings.issuer()));
+    }
+    return description;
+  }
+
+  private Answer start(URI endpoint) {
+    Map<String, String> fields = new HashMap<>();
+    fields.put("client_id", settings.clientId());
+    fields.put("scope", settings.scope());
+    settings.audience().ifPresent(audience -> fields.put("audience", audience));
+    Answer answer = http.post(endpoint, fields);
+    if (answer.error().matches("(invalid|unauthorized)_client")) {
+      throw answer.refusal(
+          "refuses the client %s (%s); it must be a public client that allows the device flow"
+              .formatted(settings.clientId(), answer.error()));
+    }
+    return answer.successful();
+  }
+
+  private static DeviceCode codeIn(Answer started) {
+    String userCode = started.code("user_code").orElseThrow(() -> started.missing("user_code"));
+    if (userCode.length() > MAX_USER_CODE_CHARS) {
+      throw started.refusal(
+          "answers with a user_code of more than " + MAX_USER_CODE_CHARS + " characters");
+    }
+    return new DeviceCode(
+        userCode,
+        started.url("verification_uri").orElseThrow(() -> started.missing("verification_uri")),
+        started.url("verification_uri_complete"),
+        Math.min(
+            MAX_WAIT_MS,
+            started.millis("expires_in").orElseThrow(() -> started.missing("expires_in"))));
+  }
+
+  /** RFC 8628, 3.4 and 3.5. While the issuer is away, the pauses double. */
+  private Tokens poll(Registration registration, String secret, long firstMs, long lifetimeMs)
+      throws InterruptedException {
+    Map<String, String> fields =
+        Map.of("grant_type", GRANT, "device_code", secret, "client_id", settings.clientId());
+    long deadlineMs = clock.nowMs() + lifetimeMs;
+    long intervalMs = firstMs;
+    long pauseMs = intervalMs;
+    Optional<ClientException> outage = Optional.empty();
+    while (clock.nowMs() + pauseMs < deadlineMs) {
+      pause.last(pauseMs);
+      try {
+        long requestedMs = clock.timestampMs();
+        Answer answer = http.post(registration.tokenEndpoint(), fields);
+        switch (answer.error()) {
+          case "authorization_pending" -> {}
+          case "slow_down" -> intervalMs += SLOW_DOWN_MS;
+          case "access_denied" -> throw refusal("the login was denied at the issuer");
+          case "expired_token" -> throw expired();
+          default -> {
+            return Tokens.of(answer, registration, Optional.empty(), requestedMs);
+          }
+        }
+        outage = Optional.empty();
+        pauseMs = intervalMs;
+      } catch (ClientException failure) {
+        if (!failure.kind().isTemporary()) {
+          throw failure;
+        }
+        outage = Optional.of(failure);
+        pauseMs = Math.max(intervalMs, Math.min(2 * pauseMs, MAX_BACKOFF_MS));
+      }
+    }
+    throw outage.orElseGet(DeviceFlow::expired);
+  }
+
+  private static ClientException expired() {
+    return refusal("the code has expired before it was approved; run the command again");
+  }
+
+  private static ClientException refusal(String why) {
+    return new ClientException(Kind.LOGIN_REFUSED, why);
+  }
+}

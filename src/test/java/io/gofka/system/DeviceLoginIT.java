@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.oauth.ScriptedIssuer;
+import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -144,7 +145,7 @@ class DeviceLoginIT {
     out("topics create orders");
     Path schema = Files.writeString(home.resolve("order.avsc"), "\"string\"");
     out("schemas register orders-value " + schema);
-    String page = Browser.pageOf(node).toString();
+    String page = Browser.pageOf(node);
     assertTrue(out("chaos list --profile prod --page " + page).contains("leader-kill"));
     assertTrue(out("profiles").contains("alice"));
 
@@ -228,7 +229,31 @@ class DeviceLoginIT {
     provider.block("bob");
     assertFails(
         "schemas --registry-login --registry " + Browser.pageOf(node) + "/registry",
-        "the issuer has ended the login");
+        "There is no token for the schema registry: profile 'prod': the issuer has ended the login");
+
+    Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.1 page.example\n");
+    String page = Browser.pageOf(node).replace("127.0.0.1", "page.example");
+    var plain = start("chaos list --profile prod --page " + page, "-Djdk.net.hosts.file=" + hosts);
+    assertTrue(ended(1, plain).err().contains("A token is not sent over plain HTTP"), plain::err);
+  }
+
+  @Test
+  @InLongRuns
+  void groupMemberEndsWithTheReasonWhenItsLoginHasEnded() throws Exception {
+    startNodeAndProvider();
+    provider.setTokenSeconds(2);
+    logIn("alice");
+    out("topics create orders");
+    out("produce orders " + Files.writeString(home.resolve("line"), "pears\n"));
+    ForkedProcess consumer = start("consume orders --group billing --from earliest");
+    Await.until(consumer::err, () -> consumer.out().contains("pears"));
+
+    provider.block("alice");
+
+    ForkedProcess.Result end = consumer.await(Hang.LONG_LIMIT);
+    assertEquals(1, end.exitCode(), end.all());
+    assertTrue(end.err().contains("login --profile prod"), end.err());
+    assertFalse(end.err().contains("UNSUPPORTED_VERSION"), end.err());
   }
 
   @Test

@@ -156,7 +156,9 @@ final class PageClient {
     try {
       sender.ifPresent(given -> request.header("Authorization", given.authorization().join()));
     } catch (CompletionException noToken) {
-      throw new Failure("NOT_LOGGED_IN", noToken.getCause().getMessage());
+      throw new Failure(
+          "NOT_LOGGED_IN",
+          "There is no token for the page: " + noToken.getCause().getMessage() + ".");
     }
     HttpResponse<String> response;
     try {

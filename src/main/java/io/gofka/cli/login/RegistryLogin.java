@@ -2,13 +2,19 @@ package io.gofka.cli.login;
 
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientTls;
+import io.gofka.client.connection.Failures;
+import io.gofka.client.connection.Login;
 import io.gofka.client.security.SslProperties;
+import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RegistryAddress;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -138,13 +144,29 @@ public final class RegistryLogin {
         String[] both = values.get(USER_KEY).split(":", 2);
         address = address.withLogin(both[0], both.length > 1 ? both[1] : "");
       } else if (isSame && cluster.get().login().isPresent() && isSafe(address)) {
-        address = address.withAuthorization(cluster.get().login().get()::authorization);
+        address = address.withAuthorization(authorization(cluster.get().login().get()));
       }
       Optional<ClientTls> tls =
           values.containsKey(CA_KEY)
               ? Optional.of(ownTls())
               : isSame || url().isEmpty() ? cluster.get().tls() : Optional.empty();
       return tls.flatMap(ClientTls::trust).map(address::withTrust).orElse(address);
+    }
+
+    /** A login that has ended is not told as a registry that can't be reached. */
+    private static Supplier<CompletionStage<String>> authorization(Login login) {
+      return () ->
+          login
+              .authorization()
+              .exceptionallyCompose(
+                  failure ->
+                      CompletableFuture.failedFuture(
+                          Failures.isDenied(failure.getCause())
+                              ? new RegistryException(
+                                  HttpURLConnection.HTTP_BAD_REQUEST,
+                                  "There is no token for the schema registry: %s."
+                                      .formatted(failure.getCause().getMessage()))
+                              : failure));
     }
 
     /** Nodes refuse a password that comes over plain HTTP from another machine. */

@@ -21,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
@@ -149,7 +151,7 @@ final class TokenFile {
     if (!IN_PROCESS.tryLock(lockWaitMs, MILLISECONDS)) {
       throw busy();
     }
-    try (FileChannel channel = FileChannel.open(lock, CREATE, WRITE)) {
+    try (FileChannel channel = openLock()) {
       while (channel.tryLock() == null) {
         if (Clock.SYSTEM.nowMs() >= deadlineMs) {
           throw busy();
@@ -162,6 +164,16 @@ final class TokenFile {
     } finally {
       IN_PROCESS.unlock();
     }
+  }
+
+  /** Another user who could open the file could keep it locked. */
+  private FileChannel openLock() throws IOException {
+    return lock.getFileSystem().supportedFileAttributeViews().contains("posix")
+        ? FileChannel.open(
+            lock,
+            Set.of(CREATE, WRITE),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+        : FileChannel.open(lock, CREATE, WRITE);
   }
 
   private ClientException busy() {

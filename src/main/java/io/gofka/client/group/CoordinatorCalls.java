@@ -1,6 +1,7 @@
 package io.gofka.client.group;
 
 import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.Failures;
 import io.gofka.client.group.ConsumerProtocol.Assignment;
 import io.gofka.client.group.MemberEffect.Heartbeat;
 import io.gofka.client.group.MemberEffect.Join;
@@ -124,6 +125,10 @@ final class CoordinatorCalls {
     }
     if (cause instanceof ClientException && MemberRequests.isTemporary(cause)) {
       return core.onNoAnswer(turn, nowMs());
+    }
+    if (Failures.isDenied(cause)) {
+      LOG.error("The group's coordinator can't be asked: {}", cause.getMessage());
+      return core.onRefused(turn, ErrorCode.SASL_AUTHENTICATION_FAILED, nowMs());
     }
     if (!(cause instanceof ClientException failure
         && failure.kind() == ClientException.Kind.UNSUPPORTED)) {

@@ -50,6 +50,8 @@ final class Refusals {
       case GROUP_AUTHORIZATION_FAILED ->
           "this user may not consume as its member; grant Read on the group";
       case TOPIC_AUTHORIZATION_FAILED -> "this user may not see its topics; grant Read on them";
+      case SASL_AUTHENTICATION_FAILED ->
+          "the client's login or certificate is no longer accepted; its log says why";
       case INVALID_GROUP_ID -> "the brokers don't accept this group name";
       default -> "the coordinator refuses this member: " + error;
     };

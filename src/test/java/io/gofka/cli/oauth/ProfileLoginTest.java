@@ -125,7 +125,10 @@ class ProfileLoginTest {
             "/token{client_id=cli, device_code=device-code,"
                 + " grant_type=urn:ietf:params:oauth:grant-type:device_code}"),
         issuer.requests);
-    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
+    for (String name : files()) {
+      var permissions = Files.getPosixFilePermissions(folder.resolve(name));
+      assertEquals("rw-------", PosixFilePermissions.toString(permissions), name);
+    }
 
     Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-r--r--"));
 

@@ -15,5 +15,7 @@
  * export, diff and apply. {@code login} reads addresses, TLS, logins and profiles, and {@code text}
  * writes amounts and times. {@code launch} makes the class-data archive for the scripts {@code
  * gofka} and {@code gofka.cmd}.
+ *
+ * <p>{@code oauth} gets, keeps and renews the tokens of {@code gofka login}.
  */
 package io.gofka.cli;

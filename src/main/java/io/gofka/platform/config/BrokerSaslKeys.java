@@ -55,7 +55,9 @@ public final class BrokerSaslKeys {
               new ValueRule(JaasText.FORM, text -> JaasConfig.parse((String) text) != null)),
           "Users of PLAIN in addition to the SCRAM users, as options `user_NAME=\"password\"`."
               + " For GSSAPI, a Krb5LoginModule with the node's keytab and principal."
-              + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`. Options for a broker's"
+              + " Usually set as listener.name.NAME.plain.sasl.jaas.config."
+              + " OAuthBearerLoginModule takes Kafka's options for a trust store and a key store,"
+              + " for TLS to the issuer. Options for a broker's"
               + " own login, such as `username`, have no effect; others are refused.");
 
   public static final ConfigKey<Long> CONNECTIONS_MAX_REAUTH_MS =

@@ -1,12 +1,18 @@
 package io.gofka.common;
 
+import java.util.Optional;
+import java.util.Set;
+
 /**
  * The identity that a request is sent with. Its text has Kafka's form: {@code User:alice}.
  *
  * @param type {@code User}, unless the authentication has other types
  * @param name from the authentication
+ * @param tokenGroups the groups in the bearer token of the login; absent if the login has no claim
+ *     for groups. They count in {@code equals}, so that no cache mixes up two logins of a user. To
+ *     compare users, compare {@link #withoutGroups}
  */
-public record Principal(String type, String name) {
+public record Principal(String type, String name, Optional<Set<String>> tokenGroups) {
   private static final String USER = "User";
   private static final String MIRROR = "Mirror";
   private static final String CLUSTER_FILE = "ClusterFile";
@@ -19,6 +25,10 @@ public record Principal(String type, String name) {
     if (type.isEmpty() || type.indexOf(':') >= 0) {
       throw new IllegalArgumentException("a principal's type is a word, not \"" + type + "\"");
     }
+  }
+
+  public Principal(String type, String name) {
+    this(type, name, Optional.empty());
   }
 
   /**
@@ -53,6 +63,16 @@ public record Principal(String type, String name) {
   /** The broker that keeps the cluster balanced. No client can have this identity either. */
   public static Principal ofBalancer(int brokerId) {
     return new Principal(BALANCER, Integer.toString(brokerId));
+  }
+
+  /** This user after a login with a bearer token that names these groups. */
+  public Principal withTokenGroups(Set<String> groups) {
+    return new Principal(type, name, Optional.of(Set.copyOf(groups)));
+  }
+
+  /** The user alone, as ACLs and settings name it. */
+  public Principal withoutGroups() {
+    return tokenGroups.isEmpty() ? this : new Principal(type, name);
   }
 
   /** Whether this is a part of a node, which may do everything. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
+import io.gofka.platform.security.PrincipalText;
 import io.vertx.core.buffer.Buffer;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -24,7 +25,9 @@ public record RelayedRequest(Principal principal, InetAddress host, String liste
     Buffer bytes = Buffer.buffer();
     for (byte[] field :
         List.of(
-            principal.toString().getBytes(UTF_8), host.getAddress(), listener.getBytes(UTF_8))) {
+            PrincipalText.write(principal).getBytes(UTF_8),
+            host.getAddress(),
+            listener.getBytes(UTF_8))) {
       bytes.appendInt(field.length).appendBytes(field);
     }
     return bytes.appendBuffer(frame);
@@ -43,7 +46,7 @@ public record RelayedRequest(Principal principal, InetAddress host, String liste
         fields[i] = bytes.slice(begin, at);
       }
       return new RelayedRequest(
-          Principal.parse(fields[0].toString(UTF_8)),
+          PrincipalText.read(fields[0].toString(UTF_8)),
           InetAddress.getByAddress(fields[1].getBytes()),
           fields[2].toString(UTF_8),
           bytes.slice(at, bytes.length()));

@@ -133,7 +133,7 @@ final class PushingClients {
   private Instance instance(ClientTraits client, long nowMs) {
     Instance known = instances.get(client.instanceId());
     if (known != null) {
-      if (!known.traits.principal().equals(client.principal())) {
+      if (!known.traits.principal().withoutGroups().equals(client.principal().withoutGroups())) {
         throw new ApiException(
             ErrorCode.INVALID_REQUEST, "the client instance id belongs to another user");
       }

@@ -2,6 +2,7 @@ package io.gofka.dashboard.call;
 
 import io.gofka.common.Principal;
 import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.PrincipalText;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.audit.AuditEntry;
 import io.vertx.core.json.JsonObject;
@@ -73,12 +74,12 @@ public record Caller(Principal principal, InetAddress host, Permissions permissi
     return new AuditEntry(principal.toString(), host, "Dashboard " + action, target, result);
   }
 
-  /** Host and principal in one line, for {@link Permissions#caller}; empty without a login. */
+  /** Host, user and groups in one line, for {@link Permissions#caller}; empty without a login. */
   public String id() {
     return isLoggedIn()
         ? host.getHostAddress()
             + ' '
-            + URLEncoder.encode(principal.toString(), StandardCharsets.UTF_8)
+            + URLEncoder.encode(PrincipalText.write(principal), StandardCharsets.UTF_8)
         : "";
   }
 

@@ -4,6 +4,7 @@ import io.gofka.common.Principal;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.PrincipalText;
 import io.gofka.platform.security.ResourceType;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -52,7 +53,7 @@ public final class Permissions {
       throw new IllegalArgumentException("the caller has no address");
     }
     String principal = URLDecoder.decode(id.substring(space + 1), StandardCharsets.UTF_8);
-    return new Caller(Principal.parse(principal), host, this);
+    return new Caller(PrincipalText.read(principal), host, this);
   }
 
   boolean may(Caller caller, Operation operation, ResourceType type, String name) {
@@ -80,6 +81,6 @@ public final class Permissions {
   }
 
   boolean mayCauseFaults(Caller caller) {
-    return !caller.isLoggedIn() || chaosUsers.contains(caller.principal());
+    return !caller.isLoggedIn() || chaosUsers.contains(caller.principal().withoutGroups());
   }
 }

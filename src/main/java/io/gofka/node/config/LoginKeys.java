@@ -56,11 +56,18 @@ public final class LoginKeys {
           "The claim of a token with the user's name; by default `sub`. The same as"
               + " kafka.sasl.oauthbearer.sub.claim.name.");
 
+  static final ConfigKey<String> GROUPS_CLAIM =
+      KEYS.add(
+          ofText("login.oauth.groups_claim", "the name of a claim"),
+          "The claim of a token with the user's groups, such as `groups` or `realm_access.roles`."
+              + " The same as kafka.gofka.oauthbearer.groups.claim.name.");
+
   /** These keys by Kafka's names for them. */
   static final Map<String, ConfigKey<String>> BY_KAFKA_NAME =
       Map.of(
           "sasl.oauthbearer.expected.issuer", ISSUER,
           "sasl.oauthbearer.expected.audience", AUDIENCE,
+          "gofka.oauthbearer.groups.claim.name", GROUPS_CLAIM,
           "sasl.oauthbearer.sub.claim.name", CLAIM);
 
   private LoginKeys() {}

@@ -50,7 +50,8 @@ final class IssuerShell {
             settings.audiences(),
             settings.anyAudience(),
             settings.claim(),
-            settings.skewMs());
+            settings.skewMs(),
+            settings.groupsClaim());
     this.download = new KeyDownload(vertx, settings, KeyDownload.TIMEOUT_MS);
     this.pauseMs = settings.backoffMs();
   }

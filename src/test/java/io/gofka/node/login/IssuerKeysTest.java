@@ -50,6 +50,7 @@ class IssuerKeysTest {
         List.of(),
         false,
         "sub",
+        Optional.empty(),
         0,
         Optional.of(url),
         LONG_MS,

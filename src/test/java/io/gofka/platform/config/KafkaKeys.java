@@ -20,6 +20,7 @@ final class KafkaKeys {
       Set.of(
           "gofka.durability",
           "gofka.recovery.hold",
+          "gofka.oauthbearer.groups.claim.name",
           "gofka.balance.enable",
           "gofka.balance.settle.ms",
           "gofka.balance.dead.broker.ms",

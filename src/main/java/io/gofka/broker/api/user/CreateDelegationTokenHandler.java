@@ -81,7 +81,7 @@ final class CreateDelegationTokenHandler implements ApiHandler<CreateDelegationT
   private Future<CreateDelegationTokenResponse> create(
       CreateDelegationTokenRequest request, RequestContext context) {
     TokenAccess.requireLogin(context);
-    Principal requester = context.principal();
+    Principal requester = context.principal().withoutGroups();
     Principal owner =
         namesOwner(request)
             ? user(request.ownerPrincipalType(), request.ownerPrincipalName())

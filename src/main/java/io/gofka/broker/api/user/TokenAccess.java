@@ -24,7 +24,7 @@ record TokenAccess(BrokerContext broker, Clock clock) {
    * @throws ApiException DELEGATION_TOKEN_REQUEST_NOT_ALLOWED
    */
   static void requireLogin(RequestContext client) {
-    if (client.byToken() || client.principal().equals(Principal.ANONYMOUS)) {
+    if (client.byToken() || client.principal().withoutGroups().equals(Principal.ANONYMOUS)) {
       throw new ApiException(
           ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
           "delegation tokens are managed after a login with a password, a bearer token or a"

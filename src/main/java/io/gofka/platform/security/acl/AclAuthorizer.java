@@ -51,7 +51,7 @@ public final class AclAuthorizer implements Authorizer {
   @Override
   public boolean may(
       Principal principal, InetAddress host, Operation operation, ResourceType type, String name) {
-    if (superUsers.contains(principal) || principal.isPartOfNode()) {
+    if (superUsers.contains(principal.withoutGroups()) || principal.isPartOfNode()) {
       return true;
     }
     AclIndex acls = current;
@@ -67,7 +67,7 @@ public final class AclAuthorizer implements Authorizer {
   @Override
   public boolean maySomewhere(
       Principal principal, InetAddress host, Operation operation, ResourceType type) {
-    if (superUsers.contains(principal) || principal.isPartOfNode()) {
+    if (superUsers.contains(principal.withoutGroups()) || principal.isPartOfNode()) {
       return true;
     }
     AclIndex acls = current;
@@ -89,7 +89,7 @@ public final class AclAuthorizer implements Authorizer {
         InetAddress host,
         Operation operation,
         ResourceType type) {
-      this.own = acls.of(type, principal);
+      this.own = acls.of(type, principal.withoutGroups());
       this.shared = acls.of(type, Acl.EVERYBODY);
       this.host = host;
       this.operation = operation;

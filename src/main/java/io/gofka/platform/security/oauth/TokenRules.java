@@ -4,6 +4,7 @@ import static io.gofka.platform.security.oauth.SigningKeys.text;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.gofka.common.Principal;
+import io.gofka.platform.security.group.GroupsClaim;
 import io.gofka.platform.security.sasl.LoginResult;
 import io.gofka.platform.security.sasl.LoginResult.Accepted;
 import io.gofka.platform.security.sasl.LoginResult.Refused;
@@ -28,13 +29,15 @@ import java.util.stream.Stream;
  * @param anyAudience whether {@code aud} isn't checked at all
  * @param claim the claim with the user's name
  * @param skewMs how far the clocks of issuer and node may differ
+ * @param groupsClaim the claim with the user's groups; empty if tokens give no groups
  */
 public record TokenRules(
     Optional<String> issuer,
     List<String> audiences,
     boolean anyAudience,
     String claim,
-    long skewMs) {
+    long skewMs,
+    Optional<String> groupsClaim) {
   /** The result for a token whose key isn't known; the issuer may have a new one. */
   public static final LoginResult UNKNOWN_KEY =
       Refused.because("", "the token is not signed with a key of the issuer");
@@ -44,6 +47,16 @@ public record TokenRules(
 
   public TokenRules {
     audiences = List.copyOf(audiences);
+  }
+
+  /** Rules for tokens that give no groups. */
+  public TokenRules(
+      Optional<String> issuer,
+      List<String> audiences,
+      boolean anyAudience,
+      String claim,
+      long skewMs) {
+    this(issuer, audiences, anyAudience, claim, skewMs, Optional.empty());
   }
 
   /**
@@ -107,7 +120,19 @@ public record TokenRules(
     }
     return user.isBlank()
         ? Refused.because("", "the token has no user name in its claim " + claim)
-        : new Accepted(new Principal("User", user), ms(expires) + skewMs, false, "");
+        : accept(new Principal("User", user), claims, ms(expires) + skewMs);
+  }
+
+  private LoginResult accept(Principal user, JsonObject claims, long expiresMs) {
+    try {
+      Principal principal =
+          groupsClaim.isEmpty()
+              ? user
+              : user.withTokenGroups(GroupsClaim.read(claims, groupsClaim.get()));
+      return new Accepted(principal, expiresMs, false, "");
+    } catch (IllegalArgumentException unusableGroups) {
+      return Refused.because(user.name(), unusableGroups.getMessage());
+    }
   }
 
   private static List<?> audiencesOf(JsonObject claims) {

@@ -3,6 +3,7 @@ package io.gofka.platform.security.sasl;
 import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Principal;
 import io.gofka.platform.security.sasl.LoginResult.Accepted;
 import io.gofka.platform.security.sasl.LoginResult.Challenge;
 import io.gofka.platform.security.sasl.LoginResult.Refused;
@@ -130,7 +131,8 @@ public final class SaslSession {
     if (result instanceof Refused) {
       phase = Phase.FAILED;
     } else if (result instanceof Accepted accepted) {
-      if (login.isPresent() && !login.get().principal().equals(accepted.principal())) {
+      Principal user = accepted.principal().withoutGroups();
+      if (login.isPresent() && !login.get().principal().withoutGroups().equals(user)) {
         phase = Phase.FAILED;
         return Refused.because(
             accepted.principal().name(),

@@ -52,7 +52,8 @@ final class IssuerShell {
             settings.audiences(),
             settings.anyAudience(),
             settings.claim(),
-            settings.skewMs());
+            settings.skewMs(),
+            settings.groupsClaim());
     this.download = new KeyDownload(vertx, settings, tls, KeyDownload.TIMEOUT_MS);
     this.pauseMs = settings.backoffMs();
   }

@@ -1,5 +1,8 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.login.sso.SingleSignOnShell;
+import java.util.Optional;
+import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.message.FollowGroups.Followed;
@@ -44,6 +47,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private Supplier<NodeLinks> links = () -> NodeLinks.NONE;
   private final PageSecurity security;
   private final RegistrySettings registrySettings;
+  private Optional<SingleSignOnShell> singleSignOn = Optional.empty();
   private LoginsShell logins;
   private Registries registries;
   private Future<DashboardShell> loaded;
@@ -75,6 +79,31 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   /** To be called before the first request: how to reach the dashboards of other nodes. */
   void connect(Supplier<NodeLinks> toOtherNodes) {
     links = toOtherNodes;
+  }
+
+  /** To be called after {@link #connect} and before the first request. */
+  Future<?> openSingleSignOn() {
+    if (security.provider().isEmpty()) {
+      return Future.succeededFuture();
+    }
+    singleSignOn =
+        Optional.of(
+            new SingleSignOnShell(
+                vertx,
+                bus,
+                settings.selfNodeId(),
+                links.get(),
+                memory::image,
+                security.provider().get(),
+                security.audit()));
+    return singleSignOn.get().open();
+  }
+
+  /** Answers another node's call about a session. A node without single sign-on has no session. */
+  Future<Buffer> answerAboutSession(PassedCall call) {
+    return singleSignOn.isPresent()
+        ? singleSignOn.get().answer(call)
+        : Future.succeededFuture(Buffer.buffer());
   }
 
   /** What the node remembers of the cluster before somebody looks. */
@@ -176,6 +205,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
                   security.chaosUsers()),
               check -> bus.request(LoginAddresses.CHECK_PASSWORD, check),
               step -> bus.request(LoginAddresses.SASL_STEP, step),
+              singleSignOn,
               security.audit(),
               Clock.SYSTEM);
     }
@@ -249,8 +279,10 @@ public final class Dashboard implements Handler<HttpServerRequest> {
     if (registries != null) {
       registries.close();
     }
+    Future<Void> closed =
+        singleSignOn.isPresent() ? singleSignOn.get().close() : Future.succeededFuture();
     return loaded == null
-        ? Future.succeededFuture()
-        : loaded.compose(DashboardShell::close).otherwiseEmpty();
+        ? closed
+        : Future.join(closed, loaded.compose(DashboardShell::close)).<Void>mapEmpty().otherwiseEmpty();
   }
 }

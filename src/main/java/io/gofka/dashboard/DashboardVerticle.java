@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.cluster.KnownVisualizers;
 import io.gofka.broker.api.cluster.DescriptionAddresses;
 import io.gofka.broker.api.cluster.DescriptionAddresses.DescribeSelf;
 import io.gofka.broker.network.NetworkAddresses;
@@ -38,9 +39,11 @@ public final class DashboardVerticle extends ImageVerticle {
   @Override
   public Future<?> start() {
     dashboard.noteTraffic();
-    return otherNodes.isEmpty()
-        ? followMetadata()
-        : followMetadata().compose(done -> answerOthers());
+    otherNodes.ifPresent(settings -> dashboard.connect(() -> NodeLinks.of(vertx, bus, settings)));
+    return dashboard
+        .openSingleSignOn()
+        .compose(done -> followMetadata())
+        .compose(done -> otherNodes.isEmpty() ? Future.succeededFuture() : answerOthers());
   }
 
   @Override
@@ -54,7 +57,6 @@ public final class DashboardVerticle extends ImageVerticle {
   }
 
   private Future<Void> answerOthers() {
-    dashboard.connect(() -> NodeLinks.of(vertx, bus, otherNodes.orElseThrow()));
     return Future.all(
             handlers.serve(
                 ReportAddresses.DASHBOARD_REPORT,
@@ -64,6 +66,9 @@ public final class DashboardVerticle extends ImageVerticle {
   }
 
   private Future<Buffer> answer(PassedCall call) {
+    if (call.name().startsWith(PassedCall.SESSION)) {
+      return dashboard.answerAboutSession(call);
+    }
     return switch (call.name()) {
       case PassedCall.KAFKA_REQUEST ->
           bus.request(NetworkAddresses.RELAYED_REQUEST, call.request());
@@ -71,6 +76,7 @@ public final class DashboardVerticle extends ImageVerticle {
           bus.request(DescriptionAddresses.DESCRIBE_SELF, new DescribeSelf(false));
       case PassedCall.DESCRIBE_IN_DETAIL ->
           bus.request(DescriptionAddresses.DESCRIBE_SELF, new DescribeSelf(true));
+      case PassedCall.VISUALIZERS -> KnownVisualizers.ofThisNode(bus);
       case Registries.PASSED_CALL -> dashboard.answerForRegistry(call.request());
       default -> dashboard.load().compose(loaded -> loaded.cluster().answer(call));
     };

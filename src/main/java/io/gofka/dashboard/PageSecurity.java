@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.login.sso.Provider;
 import io.gofka.common.Principal;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.Authorizer;
@@ -14,6 +15,7 @@ import java.util.Set;
  * @param login true if one is needed whatever these settings are; empty when that isn't set
  * @param behindProxy whether passwords are taken over plain HTTP from other machines
  * @param chaosUsers who may cause faults
+ * @param provider for single sign-on; empty without it
  */
 public record PageSecurity(
     BrokerConfig kafka,
@@ -22,7 +24,8 @@ public record PageSecurity(
     boolean behindProxy,
     Set<Principal> chaosUsers,
     Authorizer authorizer,
-    AuditLog audit) {
+    AuditLog audit,
+    Optional<Provider> provider) {
   public PageSecurity {
     chaosUsers = Set.copyOf(chaosUsers);
   }

@@ -193,7 +193,7 @@ final class NodeClients {
                 node.bus()
                     .serve(
                         NetworkAddresses.RELAYED_REQUEST,
-                        request -> new RequestRelay(ofFirstLoop).answer(request)));
+                        request -> new RequestRelay(ofFirstLoop, quotas).answer(request)));
   }
 
   private List<Listener> actual(KafkaListeners opened) {

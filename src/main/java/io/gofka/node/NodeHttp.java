@@ -2,6 +2,8 @@ package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
+import io.gofka.node.config.PageClientKeys;
+import io.gofka.node.login.ProviderShell;
 import io.gofka.broker.api.cluster.HttpAddresses;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
@@ -212,7 +214,7 @@ final class NodeHttp {
             bus,
             shards,
             settings(),
-            security(),
+            security(clock),
             new RegistrySettings(registry, RegistryKeys.other(config)),
             () -> new ChaosExtension(config.get(NodeKeys.CHAOS_ENABLED), processes));
     return stages
@@ -268,8 +270,12 @@ final class NodeHttp {
         : Future.succeededFuture();
   }
 
+  private boolean hasSingleSignOn() {
+    return config.find(PageClientKeys.ID).isPresent();
+  }
+
   private Optional<Boolean> loginSetting() {
-    return config.get(NodeKeys.HTTP_METRICS_LOGIN)
+    return config.get(NodeKeys.HTTP_METRICS_LOGIN) || hasSingleSignOn()
         ? Optional.of(true)
         : config.find(NodeKeys.HTTP_LOGIN);
   }
@@ -298,7 +304,7 @@ final class NodeHttp {
     return http.allowsCommands() || (http.commands().isEmpty() && needsLogin());
   }
 
-  private PageSecurity security() {
+  private PageSecurity security(Clock clock) {
     Set<Principal> chaosUsers = new HashSet<>(config.kafka().get(SUPER_USERS));
     config
         .find(NodeKeys.CHAOS_USERS)
@@ -311,7 +317,10 @@ final class NodeHttp {
         config.get(NodeKeys.HTTP_BEHIND_PROXY),
         chaosUsers,
         authorizer,
-        audit);
+        audit,
+        hasSingleSignOn() && opened.isPresent() && config.get(NodeKeys.VISUALIZER_ENABLED)
+            ? Optional.of(ProviderShell.of(vertx, config, clock))
+            : Optional.empty());
   }
 
   private DashboardSettings settings() {

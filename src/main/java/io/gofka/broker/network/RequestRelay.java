@@ -1,5 +1,8 @@
 package io.gofka.broker.network;
 
+import io.gofka.common.Clock;
+import io.gofka.platform.quota.RequestQuota;
+import io.gofka.protocol.ThrottledResponse;
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext.Connection;
@@ -24,13 +27,15 @@ import java.util.List;
 
 /**
  * Answers {@link RelayedRequest}s with the handlers of a broker, which authorize them as they do
- * those of a connection. Confined to the data loop of these handlers.
+ * the requests of a connection. A user's requests count against the user's quotas. Confined to the data loop of these handlers.
  */
 public final class RequestRelay {
   private final RequestReader requests;
+  private final RequestQuota quota;
 
-  public RequestRelay(ApiRegistry apis) {
+  public RequestRelay(ApiRegistry apis, RequestQuota quota) {
     this.requests = new RequestReader(apis);
+    this.quota = quota;
   }
 
   /** Completes with the response's header and body; empty for a request that has no response. */
@@ -56,8 +61,20 @@ public final class RequestRelay {
                     ? Future.succeededFuture(
                         Reply.of(pending.handler.errorResponse(pending.request, error)))
                     : Future.failedFuture(cause))
+        .map(reply -> relayed.principal().isPartOfNode() ? reply : charged(pending, reply))
         .map(reply -> response(pending, reply))
         .andThen(done -> pending.releaseFrame());
+  }
+
+  /** There is no connection to mute, but the dashboard's client keeps to the throttle time. */
+  private Reply charged(PendingRequest request, Reply reply) {
+    ApiMessage message = reply instanceof Reply.Response response ? response.message() : null;
+    int bytes = message == null ? 0 : Integer.BYTES + message.size(request.apiVersion);
+    int throttleMs = quota.muteMs(request.cost(bytes), Clock.SYSTEM.nowMs());
+    if (message instanceof ThrottledResponse throttled && throttleMs > throttled.throttleTimeMs()) {
+      throttled.throttleTimeMs(throttleMs);
+    }
+    return reply;
   }
 
   private static Buffer response(PendingRequest request, Reply reply) {

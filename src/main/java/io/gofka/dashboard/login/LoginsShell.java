@@ -2,9 +2,9 @@ package io.gofka.dashboard.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.dashboard.login.sso.SingleSignOnShell;
 import io.gofka.common.Clock;
 import io.gofka.common.Principal;
-import io.gofka.common.Scram;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
@@ -22,7 +22,6 @@ import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,6 @@ public final class LoginsShell {
   static final int MAX_WAITING = 200;
 
   private static final int MAX_USER_CHARS = 256;
-  private static final int SECRET_BYTES = 32;
   private static final Pattern COOKIE_PATH = Pattern.compile("/[\\x21-\\x7e&&[^;]]{0,1000}");
   private static final String BASIC = "Basic ";
   private static final String BEARER = "Bearer ";
@@ -58,6 +56,7 @@ public final class LoginsShell {
   private final Permissions permissions;
   private final Function<PasswordCheck, Future<LoginResult>> passwords;
   private final Function<SaslStep, Future<LoginResult>> tokens;
+  private final Optional<SingleSignOnShell> singleSignOn;
   private final AuditLog audit;
   private final Clock clock;
   private final Sessions sessions;
@@ -69,9 +68,6 @@ public final class LoginsShell {
   /** So that the digests in {@link #recent} are of no use elsewhere. */
   private String salt;
 
-  /** Created for the first login, so that a node without logins starts no slower. */
-  private SecureRandom random;
-
   /**
    * @param behindProxy whether passwords are taken over plain HTTP from other machines
    */
@@ -81,6 +77,7 @@ public final class LoginsShell {
       Permissions permissions,
       Function<PasswordCheck, Future<LoginResult>> passwords,
       Function<SaslStep, Future<LoginResult>> tokens,
+      Optional<SingleSignOnShell> singleSignOn,
       AuditLog audit,
       Clock clock) {
     this.rule = rule;
@@ -88,6 +85,7 @@ public final class LoginsShell {
     this.permissions = permissions;
     this.passwords = passwords;
     this.tokens = tokens;
+    this.singleSignOn = singleSignOn;
     this.audit = audit;
     this.clock = clock;
     this.sessions = new Sessions(rule::credentials);
@@ -105,6 +103,10 @@ public final class LoginsShell {
     return audit;
   }
 
+  public Optional<SingleSignOnShell> singleSignOn() {
+    return singleSignOn;
+  }
+
   /** What to do when nobody can log in over this connection; empty when somebody can. */
   public Optional<String> obstacle(HttpServerRequest request) {
     return refusalOfAll(request).map(Refused::getMessage).or(this::obstacle);
@@ -114,9 +116,19 @@ public final class LoginsShell {
     return rule.closure()
         .or(
             () ->
-                rule.passwordUsers().findAny().isPresent()
+                singleSignOn.isPresent() || takesPasswords()
                     ? Optional.empty()
                     : Optional.of(NO_USERS));
+  }
+
+  /** Whether any user has a password. */
+  public boolean takesPasswords() {
+    return rule.passwordUsers().findAny().isPresent();
+  }
+
+  /** The refusal of every login over this connection; empty when a login is possible. */
+  public Optional<Refused> refusalOfLogins(HttpServerRequest request) {
+    return refusalOfAll(request).or(() -> rule.closure().map(Refused::unavailable));
   }
 
   /** Never NOT_LOGGED_IN: that status makes clients send their password. */
@@ -135,14 +147,28 @@ public final class LoginsShell {
 
   /** The session whose cookie a request has, if it still lasts. */
   public Optional<Session> session(HttpServerRequest request) {
+    Optional<Session> byPassword = passwordSession(request);
+    return byPassword.isEmpty() && singleSignOn.isPresent() && isPrivate(request)
+        ? singleSignOn.get().session(request)
+        : byPassword;
+  }
+
+  /** Prepares {@link #session} for a session that another node owns. Never fails. */
+  public Future<Void> lookUp(HttpServerRequest request) {
+    return singleSignOn.isPresent() ? singleSignOn.get().lookUp(request) : Future.succeededFuture();
+  }
+
+  private Optional<Session> passwordSession(HttpServerRequest request) {
     return Optional.ofNullable(request.getCookie(cookieName(request)))
         .filter(cookie -> isPrivate(request))
-        .flatMap(cookie -> sessions.use(digest(cookie.getValue()), clock.nowMs()));
+        .flatMap(cookie -> sessions.use(Secrets.digest(cookie.getValue()), clock.nowMs()));
   }
 
   /** Whether a session still lasts. An open page keeps it from being idle. */
   public boolean keep(Session session) {
-    return sessions.use(session.key, clock.nowMs()).isPresent();
+    return sessions.use(session.key, clock.nowMs()).isPresent()
+        || (singleSignOn.isPresent()
+            && singleSignOn.get().use(session.key).equals(Optional.of(session)));
   }
 
   public Caller caller(Session session, HttpServerRequest request) {
@@ -235,11 +261,11 @@ public final class LoginsShell {
     return check(given, request)
         .map(
             caller -> {
-              session(request).ifPresent(sessions::end);
-              String cookie = secret();
+              endPasswordSession(request);
+              String cookie = Secrets.create();
               Session session =
                   new Session(
-                      digest(cookie), caller.principal(), secret(), credentials, clock.nowMs());
+                      Secrets.digest(cookie), caller.principal(), Secrets.create(), credentials, clock.nowMs());
               sessions.add(session, clock.nowMs());
               request.response().addCookie(cookie(request, cookie));
               audit.changed(caller.auditEntry("login", "", "done"));
@@ -247,10 +273,21 @@ public final class LoginsShell {
             });
   }
 
-  public void logOut(Session session, HttpServerRequest request) {
-    sessions.end(session);
-    request.response().addCookie(cookie(request, "").setMaxAge(0));
+  /** A new login replaces the browser's session. */
+  public void endPasswordSession(HttpServerRequest request) {
+    passwordSession(request).ifPresent(sessions::end);
+  }
+
+  /** Completes with the address at which the user also logs out at the provider, if there is one. */
+  public Future<Optional<String>> logOut(Session session, HttpServerRequest request) {
+    if (passwordSession(request).isPresent()) {
+      sessions.end(session);
+      request.response().addCookie(cookie(request, "").setMaxAge(0));
+    }
     audit.changed(caller(session, request).auditEntry("logout", "", "done"));
+    return singleSignOn.isPresent()
+        ? singleSignOn.get().logOut(request)
+        : Future.succeededFuture(Optional.empty());
   }
 
   private Future<Caller> check(PasswordCheck given, HttpServerRequest request) {
@@ -302,8 +339,8 @@ public final class LoginsShell {
   }
 
   private Future<LoginResult> resultOf(PasswordCheck given) {
-    salt = salt == null ? secret() : salt;
-    String key = digest(salt + digest(given.user()) + given.password());
+    salt = salt == null ? Secrets.create() : salt;
+    String key = Secrets.digest(salt + Secrets.digest(given.user()) + given.password());
     List<ScramCredentialImage> credentials = rule.credentials(given.user());
     return recent
         .find(key, credentials, clock.nowMs())
@@ -336,7 +373,7 @@ public final class LoginsShell {
     return Refused.unavailable("The password can't be checked at the moment. Try again.");
   }
 
-  private static InetAddress host(HttpServerRequest request) {
+  public static InetAddress host(HttpServerRequest request) {
     return NetUtil.createInetAddressFromIpAddressString(request.remoteAddress().hostAddress());
   }
 
@@ -361,16 +398,5 @@ public final class LoginsShell {
         .setHttpOnly(true)
         .setSameSite(CookieSameSite.LAX)
         .setSecure(tls);
-  }
-
-  private String secret() {
-    random = random == null ? new SecureRandom() : random;
-    byte[] bytes = new byte[SECRET_BYTES];
-    random.nextBytes(bytes);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-  }
-
-  private static String digest(String cookie) {
-    return Base64.getEncoder().encodeToString(Scram.SHA_256.hash(cookie.getBytes(UTF_8)));
   }
 }

@@ -19,11 +19,17 @@ public final class MetricsLogin {
   /** Runs {@code answer} if the request is allowed, and refuses it otherwise. */
   public void accept(HttpServerRequest request, Runnable answer) {
     logins
-        .session(request)
-        .map(session -> Future.succeededFuture(logins.caller(session, request)))
-        .orElseGet(() -> logins.basic(request))
+        .lookUp(request)
+        .compose(done -> caller(request))
         .map(caller -> allowed(caller, request))
         .onComplete(caller -> answer.run(), cause -> refuse(request, (Refused) cause));
+  }
+
+  private Future<Caller> caller(HttpServerRequest request) {
+    return logins
+        .session(request)
+        .map(session -> Future.succeededFuture(logins.caller(session, request)))
+        .orElseGet(() -> logins.basic(request));
   }
 
   private Caller allowed(Caller caller, HttpServerRequest request) {

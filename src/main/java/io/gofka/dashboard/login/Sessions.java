@@ -12,7 +12,7 @@ import java.util.function.Function;
  * The sessions of a node, bounded in number and time. A session also ends when the stored password
  * of its user changes or is deleted. Confined to one thread; has no clock.
  */
-final class Sessions {
+public final class Sessions {
   static final int MAX_SESSIONS = 1_000;
 
   /** So that one user can't push out the sessions of all others. */
@@ -31,8 +31,13 @@ final class Sessions {
     this.credentials = credentials;
   }
 
+  /** For sessions that outlast a change of the user's password. */
+  public static Sessions withoutPasswords() {
+    return new Sessions(user -> List.of());
+  }
+
   /** Adds a session; at a limit, the one that was used longest ago ends. */
-  void add(Session session, long nowMs) {
+  public void add(Session session, long nowMs) {
     byKey.values().removeIf(old -> !isValid(old, nowMs));
     List<Session> own =
         byKey.values().stream().filter(old -> old.principal.name().equals(session.principal.name())).toList();
@@ -44,13 +49,13 @@ final class Sessions {
   }
 
   /** The session with this key, if it still lasts. Finding it counts as use. */
-  Optional<Session> use(String key, long nowMs) {
+  public Optional<Session> use(String key, long nowMs) {
     Optional<Session> found = Optional.ofNullable(byKey.get(key)).filter(one -> lasts(one, nowMs));
     found.ifPresent(session -> session.usedMs = nowMs);
     return found;
   }
 
-  boolean lasts(Session session, long nowMs) {
+  public boolean lasts(Session session, long nowMs) {
     if (!isValid(session, nowMs)) {
       end(session);
     }
@@ -63,7 +68,7 @@ final class Sessions {
         && session.credentials.equals(credentials.apply(session.principal.name()));
   }
 
-  void end(Session session) {
+  public void end(Session session) {
     byKey.remove(session.key);
   }
 }

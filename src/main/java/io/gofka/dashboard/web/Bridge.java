@@ -136,8 +136,12 @@ final class Bridge {
     return Arrays.stream(path.split("/", -1)).skip(3).findFirst();
   }
 
+  /** When a renewed token has other groups, the socket is closed, and the page opens a new one. */
   private boolean isAdmitted(Viewer viewer) {
-    return viewer.session().map(logins::keep).orElseGet(() -> !logins.rule().isRequired());
+    return viewer
+        .session()
+        .map(session -> logins.keep(session) && session.principal().equals(viewer.caller().principal()))
+        .orElseGet(() -> !logins.rule().isRequired());
   }
 
   private void check() {

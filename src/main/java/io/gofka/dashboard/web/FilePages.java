@@ -88,7 +88,7 @@ final class FilePages {
         .onFailure(context::fail);
   }
 
-  private static boolean isFile(String path) {
+  static boolean isFile(String path) {
     return path.startsWith("/js/") || path.startsWith("/lib/") || FILE.matcher(path).matches();
   }
 

@@ -2,6 +2,7 @@ package io.gofka.dashboard.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.vertx.core.Future;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.login.LoginsShell;
@@ -129,6 +130,10 @@ final class LoginRoutes {
   }
 
   private void answer(RoutingContext context, Optional<Session> session) {
+    Answers.json(context, 200, state(context, session));
+  }
+
+  private JsonObject state(RoutingContext context, Optional<Session> session) {
     boolean required = logins.rule().isRequired();
     JsonObject answer = new JsonObject().put("required", required);
     session.ifPresent(
@@ -140,7 +145,15 @@ final class LoginRoutes {
         .obstacle(context.request())
         .filter(any -> required)
         .ifPresent(why -> answer.put("obstacle", why));
-    Answers.json(context, 200, answer);
+    if (logins.singleSignOn().isPresent() && session.isEmpty()) {
+      answer.put("sso", true).put("passwords", logins.takesPasswords());
+      logins
+          .singleSignOn()
+          .get()
+          .failure(context.request())
+          .ifPresent(why -> answer.put("refusal", why));
+    }
+    return answer;
   }
 
   void logIn(RoutingContext context) {
@@ -180,8 +193,15 @@ final class LoginRoutes {
   void logOut(RoutingContext context) {
     identify(context);
     if (hasToken(context)) {
-      session(context).ifPresent(session -> logins.logOut(session, context.request()));
-      answer(context, Optional.empty());
+      session(context)
+          .map(session -> logins.logOut(session, context.request()))
+          .orElseGet(() -> Future.succeededFuture(Optional.empty()))
+          .onSuccess(
+              atProvider -> {
+                JsonObject answer = state(context, Optional.empty());
+                atProvider.ifPresent(url -> answer.put("logout", url));
+                Answers.json(context, 200, answer);
+              });
     }
   }
 }

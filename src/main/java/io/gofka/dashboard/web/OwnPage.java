@@ -70,13 +70,18 @@ final class OwnPage {
     boolean foreign =
         origin == null
             ? site != null && !site.equals("same-origin") && !site.equals("none")
-            : !authority(origin).equals(withoutDefaultPort(host));
+            : !isOriginOf(host, origin);
     return foreign
         ? Optional.of(
             "Only the dashboard's own page may do this, not "
                 + (origin == null ? "another page" : printable(origin))
                 + ".")
         : Optional.empty();
+  }
+
+  /** Whether an origin has the host and port of the header Host. */
+  static boolean isOriginOf(String host, String origin) {
+    return authority(origin).equals(withoutDefaultPort(host));
   }
 
   private static String authority(String origin) {

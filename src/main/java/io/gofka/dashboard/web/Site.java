@@ -41,6 +41,9 @@ public final class Site {
     Router router = Router.router(vertx);
     router.route().handler(guard::checkHost);
     router.route().handler(new ProxyPath(path)::remove);
+    if (logins.singleSignOn().isPresent()) {
+      new SingleSignOnRoutes(logins).addTo(router);
+    }
     router
         .route(LIVE + "/*")
         .handler(guard::checkOrigin)

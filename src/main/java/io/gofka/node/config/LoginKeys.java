@@ -149,7 +149,7 @@ public final class LoginKeys {
     return conflicts;
   }
 
-  private static KeyBuilder<String> ofText(String name, String allowed) {
+  static KeyBuilder<String> ofText(String name, String allowed) {
     return ofForm(name, null, allowed, LoginKeys::notEmpty);
   }
 

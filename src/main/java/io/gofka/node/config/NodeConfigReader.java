@@ -200,6 +200,7 @@ public final class NodeConfigReader {
   private static List<Mistake> conflicts(NodeValues values) {
     List<Mistake> conflicts = new ArrayList<>(ClusterRules.check(values));
     conflicts.addAll(LoginKeys.conflicts(values));
+    conflicts.addAll(PageClientKeys.check(values));
     for (ConfigError error : BrokerConfigs.validate(values.kafka())) {
       String remedy =
           error.key().equals("advertised.listeners")

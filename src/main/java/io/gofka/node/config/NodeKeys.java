@@ -314,6 +314,7 @@ public final class NodeKeys {
               CLUSTER_KEYS,
               KeysWithoutEffect.of("node", Map.of("duration", NodeKeyForms.DURATION_RULE)),
               LoginKeys.KEYS,
+              PageClientKeys.KEYS,
               HTTP_KEYS,
               RegistryKeys.KEYS)
           .flatMap(section -> section.keys().stream())

@@ -1,5 +1,7 @@
 package io.gofka.node.login;
 
+import java.util.function.Function;
+import io.gofka.platform.security.sasl.LoginResult;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -22,7 +24,7 @@ import org.slf4j.Logger;
  * nothing new, so that clients can't make the node flood the issuer. After a failure the previous
  * keys stay in use.
  *
- * <p>Confined to the event loop of {@link LoginVerticle}.
+ * <p>Confined to the event loop that has opened it.
  */
 final class IssuerShell {
   private static final Logger LOG = Loggers.of(IssuerShell.class);
@@ -72,6 +74,17 @@ final class IssuerShell {
 
   SigningKeys keys() {
     return keys;
+  }
+
+  /** Checks a token with the known keys, and again after a fetch if its key is unknown. */
+  Future<LoginResult> check(Function<SigningKeys, Future<LoginResult>> check) {
+    return check
+        .apply(keys)
+        .compose(
+            result ->
+                result.equals(TokenRules.UNKNOWN_KEY)
+                    ? fetchAgain().compose(check)
+                    : Future.succeededFuture(result));
   }
 
   /** The keys after the next fetch; NETWORK_EXCEPTION when that fails. */

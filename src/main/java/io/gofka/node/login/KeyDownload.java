@@ -1,5 +1,6 @@
 package io.gofka.node.login;
 
+import java.util.function.Function;
 import io.gofka.common.ClientName;
 import io.gofka.common.TlsFailure;
 import io.gofka.common.tls.FileTls;
@@ -51,49 +52,68 @@ final class KeyDownload {
     if (file.isPresent()) {
       return vertx.executeBlocking(() -> SigningKeys.of(json(read(file.get()))), false);
     }
-    return vertx
-        .executeBlocking(() -> IssuerTls.clientOptions(tls), false)
-        .compose(this::download)
-        .recover(failure -> Future.failedFuture(explained(failure)));
+    return download(this::keySet)
+        .compose(keySet -> vertx.executeBlocking(() -> SigningKeys.of(json(keySet)), false));
   }
 
-  private static Throwable explained(Throwable failure) {
+  /** The issuer's description of itself. Fails with a message that says what is wrong. */
+  Future<JsonObject> description() {
+    return download(this::description);
+  }
+
+  static Throwable explained(Throwable failure) {
     return TlsFailure.refusal(failure)
         .map(why -> why.contains("trusted here") ? why + "; set login.oauth.truststore" : why)
         .<Throwable>map(why -> new IOException(why, failure))
         .orElse(failure);
   }
 
-  private Future<SigningKeys> download(HttpClientOptions options) {
-    // A client of its own: closing it ends all that a slow server keeps open.
-    HttpClient client = vertx.createHttpClient(options.setKeepAlive(false));
-    return Future.succeededFuture(settings.keysUrl())
-        .compose(url -> url.map(Future::succeededFuture).orElseGet(() -> discover(client)))
-        .compose(url -> get(client, url))
-        .timeout(timeoutMs, TimeUnit.MILLISECONDS)
-        .andThen(done -> client.close())
-        .compose(keySet -> vertx.executeBlocking(() -> SigningKeys.of(json(keySet)), false));
+  private <T> Future<T> download(Function<HttpClient, Future<T>> requests) {
+    return vertx
+        .executeBlocking(() -> IssuerTls.clientOptions(tls), false)
+        .compose(
+            options -> {
+              // A client of its own: closing it ends all that a slow server keeps open.
+              HttpClient client = vertx.createHttpClient(options.setKeepAlive(false));
+              return Future.succeededFuture(client)
+                  .compose(requests)
+                  .timeout(timeoutMs, TimeUnit.MILLISECONDS)
+                  .andThen(done -> client.close());
+            })
+        .recover(failure -> Future.failedFuture(explained(failure)));
   }
 
-  private Future<String> discover(HttpClient client) {
+  private Future<Buffer> keySet(HttpClient client) {
+    return settings
+        .keysUrl()
+        .map(Future::succeededFuture)
+        .orElseGet(
+            () -> description(client).map(found -> keysUrl(settings.issuer().orElseThrow(), found)))
+        .compose(url -> get(client, url));
+  }
+
+  private Future<JsonObject> description(HttpClient client) {
     String issuer = settings.issuer().orElseThrow();
-    return get(client, issuer.replaceFirst("/$", "") + DISCOVERY)
-        .map(description -> keysUrl(issuer, json(description)));
+    return get(client, issuer.replaceFirst("/$", "") + DISCOVERY).map(KeyDownload::json);
   }
 
   /** The URL of the keys in an issuer's description of itself. */
   static String keysUrl(String issuer, JsonObject description) {
+    return url(issuer, description, "jwks_uri");
+  }
+
+  /** A URL in an issuer's description of itself. */
+  static String url(String issuer, JsonObject description, String field) {
     if (!issuer.equals(description.getValue("issuer"))) {
       throw new IllegalArgumentException(
           "it calls itself " + shown(description, "issuer") + "; set exactly that as the issuer");
     }
     String allowed = issuer.startsWith("https:") ? "https" : "https?";
-    if (description.getValue("jwks_uri") instanceof String url
-        && url.matches(allowed + "://\\S+")) {
+    if (description.getValue(field) instanceof String url && url.matches(allowed + "://\\S+")) {
       return url;
     }
     throw new IllegalArgumentException(
-        "its jwks_uri is " + shown(description, "jwks_uri") + ", but must be a URL with https");
+        "its " + field + " is " + shown(description, field) + ", but must be a URL with https");
   }
 
   private static String shown(JsonObject description, String field) {

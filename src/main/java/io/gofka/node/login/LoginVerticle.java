@@ -12,8 +12,6 @@ import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.SaslConfig;
-import io.gofka.platform.security.oauth.SigningKeys;
-import io.gofka.platform.security.oauth.TokenRules;
 import io.gofka.platform.security.sasl.BearerMessage;
 import io.gofka.platform.security.sasl.InvalidMessageException;
 import io.gofka.platform.security.sasl.LoginAddresses;
@@ -34,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -157,15 +154,9 @@ public final class LoginVerticle extends ImageVerticle {
   private Future<LoginResult> bearer(SaslStep step) {
     BearerMessage message = new BearerMessage(step.message());
     IssuerShell issuer = issuersByListener.get(step.listener());
-    Function<SigningKeys, Future<LoginResult>> check =
-        keys -> onWorker(() -> issuer.rules().check(message.token(), keys, clock.timestampMs()));
-    return check
-        .apply(issuer.keys())
-        .compose(
-            result ->
-                result.equals(TokenRules.UNKNOWN_KEY)
-                    ? issuer.fetchAgain().compose(check)
-                    : Future.succeededFuture(result))
+    return issuer
+        .check(
+            keys -> onWorker(() -> issuer.rules().check(message.token(), keys, clock.timestampMs())))
         .map(message::result);
   }
 

@@ -89,11 +89,12 @@ public final class SaslConfig {
 
   /** Empty if OAUTHBEARER isn't offered. */
   public Optional<Bearer> bearer() {
-    if (!mechanisms().contains(OAUTHBEARER)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Bearer(
+    return mechanisms().contains(OAUTHBEARER) ? Optional.of(tokenSettings()) : Optional.empty();
+  }
+
+  /** The settings for bearer tokens, also if OAUTHBEARER isn't offered. */
+  public Bearer tokenSettings() {
+    return new Bearer(
             text(SASL_OAUTHBEARER_EXPECTED_ISSUER),
             oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
             acceptsAnyAudience(),
@@ -103,7 +104,7 @@ public final class SaslConfig {
             text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL),
             oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
             oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
-            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS)));
+            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS));
   }
 
   /** The JAAS options for TLS to the issuer, by names such as {@code ssl.truststore.location}. */

@@ -21,6 +21,7 @@ public final class TestLogins {
         Permissions.ALL,
         check -> Future.failedFuture("no password is checked"),
         step -> Future.failedFuture("no token is checked"),
+        Optional.empty(),
         new AuditLog((delayMs, action) -> {}),
         Clock.SYSTEM);
   }

@@ -16,4 +16,10 @@ public record PassedCall(String name, Buffer request) {
 
   /** The same with the node's settings, metrics and threads. */
   public static final String DESCRIBE_IN_DETAIL = "node.describe-in-detail";
+
+  /** The call for the visualizers that the node knows. */
+  public static final String VISUALIZERS = "node.visualizers";
+
+  /** How the names of the calls about a session of single sign-on begin. */
+  public static final String SESSION = "session.";
 }

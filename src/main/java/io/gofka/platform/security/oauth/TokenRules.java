@@ -146,7 +146,7 @@ public record TokenRules(
     return (long) (Math.max(0, Math.min(MAX_SECONDS, seconds.doubleValue())) * 1000);
   }
 
-  private static Optional<JsonObject> json(String part) {
+  static Optional<JsonObject> json(String part) {
     try {
       return Optional.of(new JsonObject(Buffer.buffer(bytes(part))));
     } catch (DecodeException noObject) {

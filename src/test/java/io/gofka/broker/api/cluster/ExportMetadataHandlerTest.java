@@ -3,6 +3,7 @@ package io.gofka.broker.api.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.platform.quota.RequestQuota;
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
@@ -114,7 +115,7 @@ class ExportMetadataHandlerTest {
     var request =
         new RelayedRequest(
             Principal.ANONYMOUS, InetAddress.getLoopbackAddress(), "PLAINTEXT", frame);
-    Buffer answer = TestLoop.await(new RequestRelay(apis).answer(request.bytes()));
+    Buffer answer = TestLoop.await(new RequestRelay(apis, RequestQuota.UNLIMITED).answer(request.bytes()));
     int headerBytes = Integer.BYTES + 1;
     return Wire.readFully(
         Unpooled.wrappedBuffer(answer.getBytes(headerBytes, answer.length())),

@@ -156,6 +156,8 @@ async function answer(request, response) {
     response.end(JSON.stringify(state));
   } else if (pathname === '/test/token') {
     response.end(await accessToken(searchParams.get('user')));
+  } else if (pathname === '/test/revoked') {
+    response.end(String(!(await provider.RefreshToken.find(searchParams.get('token')))));
   } else if (state.options.down) {
     response.writeHead(503).end();
   } else if (pathname.startsWith('/interaction/')) {

@@ -51,9 +51,10 @@ final class ProviderFailures {
     if (cause instanceof TimeoutException) {
       return "it has not answered within " + KeyDownload.TIMEOUT_MS / 1_000 + " s";
     }
-    // The parser's message quotes the answer.
-    return cause instanceof DecodeException
-        ? "its answer is not a JSON object"
-        : String.valueOf(cause.getMessage());
+    if (cause instanceof DecodeException) {
+      return "its answer is not a JSON object"; // The parser's message quotes the answer.
+    }
+    String message = cause.getMessage();
+    return message == null || message.isBlank() ? "it sends neither tokens nor a reason" : message;
   }
 }

@@ -87,6 +87,7 @@ public final class Browser
 
   private ChromeDriver driver;
   private final List<String> expectedErrors = new ArrayList<>();
+  private final List<String> expectedHosts = new ArrayList<>();
 
   /** The address of a node's dashboard, without a slash at the end. */
   public static String pageOf(Broker node) {
@@ -124,6 +125,8 @@ public final class Browser
   @Override
   public void beforeEach(ExtensionContext context) {
     expectedErrors.clear();
+    expectedHosts.clear();
+    expectedHosts.add("127.0.0.1");
     logs(LogType.BROWSER);
     logs(LogType.PERFORMANCE);
   }
@@ -154,6 +157,11 @@ public final class Browser
     expectedErrors.add(part);
   }
 
+  /** The test opens this machine under another name, which is another site for cookies. */
+  public void expectHost(String name) {
+    expectedHosts.add(name);
+  }
+
   /** What the browser has logged since the last time that this was asked. */
   private Stream<LogEntry> logs(String type) {
     return driver.manage().logs().get(type).getAll().stream();
@@ -172,7 +180,7 @@ public final class Browser
         .map(LogEntry::getMessage)
         .filter(message -> message.contains("\"Network.requestWillBeSent\""))
         .flatMap(message -> address(message).stream())
-        .filter(url -> url.startsWith("http") && !"127.0.0.1".equals(URI.create(url).getHost()))
+        .filter(url -> url.startsWith("http") && !expectedHosts.contains(URI.create(url).getHost()))
         .toList();
   }
 

@@ -1,5 +1,8 @@
 package io.gofka.system.browser;
 
+import java.util.function.Function;
+import io.vertx.core.Future;
+import io.vertx.core.net.NetSocket;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpServerRequest;
@@ -9,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A proxy that shows a node's page below a path, which it removes. It lets no WebSocket through.
+ * A proxy that shows a node's page below a path, which it removes. By default it lets no WebSocket through.
  */
 final class PathProxy implements AutoCloseable {
   static final String PATH = "/tools/kafka";
@@ -17,11 +20,24 @@ final class PathProxy implements AutoCloseable {
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(50));
   private final List<String> outside = new CopyOnWriteArrayList<>();
-  private final URI node;
+  private final Function<String, URI> nodes;
+  private final boolean webSockets;
   private final int port;
 
   PathProxy(URI node) {
-    this.node = node;
+    this(path -> node, false);
+  }
+
+  /**
+   * @param nodes gives the node for the path of a request
+   */
+  static PathProxy withWebSockets(Function<String, URI> nodes) {
+    return new PathProxy(nodes, true);
+  }
+
+  private PathProxy(Function<String, URI> nodes, boolean webSockets) {
+    this.nodes = nodes;
+    this.webSockets = webSockets;
     this.port =
         vertx
             .createHttpServer()
@@ -45,11 +61,17 @@ final class PathProxy implements AutoCloseable {
     if (!below) {
       outside.add(request.uri());
     }
-    if (!below || request.headers().contains("Upgrade")) {
+    boolean upgrade = request.headers().contains("Upgrade");
+    if (!below || (upgrade && !webSockets)) {
       request.response().setStatusCode(404).end();
       return;
     }
     String uri = request.uri().substring(PATH.length());
+    URI node = nodes.apply(request.path().substring(PATH.length()));
+    if (upgrade) {
+      tunnel(request, node, uri);
+      return;
+    }
     request
         .body()
         .compose(
@@ -69,6 +91,31 @@ final class PathProxy implements AutoCloseable {
                   .headers()
                   .setAll(answer.headers());
               return answer.pipeTo(request.response());
+            })
+        .onFailure(cause -> request.connection().close());
+  }
+
+  private void tunnel(HttpServerRequest request, URI node, String uri) {
+    request.pause();
+    client
+        .request(request.method(), node.getPort(), node.getHost(), uri)
+        .compose(
+            passed -> {
+              passed.headers().setAll(request.headers());
+              return passed.connect();
+            })
+        .compose(
+            answer -> {
+              request.resume().response().setStatusCode(answer.statusCode());
+              if (answer.statusCode() != 101) {
+                return request.response().end();
+              }
+              request.response().headers().setAll(answer.headers());
+              NetSocket toNode = answer.netSocket().pause();
+              return request
+                  .toNetSocket()
+                  .compose(toBrowser -> Future.all(toBrowser.pipeTo(toNode), toNode.pipeTo(toBrowser)))
+                  .mapEmpty();
             })
         .onFailure(cause -> request.connection().close());
   }

@@ -166,6 +166,12 @@ public final class IdentityProvider implements AutoCloseable {
     return change(new JsonObject()).getJsonArray("tokens").stream().map(String::valueOf).toList();
   }
 
+  /** Whether the provider no longer knows a refresh token that it has issued. */
+  public boolean hasRevoked(String refreshToken) {
+    return issuedTokens().contains(refreshToken)
+        && control.get(issuer + "/test/revoked?token=" + refreshToken).body().equals("true");
+  }
+
   /** Returns the provider's state after the change. */
   private JsonObject change(JsonObject changes) {
     return new JsonObject(

@@ -51,20 +51,46 @@ public final class MavenJars {
     }
   }
 
+  /**
+   * A file that is no jar, such as a distribution.
+   *
+   * @param artifact as {@code group:artifact:version:type}
+   */
+  public static Path file(String artifact) throws IOException {
+    Path file = GofkaProcess.jar().resolveSibling("downloads").resolve(artifact.replace(':', '_'));
+    SharedFile.makeOnce(
+        file,
+        Optional.empty(),
+        folder -> {
+          Path copies = folder.resolve("copies");
+          runMaven(folder, "", "copy", "-Dartifact=" + artifact, "-DoutputDirectory=" + copies);
+          try (Stream<Path> files = Files.list(copies)) {
+            return files.findFirst().orElseThrow();
+          }
+        });
+    return file;
+  }
+
   private static Path resolve(String[] artifacts, Path folder) throws IOException {
     String dependencies =
         Stream.of(artifacts).map(MavenJars::dependency).collect(Collectors.joining());
-    Path pom = Files.writeString(folder.resolve("pom.xml"), POM.formatted(dependencies));
     Path file = folder.resolve("class-path");
+    runMaven(folder, dependencies, "build-classpath", "-Dmdep.outputFile=" + file);
+    return file;
+  }
+
+  /** Runs a goal of Maven's dependency plugin. */
+  private static void runMaven(Path folder, String dependencies, String goal, String... options)
+      throws IOException {
+    Path pom = Files.writeString(folder.resolve("pom.xml"), POM.formatted(dependencies));
     var maven = new ArrayList<>(List.of("mvn", "-B", "-q", "-f", pom.toString()));
     String repository = System.getProperty("gofka.repository", "");
     if (!repository.isEmpty()) {
       maven.add("-Dmaven.repo.local=" + repository);
     }
-    maven.add("org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath");
-    maven.add("-Dmdep.outputFile=" + file);
+    maven.add("org.apache.maven.plugins:maven-dependency-plugin:3.9.0:" + goal);
+    maven.addAll(List.of(options));
     EarlierRelease.run(maven, Hang.LONG_LIMIT);
-    return file;
   }
 
   private static String dependency(String artifact) {

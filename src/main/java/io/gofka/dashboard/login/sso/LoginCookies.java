@@ -7,7 +7,7 @@ import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Base64;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -40,18 +40,20 @@ record LoginCookies(HttpServerRequest request, String clusterId) {
   }
 
   void setAttempt(LoginAttempt attempt) {
-    List<String> earlier =
-        request.cookies().stream()
-            .map(Cookie::getName)
-            .filter(name -> name.startsWith(ATTEMPT))
-            .toList();
-    // Browsers send the oldest cookie first.
-    earlier.stream()
-        .limit(Math.max(0, earlier.size() + 1 - MAX_ATTEMPTS))
+    request.cookies().stream()
+        .filter(earlier -> earlier.getName().startsWith(ATTEMPT))
+        .sorted(Comparator.comparingLong(LoginCookies::begunMs).reversed())
+        .skip(MAX_ATTEMPTS - 1)
+        .map(Cookie::getName)
+        .toList()
         .forEach(name -> remove(name, attempt.page(), PageAddress.LOGIN));
     Cookie cookie = Cookie.cookie(name(ATTEMPT, attempt.state()), attempt.cookieValue());
     // The cookie outlasts its attempt, so that a late user learns why the login has failed.
     add(cookie.setMaxAge(6 * LoginAttempt.LIFETIME_MS / 1_000), attempt.page(), PageAddress.LOGIN);
+  }
+
+  private static long begunMs(Cookie attempt) {
+    return LoginAttempt.parse(attempt.getValue()).map(LoginAttempt::begunMs).orElse(0L);
   }
 
   /** The attempt with this state, whose cookie is then removed. */

@@ -1,0 +1,140 @@
+package io.gofka.system.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gofka.dashboard.web.SecuredNode;
+import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
+import io.gofka.system.browser.Browser.Kind;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.MavenJars;
+import io.gofka.system.process.Ports;
+import io.gofka.system.process.TestFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The dashboard's single sign-on at Keycloak, set up as in docs/security.md. */
+@InLongRuns
+@Needs(Need.UNIX)
+class KeycloakIT {
+  @RegisterExtension static final Browser BROWSER = new Browser();
+
+  private static final String KEYCLOAK = "org.keycloak:keycloak-quarkus-dist:26.4.7:tar.gz";
+  private static final Path REALM =
+      Path.of("src/test/resources/system/identity/keycloak-realm.json");
+  private static final String BUTTON = "Log in with single sign-on";
+
+  private final int port = Ports.free();
+  private final int pagePort = Ports.free();
+  private final String issuer = "http://127.0.0.1:" + port + "/realms/shop";
+  private final String page = "http://localhost:" + pagePort;
+
+  @TempDir Path folder;
+
+  @Test
+  void userOfAGroupLogsInIsRenewedAndLogsOutAtEitherSide() throws IOException {
+    ForkedProcess keycloak = startKeycloak();
+    try {
+      Await.until(
+          keycloak::out,
+          Hang.LONG_LIMIT,
+          () -> keycloak.out().contains("Listening on") || !keycloak.isAlive());
+      try (SecuredNode node = new SecuredNode(folder, SecuredNode.LOCKED + settings())) {
+        node.done("admin", "POST", "/topics", "{'name':'payments-log','partitions':1}");
+        node.done("admin", "POST", "/topics", "{'name':'shipping-log','partitions':1}");
+        String acl = "/acls?user=Group:payments&operation=read&kind=topic&name=payments-log";
+        node.done("admin", "POST", acl, "");
+        usePage(keycloak);
+      }
+    } finally {
+      keycloak.killWithChildren();
+    }
+  }
+
+  private String settings() {
+    return """
+        http.port: %d
+        kafka.sasl.oauthbearer.clock.skew.seconds: 3600
+        login.oauth:
+          issuer: %s
+          audience: kafka
+          claim: preferred_username
+          groups_claim: groups
+          page:
+            client_id: gofka
+            client_secret: "hush +one%%"
+        """
+        .formatted(pagePort, issuer);
+  }
+
+  private void usePage(ForkedProcess keycloak) {
+    BROWSER.expectHost("localhost");
+    BROWSER.expectError("WebSocket");
+    BROWSER.expectError("401");
+    BROWSER.open(page + "/topics");
+    logIn();
+    BROWSER.see("payments-log");
+    assertFalse(BROWSER.text().contains("shipping-log"));
+    Await.until(
+        "three renewals", () -> keycloak.out().split("type=\"REFRESH_TOKEN\"", -1).length > 3);
+    assertFalse(keycloak.out().contains("REFRESH_TOKEN_ERROR"), keycloak.out());
+
+    BROWSER.click(Kind.BUTTON, "Log out");
+    BROWSER.click(Kind.BUTTON, "Logout");
+    BROWSER.see(BUTTON);
+    assertEquals(page + "/", BROWSER.url());
+
+    logIn();
+    BROWSER.see("alice");
+    BROWSER.inOtherWindow(
+        () -> {
+          BROWSER.open(issuer + "/protocol/openid-connect/logout");
+          BROWSER.click(Kind.BUTTON, "Logout");
+          BROWSER.see("You are logged out");
+        });
+    BROWSER.see(BUTTON);
+  }
+
+  private static void logIn() {
+    BROWSER.click(Kind.BUTTON, BUTTON);
+    BROWSER.type("Username", "alice");
+    BROWSER.type("Password", "password-of-alice");
+    BROWSER.click(Kind.BUTTON, "Sign In");
+    BROWSER.see("Log out");
+  }
+
+  private ForkedProcess startKeycloak() throws IOException {
+    Path home = Files.createDirectory(folder.resolve("keycloak"));
+    List<String> unpack = new ArrayList<>(List.of("tar", "--strip-components=1", "-C"));
+    unpack.addAll(List.of(home.toString(), "-xzf", MavenJars.file(KEYCLOAK).toString()));
+    assertEquals(0, ForkedProcess.run(unpack, Hang.LIMIT).exitCode());
+    Path imports = Files.createDirectories(home.resolve("data/import"));
+    Files.writeString(
+        imports.resolve("shop-realm.json"), Files.readString(REALM).replace("PAGE", page));
+    return ForkedProcess.logging(
+        List.of(
+            home.resolve("bin/kc.sh").toString(),
+            "start-dev",
+            "--http-host=127.0.0.1",
+            "--http-port=" + port,
+            "--cache=local",
+            "--import-realm",
+            "--spi-events-listener--jboss-logging--success-level=info"),
+        Map.of(
+            "JAVA_HOME", System.getProperty("java.home"),
+            "JAVA_OPTS_KC_HEAP", "-Xmx600m",
+            "JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1"),
+        TestFolders.create("keycloak").resolve("keycloak.log"));
+  }
+}

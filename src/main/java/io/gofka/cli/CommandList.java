@@ -2,6 +2,7 @@ package io.gofka.cli;
 
 import io.gofka.cli.access.AclsCommand;
 import io.gofka.cli.access.QuotasCommand;
+import io.gofka.cli.access.UserGroupsCommand;
 import io.gofka.cli.access.UsersCommand;
 import io.gofka.cli.certs.CertsCommand;
 import io.gofka.cli.chaos.ChaosCommand;
@@ -52,6 +53,7 @@ enum CommandList {
   TIERED(TieredCommand.class, TieredCommand.SUMMARY),
   CONFIGS(ConfigsCommand.class, ConfigsCommand.SUMMARY),
   USERS(UsersCommand.class, UsersCommand.SUMMARY),
+  USER_GROUPS(UserGroupsCommand.class, UserGroupsCommand.SUMMARY),
   ACLS(AclsCommand.class, AclsCommand.SUMMARY),
   QUOTAS(QuotasCommand.class, QuotasCommand.SUMMARY),
   EXPORT(ExportCommand.class, ExportCommand.SUMMARY),
@@ -79,7 +81,7 @@ enum CommandList {
   }
 
   private String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   static List<String> names() {

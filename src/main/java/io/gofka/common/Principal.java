@@ -14,6 +14,7 @@ import java.util.Set;
  */
 public record Principal(String type, String name, Optional<Set<String>> tokenGroups) {
   private static final String USER = "User";
+  private static final String GROUP = "Group";
   private static final String MIRROR = "Mirror";
   private static final String CLUSTER_FILE = "ClusterFile";
   private static final String BALANCER = "Balancer";
@@ -47,6 +48,11 @@ public record Principal(String type, String name, Optional<Set<String>> tokenGro
     return new Principal(text.substring(0, colon), text.substring(colon + 1));
   }
 
+  /** The members of a user group, as ACLs and {@code super.users} name them. */
+  public static Principal ofGroup(String name) {
+    return new Principal(GROUP, name);
+  }
+
   /**
    * A mirror in its own cluster, where it may do everything. No client can have this identity:
    * every login, certificate and delegation token gives the type {@code User}.
@@ -78,6 +84,10 @@ public record Principal(String type, String name, Optional<Set<String>> tokenGro
   /** Whether this is a part of a node, which may do everything. */
   public boolean isPartOfNode() {
     return isMirror() || type.equals(CLUSTER_FILE) || type.equals(BALANCER);
+  }
+
+  public boolean isGroup() {
+    return type.equals(GROUP);
   }
 
   public boolean isMirror() {

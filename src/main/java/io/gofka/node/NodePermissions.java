@@ -15,6 +15,7 @@ import io.gofka.metadata.image.ImageShell;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.acl.AclAuthorizer;
 import io.gofka.platform.security.acl.AclIndex;
@@ -29,7 +30,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 
 /**
- * The one authorizer of a node. It follows the ACLs in the metadata on the control loop, and may be
+ * The one authorizer of a node. It follows the ACLs and user groups in the metadata on the control loop, and may be
  * asked on any thread.
  */
 final class NodePermissions {
@@ -38,6 +39,8 @@ final class NodePermissions {
   private final Vertx vertx;
   private final Bus bus;
   private final EventLoops loops;
+  private final BrokerConfig config;
+  private final String nodeId;
   private final Promise<String> broken;
   private final Optional<AclAuthorizer> authorizer;
 
@@ -49,8 +52,18 @@ final class NodePermissions {
 
   private AclIndex index;
 
+  /** Null until an ACL names a user group. */
+  private UserGroupWarnings groupWarnings;
+
   NodePermissions(
-      Vertx vertx, Bus bus, EventLoops loops, BrokerConfig config, Promise<String> broken) {
+      Vertx vertx,
+      Bus bus,
+      EventLoops loops,
+      BrokerConfig config,
+      String nodeId,
+      Promise<String> broken) {
+    this.config = config;
+    this.nodeId = nodeId;
     this.vertx = vertx;
     this.bus = bus;
     this.loops = loops;
@@ -121,7 +134,7 @@ final class NodePermissions {
     index = built;
     early.forEach(this::apply);
     early.clear();
-    authorizer.orElseThrow().use(index);
+    publish();
     if (authorizer.orElseThrow().locksEverybodyOut(index)) {
       return Future.failedFuture(
           new StartException(
@@ -132,6 +145,16 @@ final class NodePermissions {
     return Future.succeededFuture();
   }
 
+  private void publish() {
+    authorizer.orElseThrow().use(index.withListedGroups(indexed.groupsByUser()));
+    if (groupWarnings == null && index.namesGroups()) {
+      groupWarnings = new UserGroupWarnings(nodeId, BrokerSaslKeys.hasGroupsClaim(config));
+    }
+    if (groupWarnings != null) {
+      groupWarnings.after(index, indexed).forEach(LOG::warn);
+    }
+  }
+
   private void onChange(ImageChange change) {
     if (indexed == null) {
       early.add(change);
@@ -139,7 +162,7 @@ final class NodePermissions {
     }
     try {
       apply(change);
-      authorizer.orElseThrow().use(index);
+      publish();
     } catch (RuntimeException bug) { // The node must not go on with outdated permissions.
       LOG.error("A change of the ACLs can't be applied", bug);
       broken.tryComplete("A change of the ACLs can't be applied: " + bug);

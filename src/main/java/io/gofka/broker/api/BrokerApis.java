@@ -3,6 +3,7 @@ package io.gofka.broker.api;
 import static io.gofka.platform.config.BrokerNetworkKeys.FETCH_MAX_BYTES;
 import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS;
 
+import io.gofka.broker.api.acl.AclApis;
 import io.gofka.broker.api.cluster.ClaimBucketHandler;
 import io.gofka.broker.api.cluster.DescribeNodesHandler;
 import io.gofka.broker.api.cluster.DescribeTiersHandler;
@@ -122,6 +123,7 @@ public final class BrokerApis {
     apis.register(ApiKey.PUSH_TELEMETRY, new PushTelemetryHandler(broker, apis.software()));
     apis.register(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(broker));
     apis.register(ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(broker));
+    AclApis.registerOwn(apis, broker);
     apis.register(ApiKey.CLAIM_BUCKET, new ClaimBucketHandler(broker));
     apis.register(ApiKey.EXPORT_METADATA, new ExportMetadataHandler(broker));
     apis.register(ApiKey.DESCRIBE_NODES, new DescribeNodesHandler(broker));

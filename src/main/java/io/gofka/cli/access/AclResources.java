@@ -14,7 +14,7 @@ final class AclResources {
       description = "A topic. In any resource's name, 'orders*' is a prefix and '*' matches all.")
   private List<String> topics = List.of();
 
-  @Option(names = "--group", paramLabel = "GROUP", description = "A group.")
+  @Option(names = "--group", paramLabel = "GROUP", description = "A group of consumers.")
   private List<String> groups = List.of();
 
   @Option(names = "--transactional-id", paramLabel = "ID", description = "A transactional id.")

@@ -9,11 +9,16 @@ import io.gofka.common.ErrorCode;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.AclWords.Resource;
+import io.gofka.tools.admin.Tools;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +35,7 @@ import picocli.CommandLine.Parameters;
       AclsCommand.Allow.class,
       AclsCommand.Deny.class,
       AclsCommand.Remove.class,
+      CheckAccess.class,
       HelpCommand.class
     },
     footer = {
@@ -38,14 +44,16 @@ import picocli.CommandLine.Parameters;
       "  gofka acls allow shop producer --topic orders",
       "  gofka acls allow billing consumer --topic 'orders*' --group billing",
       "  gofka acls deny ann delete,alter --topic '*'",
+      "  gofka acls allow Group:payments read --topic 'payments*'",
+      "  gofka acls check ann consumer --topic orders --group billing",
       "  gofka acls list --topic orders",
       "  gofka acls remove shop --topic orders"
     })
 public final class AclsCommand implements Callable<Integer> {
   public static final String SUMMARY = "List, add and remove ACLs: who may do what.";
 
-  private static final String PRINCIPAL = "A user such as ann or User:ann; '*' is every user.";
-  private static final String OPERATIONS =
+  private static final String PRINCIPAL = "A user such as ann or User:ann, or a user group such as Group:payments; '*' is every user.";
+  static final String OPERATIONS =
       "producer, consumer, or operations such as read,write,describe-configs.";
 
   @Mixin private ClientConnection connection;
@@ -81,7 +89,7 @@ public final class AclsCommand implements Callable<Integer> {
     return acl.allows() ? "allow" : "deny";
   }
 
-  private static JsonObject json(List<Acl> acls) {
+  static JsonObject json(List<Acl> acls) {
     JsonArray all = new JsonArray();
     for (Acl acl : acls) {
       all.add(
@@ -100,7 +108,7 @@ public final class AclsCommand implements Callable<Integer> {
   /** {@code gofka acls list}. */
   @Command(
       name = "list",
-      description = "List the ACLs that apply to a user or a resource, also by a prefix or '*'.",
+      description = "List the ACLs that apply to a user or a resource, also by a prefix, '*', or a user group that lists the user.",
       abbreviateSynopsis = true)
   static final class ListAcls implements Callable<Integer> {
     @Mixin private ClientConnection connection;
@@ -112,15 +120,46 @@ public final class AclsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
       return connection.ask(
-          tools -> tools.acls().list(),
-          acls -> print(acls.stream().filter(this::applies).toList(), connection));
+          tools ->
+              tools
+                  .acls()
+                  .list()
+                  .chain(
+                      acls ->
+                          listedGroups(tools, acls)
+                              .map(this::principals)
+                              .map(own -> acls.stream().filter(it -> applies(it, own)).toList())),
+          acls -> print(acls, connection));
     }
 
-    private boolean applies(Acl acl) {
+    private Uni<Map<String, List<String>>> listedGroups(Tools tools, List<Acl> acls) {
+      return principal == null || acls.stream().noneMatch(Acl::isForUserGroup)
+          ? Uni.createFrom().item(Map.of())
+          : tools.userGroups().listIfSupported().map(all -> all.isEmpty() ? Map.of() : all.get());
+    }
+
+    /** The principals whose ACLs apply to the named principal. */
+    private Set<String> principals(Map<String, List<String>> members) {
+      if (principal == null) {
+        return Set.of();
+      }
+      String named = AclWords.principal(principal);
+      Set<String> own = new HashSet<>(List.of(named, AclWords.principal(Acl.ALL)));
+      members.forEach(
+          (group, users) -> {
+            if (users.stream().anyMatch(user -> named.equals("User:" + user))) {
+              own.add("Group:" + group);
+            }
+          });
+      if (own.stream().anyMatch(it -> it.startsWith("Group:"))) {
+        own.add("Group:" + Acl.ALL);
+      }
+      return own;
+    }
+
+    private boolean applies(Acl acl, Set<String> principals) {
       List<Resource> named = resources.all();
-      return (principal == null
-              || acl.principal().equals(AclWords.principal(principal))
-              || acl.principal().equals(AclWords.principal(Acl.ALL)))
+      return (principal == null || principals.contains(acl.principal()))
           && (named.isEmpty() || named.stream().anyMatch(it -> acl.covers(it.type(), it.name())));
     }
   }

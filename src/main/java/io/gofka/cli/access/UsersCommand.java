@@ -139,7 +139,7 @@ public final class UsersCommand implements Callable<Integer> {
   /** {@code gofka users remove}. */
   @Command(
       name = "remove",
-      description = "Remove the passwords of a user. Its ACLs and quotas stay.",
+      description = "Remove the passwords of a user. Its ACLs, quotas and user groups stay.",
       abbreviateSynopsis = true)
   static final class Remove implements Callable<Integer> {
     @Mixin private ClientConnection connection;

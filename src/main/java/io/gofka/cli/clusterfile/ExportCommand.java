@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     name = "export",
     description = {
       ExportCommand.SUMMARY,
-      "The file has topics, group settings, users, ACLs, quotas and schemas, but neither records nor"
+      "The file has topics, group settings, users, user groups, ACLs, quotas and schemas, but neither records nor"
           + " passwords."
     },
     abbreviateSynopsis = true)
@@ -49,7 +49,7 @@ public final class ExportCommand implements Callable<Integer> {
       names = "--only",
       paramLabel = "KIND[=PATTERN]",
       description =
-          "Export only topics, groups, users, acls, quotas or schemas, such as 'topics=shop.*'. May"
+          "Export only topics, groups, users, user-groups, acls, quotas or schemas, such as 'topics=shop.*'. May"
               + " be repeated.")
   private List<String> only = List.of();
 

@@ -35,6 +35,7 @@ final class ControllerCheck {
           ApiKey.UPDATE_FEATURES,
           ApiKey.UNREGISTER_BROKER,
           ApiKey.UNREGISTER_CONTROLLER,
+          ApiKey.ALTER_USER_GROUPS,
           ApiKey.ALTER_MIRROR,
           ApiKey.CLAIM_BUCKET);
 

@@ -6,6 +6,8 @@ import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.PrincipalText;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.platform.security.Verdict;
+import io.gofka.platform.security.acl.AccessQuestion;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.URLDecoder;
@@ -60,6 +62,16 @@ public final class Permissions {
     return authorizer.may(caller.principal(), caller.host(), operation, type, name);
   }
 
+  /** Whether a user at this address may do something, and why. */
+  public Verdict explain(AccessQuestion asked, InetAddress host) {
+    return authorizer.explain(asked.user(), host, asked.operation(), asked.type(), asked.name());
+  }
+
+  /** The user groups that count for a user. */
+  public Set<String> groupsOf(Principal user) {
+    return authorizer.groupsOf(user);
+  }
+
   boolean maySomewhere(Caller caller, Operation operation, ResourceType type) {
     return authorizer.maySomewhere(caller.principal(), caller.host(), operation, type);
   }
@@ -81,6 +93,7 @@ public final class Permissions {
   }
 
   boolean mayCauseFaults(Caller caller) {
-    return !caller.isLoggedIn() || chaosUsers.contains(caller.principal().withoutGroups());
+    return !caller.isLoggedIn() || chaosUsers.contains(caller.principal().withoutGroups())
+        || groupsOf(caller.principal()).stream().map(Principal::ofGroup).anyMatch(chaosUsers::contains);
   }
 }

@@ -14,6 +14,7 @@ import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.platform.security.Verdict;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +153,19 @@ public final class LoginRule {
       public boolean maySomewhere(
           Principal user, InetAddress host, Operation operation, ResourceType type) {
         return closure().isEmpty() && own.maySomewhere(user, host, operation, type);
+      }
+
+      @Override
+      public Verdict explain(
+          Principal user, InetAddress host, Operation operation, ResourceType type, String name) {
+        return closure().isEmpty()
+            ? own.explain(user, host, operation, type, name)
+            : Authorizer.super.explain(user, host, operation, type, name);
+      }
+
+      @Override
+      public Set<String> groupsOf(Principal user) {
+        return own.groupsOf(user);
       }
     };
   }

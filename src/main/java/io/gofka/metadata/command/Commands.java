@@ -18,6 +18,8 @@ import io.gofka.protocol.message.AlterPartitionCommand;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.gofka.protocol.message.AlterPartitionReply;
+import io.gofka.protocol.message.AlterUserGroupsRequest;
+import io.gofka.protocol.message.AlterUserGroupsResponse;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsResponse;
 import io.gofka.protocol.message.AskToStopCommand;
@@ -128,6 +130,13 @@ public final class Commands {
   /** Delete the ACLs that filters select. One result for each filter, in the same order. */
   public static final Command<DeleteAclsRequest, DeleteAclsResponse> DELETE_ACLS =
       ofClients(ApiKey.DELETE_ACLS, 3);
+
+  /**
+   * Add users to user groups and remove them, all or none. INVALID_REQUEST, POLICY_VIOLATION;
+   * UNSUPPORTED_VERSION while a node runs a release without user groups.
+   */
+  public static final Command<AlterUserGroupsRequest, AlterUserGroupsResponse> ALTER_USER_GROUPS =
+      ofClients(ApiKey.ALTER_USER_GROUPS, 0);
 
   /** Unregister a broker that won't come back. BROKER_ID_NOT_REGISTERED. */
   public static final Command<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_BROKER =

@@ -46,6 +46,9 @@ final class AclDecisions {
         AclImage acl = AclImage.of(AclMessages.acl(wanted));
         if (!image.acls().containsKey(acl.id())) {
           records.addAll(allowingHost(image, acl.acl()));
+          if (acl.acl().principal().isGroup()) {
+            records.addAll(allowingUserGroups(image));
+          }
           records.add(ToRecord.acl(acl));
         }
       } catch (ApiException invalid) {
@@ -77,6 +80,12 @@ final class AclDecisions {
   static List<MetadataRecord> allowingSubnets(ClusterImage image) {
     return FeatureDecisions.allowing(
         image, "subnets in ACLs", Features.FIRST_GOFKA_VERSION_WITH_KAFKA_4_4);
+  }
+
+  /** Release 0.2.0 knows no members of groups, so its brokers would ignore an ACL that denies. */
+  static List<MetadataRecord> allowingUserGroups(ClusterImage image) {
+    return FeatureDecisions.allowing(
+        image, "user groups", Features.FIRST_GOFKA_VERSION_WITH_USER_GROUPS);
   }
 
   private record Selection(AclFilter filter, DeleteAclsFilterResult result) {}

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Checks that a node makes before it forwards a request. An active controller of release 0.2.0
- * stores any host of an ACL and any unknown broker setting, and so would report success for a
+ * stores any host and principal of an ACL and any unknown broker setting, and so would report success for a
  * restriction without effect.
  */
 public final class EarlierControllers {
@@ -32,12 +32,22 @@ public final class EarlierControllers {
   }
 
   /**
-   * @throws ApiException UNSUPPORTED_VERSION for a subnet while a node runs an earlier release
+   * @throws ApiException UNSUPPORTED_VERSION for a subnet or a user group while a node runs an earlier release
    */
   public static void check(ClusterImage image, CreateAclsRequest request) {
     if (request.creations().stream().anyMatch(acl -> Acl.isSubnet(acl.host()))) {
       AclDecisions.allowingSubnets(image);
     }
+    if (request.creations().stream().anyMatch(acl -> acl.principal().startsWith("Group:"))) {
+      checkUserGroups(image);
+    }
+  }
+
+  /**
+   * @throws ApiException UNSUPPORTED_VERSION while a node runs a release without user groups
+   */
+  public static void checkUserGroups(ClusterImage image) {
+    AclDecisions.allowingUserGroups(image);
   }
 
   /**

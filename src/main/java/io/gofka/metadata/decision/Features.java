@@ -72,6 +72,7 @@ public final class Features {
   static final short FIRST_GOFKA_VERSION_WITH_TOPIC_POLICY = 3;
   static final short FIRST_GOFKA_VERSION_WITH_CORDONS = 3;
   static final short FIRST_GOFKA_VERSION_WITH_BALANCING = 3;
+  static final short FIRST_GOFKA_VERSION_WITH_USER_GROUPS = 3;
   public static final short FIRST_GOFKA_VERSION_WITH_RECOVERIES = 3;
 
   private static final SortedMap<String, VersionRange> SUPPORTED =
@@ -104,6 +105,11 @@ public final class Features {
   /** The nodes whose release deletes in the bucket at once, without looking for other clusters. */
   public static Set<String> nodesWithoutMarks(ClusterImage image) {
     return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_MARKS);
+  }
+
+  /** The nodes whose release ignores the ACLs of user groups. */
+  public static Set<String> nodesWithoutUserGroups(ClusterImage image) {
+    return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_USER_GROUPS);
   }
 
   /** Whether all nodes know the settings for schema validation. */

@@ -73,6 +73,8 @@ public final class MetadataDecisions {
     decide(Commands.ALTER_CONFIGS, configs::replace);
     decide(Commands.CREATE_ACLS, AclDecisions::create);
     decide(Commands.DELETE_ACLS, AclDecisions::delete);
+    decide(
+        Commands.ALTER_USER_GROUPS, (image, request) -> new UserGroupUpdate(image).decide(request));
     decide(Commands.ALTER_CLIENT_QUOTAS, QuotaDecisions::alter);
     decide(Commands.ALTER_PARTITION, leaders::alter);
     decide(Commands.REPLICAS_FAILED, leaders::giveUp);

@@ -1,13 +1,18 @@
 package io.gofka.metadata.image;
 
 import io.gofka.platform.config.ConfigResource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
 
 /**
@@ -25,6 +30,7 @@ import org.pcollections.TreePMap;
  * @param scramCredentials not only passwords: read it through {@link ScramCredentialImage#users}
  *     and {@link ScramCredentialImage#of}
  * @param delegationTokens by id
+ * @param groupsByUser the user groups that the cluster lists; a user without any is absent
  */
 public record ClusterImage(
     String clusterId,
@@ -43,7 +49,8 @@ public record ClusterImage(
     PMap<UUID, AclImage> acls,
     PSortedMap<String, DelegationTokenImage> delegationTokens,
     MirrorsImage mirrors,
-    TiersImage tiers) {
+    TiersImage tiers,
+    PSortedMap<String, PSortedSet<String>> groupsByUser) {
 
   /** Before the first record. */
   public static final ClusterImage EMPTY =
@@ -76,7 +83,8 @@ public record ClusterImage(
         HashTreePMap.empty(),
         TreePMap.empty(),
         MirrorsImage.EMPTY,
-        TiersImage.EMPTY);
+        TiersImage.EMPTY,
+        TreePMap.empty());
   }
 
   /** A copy with another active controller. */
@@ -106,7 +114,8 @@ public record ClusterImage(
         acls,
         delegationTokens,
         mirrors,
-        otherTiers);
+        otherTiers,
+        groupsByUser);
   }
 
   public Optional<TopicImage> topic(String name) {
@@ -136,6 +145,16 @@ public record ClusterImage(
   public OptionalInt numericId(String nodeId) {
     Integer id = nodeIds.get(nodeId);
     return id == null ? OptionalInt.empty() : OptionalInt.of(id);
+  }
+
+  /** The sorted members of each user group that the cluster lists; computed at each call. */
+  public SortedMap<String, List<String>> membersByGroup() {
+    SortedMap<String, List<String>> members = new TreeMap<>();
+    groupsByUser.forEach(
+        (user, groups) ->
+            groups.forEach(
+                group -> members.computeIfAbsent(group, name -> new ArrayList<>()).add(user)));
+    return members;
   }
 
   /** The overrides of a resource, empty when it has none. */

@@ -46,6 +46,7 @@ import io.gofka.protocol.message.TierPointerRecord;
 import io.gofka.protocol.message.TieredTopicRecord;
 import io.gofka.protocol.message.TopicRecord;
 import io.gofka.protocol.message.TopicRemovalRecord;
+import io.gofka.protocol.message.UserGroupRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -57,6 +58,8 @@ import java.util.UUID;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePSet;
 
 /**
  * Applies the records of one entry of the metadata log to an image. A record that doesn't fit the
@@ -94,6 +97,7 @@ public final class ImageUpdate {
   private PSortedMap<String, DelegationTokenImage> delegationTokens;
   private MirrorsImage mirrors;
   private TiersImage tiers;
+  private PSortedMap<String, PSortedSet<String>> groupsByUser;
 
   /** A topic with new or changed partitions. */
   private static final class TopicUpdate {
@@ -138,6 +142,7 @@ public final class ImageUpdate {
     delegationTokens = image.delegationTokens();
     mirrors = image.mirrors();
     tiers = image.tiers();
+    groupsByUser = image.groupsByUser();
   }
 
   /**
@@ -231,9 +236,18 @@ public final class ImageUpdate {
     } else if (record instanceof AclRemovalRecord gone) {
       changedAcls.add(gone.id());
       acls = acls.minus(gone.id());
+    } else if (record instanceof UserGroupRecord member) {
+      onUserGroup(member);
     } else {
       applyToMirrors(record);
     }
+  }
+
+  private void onUserGroup(UserGroupRecord member) {
+    String user = member.user();
+    PSortedSet<String> groups = groupsByUser.getOrDefault(user, TreePSet.empty());
+    groups = member.removed() ? groups.minus(member.group()) : groups.plus(member.group());
+    groupsByUser = groups.isEmpty() ? groupsByUser.minus(user) : groupsByUser.plus(user, groups);
   }
 
   private void applyToMirrors(MetadataRecord record) {
@@ -479,7 +493,8 @@ public final class ImageUpdate {
             acls,
             delegationTokens,
             mirrors,
-            tiers);
+            tiers,
+            groupsByUser);
     return new ImageChange(
         image,
         changed,

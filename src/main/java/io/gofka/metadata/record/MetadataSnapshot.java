@@ -8,6 +8,7 @@ import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.NodeIdRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.UserGroupRecord;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,11 @@ public final class MetadataSnapshot {
     image.scramCredentials().values().forEach(one -> records.add(ToRecord.credential(one)));
     image.delegationTokens().values().forEach(one -> records.add(ToRecord.token(one)));
     image.acls().values().forEach(acl -> records.add(ToRecord.acl(acl)));
+    for (var user : image.groupsByUser().entrySet()) {
+      for (String group : user.getValue()) {
+        records.add(new UserGroupRecord().group(group).user(user.getKey()));
+      }
+    }
     image.mirrors().byName().values().forEach(one -> records.add(ToRecord.mirror(one)));
     image.mirrors().topics().values().forEach(one -> records.add(ToRecord.mirroredTopic(one)));
     records.addAll(TierRecords.all(image.tiers()));

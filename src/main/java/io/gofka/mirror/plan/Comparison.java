@@ -13,12 +13,14 @@ import io.gofka.mirror.plan.GroupView.Offset;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
 import io.gofka.mirror.plan.MirrorPlan.Problem;
 import io.gofka.platform.config.BrokerGroupKeys;
+import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.platform.security.acl.Permission;
+import io.gofka.platform.security.group.EmptyGroups;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,6 +33,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -437,6 +440,32 @@ final class Comparison {
             new Step.ChangeAcls(
                 without(there, here, Permission.DENY), without(here, there, Permission.ALLOW)));
       }
+      reportEmptyUserGroups(there);
+    }
+  }
+
+  /**
+   * Members aren't copied: a group can also have rights on this cluster itself, which the source
+   * must not give away.
+   */
+  private void reportEmptyUserGroups(Set<Acl> copied) {
+    List<String> denied =
+        copied.stream()
+            .filter(acl -> acl.permission() == Permission.DENY && acl.principal().isGroup())
+            .map(acl -> acl.principal().name())
+            .toList();
+    if (denied.isEmpty() || BrokerSaslKeys.hasGroupsClaim(local.config())) {
+      return;
+    }
+    SortedSet<String> empty = EmptyGroups.among(denied, image.groupsByUser());
+    if (!empty.isEmpty()) {
+      report(
+          Kind.USER_GROUPS_EMPTY,
+          "",
+          "The copied ACLs that deny the user group %s%s apply to nobody here, because members are"
+              + " not copied. Add them with 'gofka user-groups add', or set login.oauth.groups_claim.",
+          empty.first(),
+          empty.size() > 1 ? " and " + (empty.size() - 1) + " more" : "");
     }
   }
 

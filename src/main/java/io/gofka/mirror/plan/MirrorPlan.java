@@ -33,6 +33,8 @@ public record MirrorPlan(
     /** A group has read on here, and keeps its offset. */
     OFFSET_AHEAD,
     ACLS_UNREADABLE,
+    /** A copied ACL denies a user group that has no members here. */
+    USER_GROUPS_EMPTY,
     /** A step was not carried out. */
     STEP_FAILED
   }

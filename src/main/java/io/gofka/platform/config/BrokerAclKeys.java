@@ -21,7 +21,7 @@ public final class BrokerAclKeys {
       Set.of("", "StandardAuthorizer", STANDARD, "kafka.security.authorizer.AclAuthorizer");
 
   /** A name may contain commas, as those from certificates do, but not a further principal. */
-  private static final Pattern WRONG_SEPARATOR = Pattern.compile("[, ]User:");
+  private static final Pattern WRONG_SEPARATOR = Pattern.compile("[, ](User|Group):");
 
   static final KeySection PERMISSION_KEYS = new KeySection("Permissions");
 
@@ -45,7 +45,7 @@ public final class BrokerAclKeys {
                           principals((String) text).stream()
                               .noneMatch(each -> WRONG_SEPARATOR.matcher(each.name()).find())))
               .as(BrokerAclKeys::principals),
-          "Principals that may do everything, whatever the ACLs say.");
+          "Principals that may do everything, whatever the ACLs say. `Group:NAME` stands for the members of a user group.");
 
   public static final ConfigKey<Boolean> ALLOW_EVERYONE_IF_NO_ACL_FOUND =
       PERMISSION_KEYS.add(

@@ -162,6 +162,11 @@ public final class BrokerSaslKeys {
 
   private BrokerSaslKeys() {}
 
+  /** Whether a node takes user groups from bearer tokens. */
+  public static boolean hasGroupsClaim(BrokerConfig config) {
+    return !config.find(GROUPS_CLAIM_NAME).orElse("").isBlank();
+  }
+
   /**
    * @throws IllegalArgumentException when it is no URL at all
    */

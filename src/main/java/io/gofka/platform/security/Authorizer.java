@@ -2,6 +2,9 @@ package io.gofka.platform.security;
 
 import io.gofka.common.Principal;
 import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides whether a principal may perform an operation on a resource. Called on every data loop, at
@@ -54,4 +57,15 @@ public interface Authorizer {
    */
   boolean maySomewhere(
       Principal principal, InetAddress host, Operation operation, ResourceType type);
+
+  /** The answer of {@link #may} with its reason. Slower than {@link #may}. */
+  default Verdict explain(
+      Principal principal, InetAddress host, Operation operation, ResourceType type, String name) {
+    return new Verdict(may(principal, host, operation, type, name), Optional.empty(), List.of());
+  }
+
+  /** The names of the user groups that count for {@code principal}. */
+  default Set<String> groupsOf(Principal principal) {
+    return principal.tokenGroups().orElse(Set.of());
+  }
 }

@@ -62,6 +62,23 @@ public record Acl(
     TWO_PHASE_COMMIT
   }
 
+  /** {@code User:shop allow write on topic orders*}. */
+  public String text() {
+    return "%s %s %s on %s%s%s"
+        .formatted(
+            principal,
+            allows ? "allow" : "deny",
+            AclWords.word(operation),
+            AclWords.word(type),
+            type == Type.CLUSTER ? "" : " " + name + (isPrefix ? "*" : ""),
+            host.equals(ALL) ? "" : " from " + host);
+  }
+
+  /** Whether its principal is a user group, such as {@code Group:payments}. */
+  public boolean isForUserGroup() {
+    return principal.startsWith("Group:");
+  }
+
   /** Whether it applies to the resource with this name. */
   public boolean covers(Type kind, String resource) {
     return type == kind

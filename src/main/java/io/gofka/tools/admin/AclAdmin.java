@@ -9,9 +9,12 @@ import io.gofka.protocol.message.DeleteAclsRequest;
 import io.gofka.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.gofka.protocol.message.DescribeAclsRequest;
 import io.gofka.protocol.message.DescribeAclsResponse;
+import io.gofka.protocol.message.ExplainAccessRequest;
+import io.gofka.protocol.message.ExplainAccessResponse;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The access control lists of a cluster. Every change may be repeated. */
 public final class AclAdmin {
@@ -60,6 +63,57 @@ public final class AclAdmin {
     }
     acls.sort(Acl.ORDER);
     return acls;
+  }
+
+  /**
+   * Why a broker allows or denies something.
+   *
+   * @param superUser the entry of {@code super.users} that allows it
+   * @param groups the user groups that count
+   * @param acls the ACLs that deny it, or else the ACLs that allow it, in {@link Acl#ORDER}
+   */
+  public record Explanation(
+      boolean allowed, Optional<String> superUser, List<String> groups, List<Acl> acls) {}
+
+  /**
+   * Asks a Gofka broker whether a user may do something.
+   *
+   * @param wanted the ACL that would allow just that; the host {@link Acl#ALL} stands for this
+   *     client's address
+   * @param tokenGroups the groups that the user's bearer token would have
+   */
+  public Uni<Explanation> explain(Acl wanted, List<String> tokenGroups) {
+    ExplainAccessRequest request =
+        new ExplainAccessRequest()
+            .principal(wanted.principal())
+            .tokenGroups(tokenGroups)
+            .host(wanted.host().equals(Acl.ALL) ? null : wanted.host())
+            .operation(code(wanted.operation()))
+            .resourceType(code(wanted.type()))
+            .resourceName(wanted.name());
+    return cluster
+        .loop()
+        .uniWithCause(
+            () -> cluster.ask(Call.of(request)).map(answer -> explanation(answer, wanted.type())));
+  }
+
+  private static Explanation explanation(ExplainAccessResponse answer, Acl.Type type) {
+    AdminCalls.check(answer.errorCode(), WHAT, answer.errorMessage());
+    List<Acl> acls = new ArrayList<>();
+    for (var acl : answer.acls()) {
+      acls.add(
+          new Acl(
+              acl.principal(),
+              acl.host(),
+              answer.allowed(),
+              constant(Acl.Operation.values(), acl.operation()),
+              type,
+              acl.resourceName(),
+              acl.prefixed()));
+    }
+    acls.sort(Acl.ORDER);
+    return new Explanation(
+        answer.allowed(), Optional.ofNullable(answer.superUser()), answer.groups(), acls);
   }
 
   public Uni<Void> create(List<Acl> acls) {

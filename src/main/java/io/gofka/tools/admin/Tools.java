@@ -100,6 +100,10 @@ public final class Tools {
     return new AclAdmin(cluster);
   }
 
+  public UserGroupAdmin userGroups() {
+    return new UserGroupAdmin(cluster);
+  }
+
   public QuotaAdmin quotas() {
     return new QuotaAdmin(cluster);
   }

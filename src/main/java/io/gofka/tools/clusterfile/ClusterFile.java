@@ -26,6 +26,7 @@ public record ClusterFile(
     SortedMap<String, Topic> topics,
     SortedMap<String, Settings> groups,
     SortedMap<String, User> users,
+    SortedMap<String, UserGroup> userGroups,
     SortedMap<Acl, Integer> acls,
     SortedMap<String, Limits> quotas,
     Settings registry,
@@ -43,6 +44,11 @@ public record ClusterFile(
    * @param iterations the least that each credential must have
    */
   public record User(int line, String passwordReference, Set<Scram> mechanisms, int iterations) {}
+
+  /**
+   * @param members sorted names of users
+   */
+  public record UserGroup(int line, List<String> members) {}
 
   /** The limits of one entity, as in {@link io.gofka.tools.admin.Quota}. */
   public record Limits(Map<String, Optional<String>> entity, Settings limits) {}
@@ -68,6 +74,7 @@ public record ClusterFile(
         new TreeMap<>(),
         new TreeMap<>(),
         new TreeMap<>(),
+        new TreeMap<>(),
         new TreeMap<>(Acl.ORDER),
         new TreeMap<>(),
         Settings.NONE,
@@ -81,6 +88,7 @@ public record ClusterFile(
           case TOPICS -> topics.isEmpty();
           case GROUPS -> groups.isEmpty();
           case USERS -> users.isEmpty();
+          case USER_GROUPS -> userGroups.isEmpty();
           case ACLS -> acls.isEmpty();
           case QUOTAS -> quotas.isEmpty();
           case SCHEMAS -> schemas.isEmpty() && registry.values().isEmpty();
@@ -106,6 +114,6 @@ public record ClusterFile(
                   wanted.replicas().stream().map(count -> Math.min(most, count)).findFirst(),
                   new Settings(wanted.line(), values, wanted.settings().lines())));
         });
-    return new ClusterFile(name, owns, smaller, groups, users, acls, quotas, registry, schemas);
+    return new ClusterFile(name, owns, smaller, groups, users, userGroups, acls, quotas, registry, schemas);
   }
 }

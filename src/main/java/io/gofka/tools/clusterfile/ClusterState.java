@@ -17,6 +17,7 @@ import java.util.UUID;
  *
  * @param groups the settings that each group has of its own
  * @param users the iterations of each credential
+ * @param userGroups the members of each group; empty if the cluster can't list user groups
  * @param acls empty if the cluster has no authorizer
  * @param quotas by the text of their entities
  * @param registry the settings of the whole schema registry
@@ -25,6 +26,7 @@ public record ClusterState(
     SortedMap<String, Topic> topics,
     SortedMap<String, SortedMap<String, String>> groups,
     SortedMap<String, Map<Scram, Integer>> users,
+    Optional<SortedMap<String, List<String>>> userGroups,
     Optional<List<Acl>> acls,
     SortedMap<String, Quota> quotas,
     SortedMap<String, String> registry,

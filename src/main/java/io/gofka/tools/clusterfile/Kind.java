@@ -9,6 +9,7 @@ public enum Kind {
   TOPICS("topic"),
   GROUPS("group"),
   USERS("user"),
+  USER_GROUPS("user group"),
   ACLS("ACL"),
   QUOTAS("quota"),
   SCHEMAS("subject");
@@ -20,7 +21,7 @@ public enum Kind {
   }
 
   public String section() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** What one resource of this kind is called. */

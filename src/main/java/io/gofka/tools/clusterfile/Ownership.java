@@ -1,6 +1,7 @@
 package io.gofka.tools.clusterfile;
 
 import io.gofka.client.value.TopicNames;
+import io.gofka.platform.security.group.GroupNames;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.Quota;
 import java.util.Arrays;
@@ -52,6 +53,9 @@ public record Ownership(Map<Kind, List<String>> patterns) {
                 type -> text.startsWith(type + "=") || text.startsWith(Quota.DEFAULT + type))) {
       throw new IllegalArgumentException(
           "'" + text + "' names no quota; write it as in user=shop*, ip=10.* or default-user");
+    }
+    if (kind == Kind.USER_GROUPS) {
+      return GroupNames.group(text);
     }
     return kind == Kind.ACLS ? AclWords.principal(text) : text;
   }

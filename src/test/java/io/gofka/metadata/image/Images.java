@@ -119,7 +119,8 @@ public final class Images {
         image.acls(),
         image.delegationTokens(),
         mirrors,
-        tiers);
+        tiers,
+        image.groupsByUser());
   }
 
   private static PSortedMap<ConfigResource, PMap<String, String>> configs(

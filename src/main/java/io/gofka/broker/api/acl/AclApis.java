@@ -2,6 +2,7 @@ package io.gofka.broker.api.acl;
 
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.LazyHandler;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
@@ -21,6 +22,16 @@ public final class AclApis {
     apis.register(ApiKey.DESCRIBE_ACLS, new DescribeAclsHandler(node));
     apis.register(ApiKey.CREATE_ACLS, new CreateAclsHandler(node));
     apis.register(ApiKey.DELETE_ACLS, new DeleteAclsHandler(node));
+  }
+
+  /** Gofka's own APIs, which only brokers offer. */
+  public static void registerOwn(ApiRegistry apis, BrokerContext broker) {
+    apis.register(
+        ApiKey.ALTER_USER_GROUPS, new LazyHandler<>(() -> new AlterUserGroupsHandler(broker)));
+    apis.register(
+        ApiKey.DESCRIBE_USER_GROUPS,
+        new LazyHandler<>(() -> new DescribeUserGroupsHandler(broker)));
+    apis.register(ApiKey.EXPLAIN_ACCESS, new LazyHandler<>(() -> new ExplainAccessHandler(broker)));
   }
 
   /**

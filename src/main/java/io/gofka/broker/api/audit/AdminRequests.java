@@ -19,6 +19,7 @@ import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterReplicaLogDirsRequest;
 import io.gofka.protocol.message.AlterShareGroupOffsetsRequest;
+import io.gofka.protocol.message.AlterUserGroupsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.CreateAclsRequest;
@@ -100,6 +101,12 @@ final class AdminRequests {
           case DELETE_ACLS ->
               list(
                   ((DeleteAclsRequest) request).filters(), f -> valid(() -> AclMessages.filter(f)));
+          case ALTER_USER_GROUPS ->
+              list(
+                  ((AlterUserGroupsRequest) request).changes(),
+                  c ->
+                      (c.removed() ? "remove %s from %s" : "add %s to %s")
+                          .formatted(c.user(), c.group()));
           case ALTER_USER_SCRAM_CREDENTIALS -> users((AlterUserScramCredentialsRequest) request);
           case CREATE_DELEGATION_TOKEN -> owner((CreateDelegationTokenRequest) request);
           case RENEW_DELEGATION_TOKEN, EXPIRE_DELEGATION_TOKEN -> ""; // They only have its secret.

@@ -81,6 +81,7 @@ final class CreateDelegationTokenHandler implements ApiHandler<CreateDelegationT
   private Future<CreateDelegationTokenResponse> create(
       CreateDelegationTokenRequest request, RequestContext context) {
     TokenAccess.requireLogin(context);
+    TokenAccess.requireNoGroupsClaim(context);
     Principal requester = context.principal().withoutGroups();
     Principal owner =
         namesOwner(request)
@@ -91,6 +92,9 @@ final class CreateDelegationTokenHandler implements ApiHandler<CreateDelegationT
       throw new ApiException(
           ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
           requester + " may not create tokens for " + owner);
+    }
+    if (!owner.equals(requester)) {
+      tokens.requireKnownGroups(owner);
     }
     List<String> renewers = renewers(request, owner);
     String id = Uuids.toBase64(Uuids.random());

@@ -8,7 +8,10 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
+import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.security.sasl.TokenKey;
 import io.gofka.protocol.message.TokenExpiryCommand;
 import io.netty.buffer.ByteBuf;
@@ -29,6 +32,40 @@ record TokenAccess(BrokerContext broker, Clock clock) {
           ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
           "delegation tokens are managed after a login with a password, a bearer token or a"
               + " certificate");
+    }
+  }
+
+  /**
+   * A login with a delegation token has only the groups that the cluster lists for the owner. So a
+   * user whose groups come from a bearer token would escape the ACLs that deny these groups.
+   *
+   * @throws ApiException DELEGATION_TOKEN_REQUEST_NOT_ALLOWED
+   */
+  static void requireNoGroupsClaim(RequestContext client) {
+    if (client.principal().tokenGroups().isPresent()) {
+      throw new ApiException(
+          ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
+          "a delegation token would lack the groups of this login's bearer token; log in with a"
+              + " password or a certificate");
+    }
+  }
+
+  /**
+   * The same for a token that is created for another user, who may be a user of the identity
+   * provider.
+   *
+   * @throws ApiException DELEGATION_TOKEN_REQUEST_NOT_ALLOWED
+   */
+  void requireKnownGroups(Principal owner) {
+    ClusterImage image = broker.image().get();
+    if (BrokerSaslKeys.hasGroupsClaim(broker.config().get())
+        && !image.groupsByUser().containsKey(owner.name())
+        && ScramCredentialImage.of(image, owner.name()).isEmpty()) {
+      throw new ApiException(
+          ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
+          ("a delegation token would lack the groups that the identity provider has for %s; first"
+                  + " list the user's groups with 'gofka user-groups add'")
+              .formatted(owner));
     }
   }
 

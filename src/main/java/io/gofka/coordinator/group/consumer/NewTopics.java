@@ -24,7 +24,8 @@ final class NewTopics {
   }
 
   void onMetadataChanged(ImageChange change) {
-    if (!change.changedAcls().isEmpty()) {
+    if (!change.changedAcls().isEmpty()
+        || !change.image().groupsByUser().equals(seen.groupsByUser())) {
       names.clear(); // Any topic may have become visible, or hidden.
       version++;
     }

@@ -20,18 +20,18 @@ final class Rules {
   private Rules() {}
 
   static Stream<Acl> of(ClusterImage image) {
-    return image.acls().values().stream().map(Rules::of);
+    return image.acls().values().stream().map(AclImage::acl).map(Rules::of);
   }
 
-  private static Acl of(AclImage stored) {
+  static Acl of(io.gofka.platform.security.acl.Acl acl) {
     return new Acl(
-        stored.principal(),
-        stored.host(),
-        stored.acl().permission() == Permission.ALLOW,
-        Acl.Operation.valueOf(stored.acl().operation().name()),
-        Acl.Type.valueOf(stored.acl().type().name()),
-        stored.resourceName(),
-        stored.acl().pattern() == PatternType.PREFIXED);
+        acl.principal().toString(),
+        acl.host(),
+        acl.permission() == Permission.ALLOW,
+        Acl.Operation.valueOf(acl.operation().name()),
+        Acl.Type.valueOf(acl.type().name()),
+        acl.name(),
+        acl.pattern() == PatternType.PREFIXED);
   }
 
   /** Has the fields that {@link #read} takes. */

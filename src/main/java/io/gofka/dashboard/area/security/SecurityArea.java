@@ -1,9 +1,6 @@
 package io.gofka.dashboard.area.security;
 
-import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
-import static io.gofka.platform.security.acl.Acl.hostMatches;
-
-import io.gofka.common.Principal;
+import io.gofka.common.ApiException;
 import io.gofka.common.Scram;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
@@ -11,19 +8,25 @@ import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
-import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
+import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.platform.security.Verdict;
+import io.gofka.platform.security.acl.AccessQuestion;
+import io.gofka.platform.security.group.GroupNames;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.admin.UserGroupAdmin.Member;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
 public final class SecurityArea implements Area {
   private static final List<Field> QUESTION =
       List.of(
-          Field.required("user", Field.Type.TEXT, "A user's name, or a principal with its type."),
+          Field.required("user", Field.Type.TEXT, "A user's name, or a principal such as Group:payments."),
           Field.required("operation", Field.Type.TEXT, "Such as read or describe_configs."),
           Field.required("kind", Field.Type.TEXT, "Such as topic, group or cluster."),
           Field.required("name", Field.Type.TEXT, "Name of the resource."));
@@ -45,6 +48,18 @@ public final class SecurityArea implements Area {
                   Field.optional("allows", Field.Type.TRUTH, "False for a rule that denies."),
                   Field.optional("host", Field.Type.TEXT, "An address or a subnet. Default: all.")))
           .toList();
+
+  private static final Field TOKEN_GROUPS =
+      Field.optional(
+          "tokenGroups",
+          Field.Type.LIST,
+          "The groups in the user's bearer token. Default: none, or the groups of the caller's"
+              + " token if the caller is that user.");
+
+  private static final List<Field> MEMBER =
+      List.of(
+          Field.required("group", Field.Type.TEXT, "Name of the user group."),
+          Field.required("user", Field.Type.TEXT, "Name of the user."));
 
   private final DashboardContext context;
   private final ClientAnswers client;
@@ -78,8 +93,8 @@ public final class SecurityArea implements Area {
             "/permission",
             Access.FIGURES,
             Permission.onCluster(Operation.DESCRIBE),
-            "Whether a user may do something from the caller's address, and the rule that decides.",
-            QUESTION,
+            "Whether a user may do something from the caller's address, the rule that decides, and the user groups that count.",
+            Stream.concat(QUESTION.stream(), Stream.of(TOKEN_GROUPS)).toList(),
             asked -> Future.succeededFuture(may(asked))),
         new Call(
             "acl.create",
@@ -105,6 +120,24 @@ public final class SecurityArea implements Area {
               List<Acl> rule = List.of(Rules.read(asked));
               return change(asked, "No rule was removed.", tools -> tools.acls().delete(rule));
             }),
+        new Call(
+            "member.add",
+            "POST",
+            "/user-groups",
+            Access.COMMAND,
+            Permission.onCluster(Operation.ALTER),
+            "Adds a user to a user group.",
+            MEMBER,
+            asked -> changeMember(asked, true)),
+        new Call(
+            "member.remove",
+            "DELETE",
+            "/user-groups",
+            Access.COMMAND,
+            Permission.onCluster(Operation.ALTER),
+            "Removes a user from a user group.",
+            MEMBER,
+            asked -> changeMember(asked, false)),
         new Call(
             "user.set",
             "PUT",
@@ -139,27 +172,57 @@ public final class SecurityArea implements Area {
         .map(done -> new JsonObject());
   }
 
-  /** The authorizer gives the answer; the rule is only looked up to explain it. */
-  private JsonObject may(Arguments asked) {
-    Acl wanted = Rules.read(asked);
-    Principal principal = Principal.parse(wanted.principal());
-    Caller user = new Caller(principal, asked.caller().host(), context.logins().permissions());
-    boolean allowed =
-        user.may(
-            Rules.constant(Operation.values(), asked, "operation"),
-            Rules.constant(ResourceType.values(), asked, "kind"),
-            wanted.name());
-    JsonObject answer = new JsonObject().put("allowed", allowed);
-    if (context.logins().rule().config().get(SUPER_USERS).contains(principal)) {
-      return answer.put("super", true);
+  private Future<JsonObject> changeMember(Arguments asked, boolean adds) {
+    String undone = adds ? "No member was added." : "No member was removed.";
+    List<Member> member;
+    try {
+      member =
+          List.of(
+              new Member(
+                  GroupNames.group(asked.text("group")), GroupNames.member(asked.text("user"))));
+    } catch (IllegalArgumentException wrong) {
+      throw Refused.badRequest(undone + " A name is wrong: " + wrong.getMessage() + ".");
     }
-    Rules.of(context.cluster().image())
-        .filter(acl -> acl.allows() == allowed && acl.covers(wanted.type(), wanted.name()))
-        .filter(acl -> List.of(wanted.principal(), Rules.EVERYBODY).contains(acl.principal()))
-        .filter(acl -> hostMatches(acl.host(), user.host()))
-        .filter(acl -> List.of(Acl.Operation.ALL, wanted.operation()).contains(acl.operation()))
-        .min(Acl.ORDER)
+    return change(
+        asked,
+        undone,
+        tools -> adds ? tools.userGroups().add(member) : tools.userGroups().remove(member));
+  }
+
+  private JsonObject may(Arguments asked) {
+    Permissions permissions = context.logins().permissions();
+    AccessQuestion question = question(asked);
+    Verdict verdict = permissions.explain(question, asked.caller().host());
+    JsonObject answer =
+        new JsonObject()
+            .put("allowed", verdict.allowed())
+            .put("userGroups", new JsonArray(List.copyOf(permissions.groupsOf(question.user()))));
+    verdict.superUser().ifPresent(it -> answer.put("super", true).put("superUser", it.toString()));
+    verdict.acls().stream()
+        .map(Rules::of)
+        .min(
+            Comparator.comparing((Acl acl) -> isImplied(acl, question.operation()))
+                .thenComparing(Acl.ORDER))
         .ifPresent(acl -> answer.put("rule", Rules.shown(acl)));
     return answer;
+  }
+
+  /** As Read implies Describe. An ACL with the operation itself explains an answer better. */
+  private static boolean isImplied(Acl acl, Operation asked) {
+    return acl.operation() != Acl.Operation.ALL && !acl.operation().name().equals(asked.name());
+  }
+
+  private static AccessQuestion question(Arguments asked) {
+    try {
+      return AccessQuestion.of(
+          asked.caller().principal(),
+          Rules.principal(asked.text("user")),
+          asked.list("tokenGroups").stream().map(String::valueOf).toList(),
+          Rules.constant(Operation.values(), asked, "operation").code(),
+          Rules.constant(ResourceType.values(), asked, "kind").code(),
+          asked.text("name"));
+    } catch (ApiException wrong) {
+      throw Refused.badRequest("The question can't be answered: " + wrong.getMessage() + ".");
+    }
   }
 }

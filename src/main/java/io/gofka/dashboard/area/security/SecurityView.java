@@ -10,6 +10,7 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.security.Operation;
 import io.gofka.tools.admin.Acl;
 import io.vertx.core.json.JsonArray;
@@ -17,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,13 +28,14 @@ import java.util.stream.Stream;
 
 /**
  * The state is {@code {authorizer, openWithoutAcls, openListeners, mayChange, userCount, ruleCount,
- * users, topics, groups, quotas}}. {@code users} has {@code {principal, logins, super, rules,
- * more}}; {@code quotas} has {@code {entity, limits}} and is missing for a caller who may not
+ * users, topics, groups, userGroups, userGroupCount, groupsClaim, quotas}}. {@code users} has {@code {principal, logins, super, rules,
+ * more, memberOf}}, also for the user groups with ACLs; {@code userGroups} has {@code {name, members, more}}; {@code quotas} has {@code {entity, limits}} and is missing for a caller who may not
  * describe them.
  */
 final class SecurityView implements View {
   private static final int MAX_ROWS = 200;
   private static final int MAX_RULES_PER_USER = 50;
+  private static final int MAX_MEMBERS_PER_GROUP = 50;
 
   private final Cluster cluster;
   private final Supplier<Stream<String>> groups;
@@ -54,17 +57,20 @@ final class SecurityView implements View {
             .map(Principal::toString)
             .collect(Collectors.toSet());
     SortedMap<String, List<Acl>> byUser = new TreeMap<>();
-    Stream.concat(superUsers.stream(), rule.passwordUsers().map(name -> "User:" + name))
+    Stream<String> names =
+        Stream.concat(rule.passwordUsers(), image.groupsByUser().keySet().stream());
+    Stream.concat(superUsers.stream(), names.map(name -> "User:" + name))
         .forEach(user -> byUser.put(user, new ArrayList<>()));
     Rules.of(image)
         .forEach(acl -> byUser.computeIfAbsent(acl.principal(), any -> new ArrayList<>()).add(acl));
+    SortedMap<String, List<String>> members = image.membersByGroup();
     JsonObject state =
         new JsonObject()
             .put("authorizer", rule.hasAuthorizer())
             .put("openWithoutAcls", rule.config().get(ALLOW_EVERYONE_IF_NO_ACL_FOUND))
             .put("openListeners", new JsonArray(rule.openListeners()))
             .put("mayChange", caller.mayOnCluster(Operation.ALTER))
-            .put("userCount", byUser.size() - (byUser.containsKey(Rules.EVERYBODY) ? 1 : 0))
+            .put("userCount", byUser.keySet().stream().filter(SecurityView::isUser).count())
             .put("ruleCount", image.acls().size())
             .put(
                 "users",
@@ -74,11 +80,25 @@ final class SecurityView implements View {
                             user ->
                                 user(user.getKey(), user.getValue())
                                     .put("super", superUsers.contains(user.getKey())))))
+            .put("userGroups", first(members.entrySet().stream().map(SecurityView::userGroup)))
+            .put("userGroupCount", members.size())
+            .put("groupsClaim", BrokerSaslKeys.hasGroupsClaim(rule.config()))
             .put("topics", first(image.topicsByName().keySet().stream().filter(caller::seesTopic)))
             .put("groups", first(groups.get().filter(caller::seesGroup)));
     return caller.mayOnCluster(Operation.DESCRIBE_CONFIGS)
         ? state.put("quotas", quotas(image))
         : state;
+  }
+
+  private static boolean isUser(String principal) {
+    return !principal.equals(Rules.EVERYBODY) && !Principal.parse(principal).isGroup();
+  }
+
+  private static JsonObject userGroup(Map.Entry<String, List<String>> group) {
+    return new JsonObject()
+        .put("name", group.getKey())
+        .put("members", first(group.getValue().stream().limit(MAX_MEMBERS_PER_GROUP)))
+        .put("more", Math.max(0, group.getValue().size() - MAX_MEMBERS_PER_GROUP));
   }
 
   private JsonObject user(String principal, List<Acl> rules) {
@@ -91,8 +111,10 @@ final class SecurityView implements View {
                         .filter(one -> one.code() == stored.key().mechanism()))
             .map(Scram::mechanism);
     Stream<String> plain = rule.plainUsers().contains(name) ? Stream.of("PLAIN") : Stream.empty();
+    Set<String> memberOf = cluster.image().groupsByUser().get(name);
     return new JsonObject()
         .put("principal", principal)
+        .put("memberOf", first(memberOf == null ? Stream.empty() : memberOf.stream()))
         .put("logins", first(Stream.concat(scram, plain)))
         .put(
             "rules",

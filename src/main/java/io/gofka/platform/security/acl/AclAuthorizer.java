@@ -4,8 +4,14 @@ import io.gofka.common.Principal;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.platform.security.Verdict;
 import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.pcollections.PSet;
 
@@ -21,10 +27,14 @@ import org.pcollections.PSet;
  *   <li>It is denied.
  * </ol>
  *
+ * <p>An ACL or a super user that is a group stands for the group's members: the users whose bearer
+ * token names the group, and the users that the cluster lists in the group.
+ *
  * <p>Thread-safe. Each decision sees all changes of one {@link #use}, or none.
  */
 public final class AclAuthorizer implements Authorizer {
   private final Set<Principal> superUsers;
+  private final Principal[] superGroups;
   private final boolean openWithoutAcls;
 
   /** Null until the node's metadata has caught up. */
@@ -35,6 +45,7 @@ public final class AclAuthorizer implements Authorizer {
    */
   public AclAuthorizer(Set<Principal> superUsers, boolean openWithoutAcls) {
     this.superUsers = Set.copyOf(superUsers);
+    this.superGroups = superUsers.stream().filter(Principal::isGroup).toArray(Principal[]::new);
     this.openWithoutAcls = openWithoutAcls;
   }
 
@@ -51,10 +62,19 @@ public final class AclAuthorizer implements Authorizer {
   @Override
   public boolean may(
       Principal principal, InetAddress host, Operation operation, ResourceType type, String name) {
-    if (superUsers.contains(principal.withoutGroups()) || principal.isPartOfNode()) {
+    return may(current, principal, host, operation, type, name);
+  }
+
+  private boolean may(
+      AclIndex acls,
+      Principal principal,
+      InetAddress host,
+      Operation operation,
+      ResourceType type,
+      String name) {
+    if (superUser(principal, acls) != null) {
       return true;
     }
-    AclIndex acls = current;
     if (acls == null) {
       return false;
     }
@@ -67,19 +87,64 @@ public final class AclAuthorizer implements Authorizer {
   @Override
   public boolean maySomewhere(
       Principal principal, InetAddress host, Operation operation, ResourceType type) {
-    if (superUsers.contains(principal.withoutGroups()) || principal.isPartOfNode()) {
+    AclIndex acls = current;
+    if (superUser(principal, acls) != null) {
       return true;
     }
-    AclIndex acls = current;
     return acls != null
         && ((openWithoutAcls && !acls.hasWildcardFor(type))
             || new Question(acls, principal, host, operation, type).isAllowedSomewhere());
   }
 
-  /** What a client wants to do, with the ACLs that name it or everybody. */
+  @Override
+  public Verdict explain(
+      Principal principal, InetAddress host, Operation operation, ResourceType type, String name) {
+    AclIndex acls = current;
+    boolean allowed = may(acls, principal, host, operation, type, name);
+    Optional<Principal> superUser = Optional.ofNullable(superUser(principal, acls));
+    return new Verdict(
+        allowed,
+        superUser,
+        superUser.isPresent() || acls == null
+            ? List.of()
+            : new Question(acls, principal, host, operation, type)
+                .allFor(name, allowed ? Permission.ALLOW : Permission.DENY));
+  }
+
+  @Override
+  public Set<String> groupsOf(Principal principal) {
+    Set<String> groups = new TreeSet<>(tokenGroups(principal));
+    AclIndex acls = current;
+    if (acls != null) {
+      groups.addAll(acls.listedGroups(principal));
+    }
+    return groups;
+  }
+
+  private static Set<String> tokenGroups(Principal principal) {
+    return principal.tokenGroups().orElse(Set.of());
+  }
+
+  /** The user or group because of which a principal may do everything; null for none. */
+  private Principal superUser(Principal principal, AclIndex acls) {
+    Principal user = principal.withoutGroups();
+    if (superUsers.contains(user) || user.isPartOfNode()) {
+      return user;
+    }
+    for (Principal group : superGroups) {
+      if (tokenGroups(principal).contains(group.name())
+          || (acls != null && acls.listedGroups(user).contains(group.name()))) {
+        return group;
+      }
+    }
+    return null;
+  }
+
+  /** What a client wants to do, with the ACLs that name it, its groups, or everybody. */
   private static final class Question {
     private final NamePatterns<PSet<Acl>> own;
     private final NamePatterns<PSet<Acl>> shared;
+    private final List<NamePatterns<PSet<Acl>>> ofGroups;
     private final InetAddress host;
     private final Operation operation;
 
@@ -91,19 +156,54 @@ public final class AclAuthorizer implements Authorizer {
         ResourceType type) {
       this.own = acls.of(type, principal.withoutGroups());
       this.shared = acls.of(type, Acl.EVERYBODY);
+      this.ofGroups = acls.namesGroups() ? ofGroups(acls, principal, type) : List.of();
       this.host = host;
       this.operation = operation;
     }
 
+    private static List<NamePatterns<PSet<Acl>>> ofGroups(
+        AclIndex acls, Principal principal, ResourceType type) {
+      List<NamePatterns<PSet<Acl>>> found = new ArrayList<>();
+      Set<String> named = acls.namedGroups();
+      for (Set<String> groups : List.of(tokenGroups(principal), acls.listedGroups(principal))) {
+        // A token may have hundreds of groups, and so may the ACLs; the smaller set is walked.
+        for (String group : groups.size() < named.size() ? groups : named) {
+          if (groups.contains(group) && named.contains(group)) {
+            found.add(acls.of(type, Principal.ofGroup(group)));
+          }
+        }
+        if (!groups.isEmpty() && named.contains(Acl.WILDCARD)) {
+          found.add(acls.of(type, Principal.ofGroup(Acl.WILDCARD)));
+        }
+      }
+      return found;
+    }
+
     boolean anyFor(String name, Permission permission) {
-      Predicate<PSet<Acl>> test = acls -> has(acls, permission);
-      return own.anyFor(name, test) || shared.anyFor(name, test);
+      return anyFor(name, acls -> has(acls, permission));
+    }
+
+    private boolean anyFor(String name, Predicate<PSet<Acl>> test) {
+      return own.anyFor(name, test)
+          || shared.anyFor(name, test)
+          || (!ofGroups.isEmpty() && ofGroups.stream().anyMatch(it -> it.anyFor(name, test)));
+    }
+
+    List<Acl> allFor(String name, Permission permission) {
+      Set<Acl> covering = new HashSet<>();
+      anyFor(
+          name,
+          acls -> {
+            covering.addAll(acls);
+            return false; // Go on with the other patterns.
+          });
+      return covering.stream().filter(acl -> decides(acl, permission)).toList();
     }
 
     boolean isAllowedSomewhere() {
       Predicate<PSet<Acl>> test =
           acls -> has(acls, Permission.ALLOW) && !isAllDenied(acls.iterator().next());
-      return own.any(test) || shared.any(test);
+      return own.any(test) || shared.any(test) || ofGroups.stream().anyMatch(it -> it.any(test));
     }
 
     /** Whether it is denied for all resources to which the pattern of this ACL applies. */
@@ -114,16 +214,21 @@ public final class AclAuthorizer implements Authorizer {
       }
       String prefix = prefixed ? acl.name() : "";
       Predicate<PSet<Acl>> denies = acls -> has(acls, Permission.DENY);
-      return own.anyForAllWith(prefix, denies) || shared.anyForAllWith(prefix, denies);
+      return own.anyForAllWith(prefix, denies) || shared.anyForAllWith(prefix, denies)
+          || ofGroups.stream().anyMatch(it -> it.anyForAllWith(prefix, denies));
     }
 
     private boolean has(PSet<Acl> acls, Permission permission) {
       for (Acl acl : acls) {
-        if (acl.permission() == permission && acl.decides(operation, host)) {
+        if (decides(acl, permission)) {
           return true;
         }
       }
       return false;
+    }
+
+    private boolean decides(Acl acl, Permission permission) {
+      return acl.permission() == permission && acl.decides(operation, host);
     }
   }
 }

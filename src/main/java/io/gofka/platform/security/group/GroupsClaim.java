@@ -1,5 +1,8 @@
 package io.gofka.platform.security.group;
 
+import static io.gofka.platform.security.group.GroupNames.MAX_GROUPS;
+import static io.gofka.platform.security.group.GroupNames.MAX_GROUP_CHARS;
+
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
@@ -11,14 +14,10 @@ import java.util.Set;
  * token, because a group that is left out could be the group that an ACL denies.
  */
 public final class GroupsClaim {
-  public static final int MAX_GROUPS = 500;
-  public static final int MAX_NAME_CHARS = 255;
-
   private GroupsClaim() {}
 
   /**
-   * The groups in a claim; none if the claim is missing. A path such as {@code /shop/eu} counts
-   * with and without its first slash.
+   * The groups in a claim; none if the claim is missing.
    *
    * @param claim its name; dots lead into objects, as in {@code realm_access.roles}
    * @throws IllegalArgumentException with the reason for which the token is refused
@@ -43,17 +42,13 @@ public final class GroupsClaim {
     }
     Set<String> groups = new HashSet<>();
     for (Object entry : names) {
-      if (!(entry instanceof String name) || name.length() > MAX_NAME_CHARS) {
+      if (!(entry instanceof String name) || name.length() > MAX_GROUP_CHARS) {
         throw new IllegalArgumentException(
             "the token's claim %s must be a list of names with up to %d characters"
-                .formatted(claim, MAX_NAME_CHARS));
+                .formatted(claim, MAX_GROUP_CHARS));
       }
-      groups.add(name);
-      if (name.startsWith("/")) {
-        groups.add(name.substring(1));
-      }
+      GroupNames.addFromToken(name, groups);
     }
-    groups.remove("");
     return groups;
   }
 

@@ -13,6 +13,7 @@ import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.admin.UserGroupAdmin.Member;
 import io.gofka.tools.clusterfile.ClusterFile.Numbers;
 import io.gofka.tools.clusterfile.ClusterFile.User;
 import io.gofka.tools.clusterfile.Kind;
@@ -20,10 +21,12 @@ import io.gofka.tools.clusterfile.RegistrySettings;
 import io.gofka.tools.clusterfile.plan.Change;
 import io.gofka.tools.clusterfile.plan.Operation;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,7 +34,7 @@ import java.util.function.Supplier;
 /** Sends the requests of changes. A change that another run has made already is no failure. */
 final class Operations {
   /** Kafka's controller takes at most 10,000 records for one request. */
-  private static final int ACLS_PER_REQUEST = 5_000;
+  private static final int CHANGES_PER_REQUEST = 5_000;
 
   private final Tools tools;
   private final Supplier<Registry> registry;
@@ -50,21 +53,22 @@ final class Operations {
   }
 
   /**
-   * ACLs share a request, so that an ACL that allows doesn't hold before the ACL that limits it.
+   * ACLs share a request, so that an ACL that allows doesn't hold before the ACL that limits it. User groups share a request for the same reason.
    */
   void perform(List<Change> changes, Consumer<Change> onDone) {
     int from = 0;
     while (from < changes.size()) {
       Change first = changes.get(from);
       int to = from + 1;
-      while (first.kind() == Kind.ACLS
-          && to < Math.min(changes.size(), from + ACLS_PER_REQUEST)
+      while ((first.kind() == Kind.ACLS || first.kind() == Kind.USER_GROUPS)
+          && to < Math.min(changes.size(), from + CHANGES_PER_REQUEST)
           && changes.get(to).operation().getClass() == first.operation().getClass()) {
         to++;
       }
       List<Change> batch = changes.subList(from, to);
       switch (first.kind()) {
         case ACLS -> acls(batch);
+        case USER_GROUPS -> userGroups(batch);
         case SCHEMAS -> schemas(first.name(), first.operation());
         case TOPICS, GROUPS -> topicOrGroup(first);
         case USERS, QUOTAS -> userOrQuota(first.name(), first.operation());
@@ -85,6 +89,28 @@ final class Operations {
       }
     }
     await(created.isEmpty() ? tools.acls().delete(deleted) : tools.acls().create(created));
+  }
+
+  /** If several requests are needed, they are sorted by user, to keep a user's groups together. */
+  private void userGroups(List<Change> batch) {
+    boolean adds = batch.get(0).operation() instanceof Operation.AddMembers;
+    Map<String, List<Member>> byUser = new TreeMap<>();
+    for (Change change : batch) {
+      for (String user :
+          change.operation() instanceof Operation.AddMembers add
+              ? add.users()
+              : ((Operation.RemoveMembers) change.operation()).users()) {
+        byUser.computeIfAbsent(user, any -> new ArrayList<>()).add(new Member(change.name(), user));
+      }
+    }
+    Iterator<List<Member>> users = byUser.values().iterator();
+    while (users.hasNext()) {
+      List<Member> members = new ArrayList<>();
+      while (users.hasNext() && members.size() < CHANGES_PER_REQUEST) {
+        members.addAll(users.next());
+      }
+      await(adds ? tools.userGroups().add(members) : tools.userGroups().remove(members));
+    }
   }
 
   private void topicOrGroup(Change change) {

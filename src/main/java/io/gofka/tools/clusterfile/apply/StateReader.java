@@ -51,6 +51,7 @@ final class StateReader {
   private final SortedMap<String, Quota> quotas = new TreeMap<>();
   private final SortedMap<String, String> registrySettings = new TreeMap<>();
   private final SortedMap<String, ClusterState.Subject> subjects = new TreeMap<>();
+  private Optional<SortedMap<String, List<String>>> userGroups = Optional.empty();
   private Optional<List<Acl>> acls = Optional.empty();
   private Optional<String> aclsRefused = Optional.empty();
 
@@ -85,12 +86,13 @@ final class StateReader {
     readKind(Kind.TOPICS, () -> readTopics(withApplicationMarkers));
     readKind(Kind.GROUPS, this::readGroups);
     readKind(Kind.USERS, this::readUsers);
+    readKind(Kind.USER_GROUPS, () -> userGroups = await(tools.userGroups().listIfSupported()));
     readKind(Kind.ACLS, this::checkAcls);
     readKind(
         Kind.QUOTAS,
         () -> await(tools.quotas().list()).forEach(it -> quotas.put(Quota.text(it.entity()), it)));
     readKind(Kind.SCHEMAS, this::readSchemas);
-    return new ClusterState(topics, groups, users, acls, quotas, registrySettings, subjects, gaps);
+    return new ClusterState(topics, groups, users, userGroups, acls, quotas, registrySettings, subjects, gaps);
   }
 
   private void readKind(Kind kind, Runnable reading) {

@@ -1,6 +1,7 @@
 package io.gofka.tools.clusterfile.format;
 
 import io.gofka.common.Scram;
+import io.gofka.platform.security.group.GroupNames;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.AclWords.Resource;
@@ -8,6 +9,7 @@ import io.gofka.tools.admin.Quota;
 import io.gofka.tools.admin.SettingValues;
 import io.gofka.tools.clusterfile.ClusterFile.Limits;
 import io.gofka.tools.clusterfile.ClusterFile.User;
+import io.gofka.tools.clusterfile.ClusterFile.UserGroup;
 import io.gofka.tools.clusterfile.Settings;
 import io.gofka.tools.clusterfile.format.YamlValue.Fields;
 import java.math.BigDecimal;
@@ -24,9 +26,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the sections {@code users}, {@code acls} and {@code quotas}. */
+/** Reads the sections {@code users}, {@code user-groups}, {@code acls} and {@code quotas}. */
 final class AccessSections {
   static final List<String> USER_KEYS = List.of("password", "mechanisms", "iterations");
+  static final List<String> USER_GROUP_KEYS = List.of("members");
 
   /** Their keys are the options of {@code gofka acls}. */
   static final List<Acl.Type> RESOURCE_TYPES =
@@ -117,6 +120,25 @@ final class AccessSections {
           .ifPresent(mechanisms::add);
     }
     return mechanisms;
+  }
+
+  static SortedMap<String, UserGroup> userGroups(Map<String, YamlValue> section) {
+    SortedMap<String, UserGroup> groups = new TreeMap<>();
+    section.forEach(
+        (name, value) -> {
+          List<String> members =
+              value.fields(USER_GROUP_KEYS).items("members").stream()
+                  .flatMap(item -> item.parsed(GroupNames::member).stream())
+                  .distinct()
+                  .sorted()
+                  .toList();
+          try {
+            groups.put(GroupNames.checkGroup(name), new UserGroup(value.line(), members));
+          } catch (IllegalArgumentException wrong) {
+            value.refuse(wrong.getMessage());
+          }
+        });
+    return groups;
   }
 
   static SortedMap<Acl, Integer> acls(List<YamlValue> section) {

@@ -73,6 +73,7 @@ public final class ClusterFileReader {
         topics(sections.map("topics")),
         groups(sections.map("groups")),
         AccessSections.users(sections.map("users")),
+        AccessSections.userGroups(sections.map("user-groups")),
         AccessSections.acls(sections.items("acls")),
         AccessSections.quotas(sections.items("quotas")),
         sections.get("registry").map(SchemaSections::registry).orElse(Settings.NONE),

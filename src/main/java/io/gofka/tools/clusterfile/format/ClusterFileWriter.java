@@ -57,6 +57,7 @@ public final class ClusterFileWriter {
     put(json, "topics", each(file.topics(), ClusterFileWriter::topic));
     put(json, "groups", each(file.groups(), ClusterFileWriter::withSettings));
     put(json, "users", each(file.users(), ClusterFileWriter::user));
+    put(json, "user-groups", each(file.userGroups(), ClusterFileWriter::userGroup));
     put(json, "acls", acls(file.acls().keySet()));
     put(json, "quotas", all(file.quotas().values(), ClusterFileWriter::quota));
     put(json, "registry", withSettings(file.registry()));
@@ -118,6 +119,10 @@ public final class ClusterFileWriter {
     return user.iterations() == Scram.MIN_ITERATIONS
         ? json
         : json.put("iterations", user.iterations());
+  }
+
+  private static JsonObject userGroup(ClusterFile.UserGroup group) {
+    return put(new JsonObject(), "members", new JsonArray(group.members()));
   }
 
   /** ACLs that differ only in their operation share an entry. */

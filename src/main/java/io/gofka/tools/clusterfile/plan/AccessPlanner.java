@@ -7,7 +7,6 @@ import static io.gofka.tools.clusterfile.plan.Change.Action.DELETE;
 
 import io.gofka.common.Scram;
 import io.gofka.tools.admin.Acl;
-import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.Quota;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterFile.Limits;
@@ -25,7 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The part of the {@link Planner} for quotas, users and ACLs. */
+/** The part of the {@link Planner} for quotas, user groups, users and ACLs. */
 final class AccessPlanner {
   private final ClusterFile file;
   private final ClusterState state;
@@ -43,6 +42,10 @@ final class AccessPlanner {
     if (state.knows(Kind.QUOTAS)) {
       file.quotas().forEach(this::quota);
       state.quotas().forEach(this::maybeDeleteQuota);
+    }
+    // A new user is in the groups that are denied before it can log in.
+    if (state.knows(Kind.USER_GROUPS)) {
+      userGroups();
     }
     if (state.knows(Kind.USERS)) {
       file.users().forEach(this::user);
@@ -90,6 +93,59 @@ final class AccessPlanner {
     if (!file.quotas().containsKey(name) && file.owns().covers(Kind.QUOTAS, name)) {
       quota(name, new Limits(actual.entity(), Settings.NONE));
     }
+  }
+
+  private void userGroups() {
+    if (state.userGroups().isEmpty()) {
+      file.userGroups().values().stream()
+          .mapToInt(ClusterFile.UserGroup::line)
+          .min()
+          .ifPresent(
+              line ->
+                  steps.conflict(
+                      line,
+                      "the cluster can't have user groups, which need Gofka 0.3.0 and authorizer.class.name"));
+      return;
+    }
+    Map<String, List<String>> actual = state.userGroups().get();
+    file.userGroups()
+        .forEach((name, wanted) -> userGroup(name, wanted, actual.getOrDefault(name, List.of())));
+    actual.forEach(
+        (name, members) -> {
+          if (!file.userGroups().containsKey(name) && file.owns().covers(Kind.USER_GROUPS, name)) {
+            userGroup(name, new ClusterFile.UserGroup(NO_LINE, List.of()), members);
+          }
+        });
+  }
+
+  private void userGroup(String name, ClusterFile.UserGroup wanted, List<String> actual) {
+    List<String> added = without(wanted.members(), actual);
+    if (!added.isEmpty()) {
+      steps.add(
+          new Change(
+              actual.isEmpty() ? CREATE : ALTER,
+              Kind.USER_GROUPS,
+              name,
+              wanted.line(),
+              new Operation.AddMembers(added),
+              added.stream().map(user -> "adds " + user).toList()));
+    }
+    List<String> removed = without(actual, wanted.members());
+    if (!removed.isEmpty()) {
+      steps.delete(
+          new Change(
+              wanted.members().isEmpty() ? DELETE : ALTER,
+              Kind.USER_GROUPS,
+              name,
+              wanted.line(),
+              new Operation.RemoveMembers(removed),
+              removed.stream().map(user -> "removes " + user).toList()));
+    }
+  }
+
+  private static List<String> without(List<String> users, List<String> others) {
+    Set<String> excluded = new HashSet<>(others);
+    return users.stream().filter(user -> !excluded.contains(user)).toList();
   }
 
   /** No broker tells a password, so only mechanisms and iterations are compared. */
@@ -163,7 +219,7 @@ final class AccessPlanner {
                     new Change(
                         CREATE,
                         Kind.ACLS,
-                        text(acl),
+                        acl.text(),
                         line,
                         new Operation.CreateAcl(acl),
                         List.of()));
@@ -173,20 +229,8 @@ final class AccessPlanner {
       if (!file.acls().containsKey(acl) && file.owns().covers(Kind.ACLS, acl.principal())) {
         steps.delete(
             new Change(
-                DELETE, Kind.ACLS, text(acl), NO_LINE, new Operation.DeleteAcl(acl), List.of()));
+                DELETE, Kind.ACLS, acl.text(), NO_LINE, new Operation.DeleteAcl(acl), List.of()));
       }
     }
-  }
-
-  /** {@code User:shop allow write on topic orders*}. */
-  private static String text(Acl acl) {
-    return "%s %s %s on %s%s%s"
-        .formatted(
-            acl.principal(),
-            acl.allows() ? "allow" : "deny",
-            AclWords.word(acl.operation()),
-            AclWords.word(acl.type()),
-            acl.type() == Acl.Type.CLUSTER ? "" : " " + acl.name() + (acl.isPrefix() ? "*" : ""),
-            acl.host().equals(Acl.ALL) ? "" : " from " + acl.host());
   }
 }

@@ -61,6 +61,10 @@ public final class Export {
         export.select(Kind.TOPICS, state.topics(), (name, topic) -> topic(topic)),
         groups,
         export.select(Kind.USERS, state.users(), export::user),
+        export.select(
+            Kind.USER_GROUPS,
+            state.userGroups().orElseGet(TreeMap::new),
+            (name, members) -> new ClusterFile.UserGroup(NO_LINE, members)),
         acls,
         export.select(
             Kind.QUOTAS,

@@ -36,6 +36,10 @@ public sealed interface Operation {
 
   record RemovePasswords(Set<Scram> mechanisms) implements Operation {}
 
+  record AddMembers(List<String> users) implements Operation {}
+
+  record RemoveMembers(List<String> users) implements Operation {}
+
   record CreateAcl(Acl acl) implements Operation {}
 
   record DeleteAcl(Acl acl) implements Operation {}

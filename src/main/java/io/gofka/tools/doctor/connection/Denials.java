@@ -19,7 +19,8 @@ record Denials(Optional<List<Acl>> acls, boolean isCause) {
   private static final String RULE = "A denying ACL wins over every ACL that allows.";
 
   /**
-   * The client doesn't know the address that the broker sees, so an ACL for a host only may apply.
+   * The client doesn't know the address that the broker sees, nor its user groups. So an ACL for a
+   * host or a group only may apply.
    *
    * @param all the cluster's ACLs; empty if the user can't read them
    * @param user empty if only the broker knows the name, as with a certificate or a token
@@ -34,7 +35,7 @@ record Denials(Optional<List<Acl>> acls, boolean isCause) {
         all.orElse(List.of()).stream()
             .filter(it -> !it.allows() && it.covers(type, resource))
             .filter(it -> it.operation() == Acl.Operation.ALL || lacking.contains(it.operation()))
-            .filter(it -> user.isEmpty() || names(it, user))
+            .filter(it -> user.isEmpty() || names(it, user) || it.isForUserGroup())
             .toList();
     List<Acl> certain =
         denying.stream().filter(it -> names(it, user) && it.host().equals(Acl.ALL)).toList();

@@ -49,6 +49,7 @@ class PlannerTest {
           new TreeMap<>(),
           new TreeMap<>(),
           new TreeMap<>(),
+          Optional.of(new TreeMap<>()),
           Optional.of(List.of()),
           new TreeMap<>(),
           new TreeMap<>(),

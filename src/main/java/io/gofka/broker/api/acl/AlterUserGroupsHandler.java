@@ -1,0 +1,35 @@
+package io.gofka.broker.api.acl;
+
+import io.gofka.broker.api.ApiHandler;
+import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.Reply;
+import io.gofka.broker.api.RequestContext;
+import io.gofka.common.ApiException;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.decision.EarlierControllers;
+import io.gofka.platform.security.Operation;
+import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.message.AlterUserGroupsRequest;
+import io.gofka.protocol.message.AlterUserGroupsResponse;
+import io.vertx.core.Future;
+
+/** AlterUserGroups, Gofka's own key 20040, version 0: change the members of user groups. */
+final class AlterUserGroupsHandler implements ApiHandler<AlterUserGroupsRequest> {
+  private final BrokerContext broker;
+
+  AlterUserGroupsHandler(BrokerContext broker) {
+    this.broker = broker;
+  }
+
+  @Override
+  public Future<Reply> handle(AlterUserGroupsRequest request, RequestContext context) {
+    AclApis.require(broker, context, Operation.ALTER);
+    EarlierControllers.checkUserGroups(broker.image().get());
+    return AclApis.change(broker, context, Commands.ALTER_USER_GROUPS, request);
+  }
+
+  @Override
+  public ApiMessage errorResponse(AlterUserGroupsRequest request, ApiException error) {
+    return new AlterUserGroupsResponse().errorCode(error.errorCode().code()).errorMessage(error.getMessage());
+  }
+}

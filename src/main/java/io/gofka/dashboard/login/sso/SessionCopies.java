@@ -1,7 +1,7 @@
 package io.gofka.dashboard.login.sso;
 
 import java.util.Set;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.login.Session;
 import io.gofka.dashboard.login.Sessions;
@@ -22,6 +22,8 @@ final class SessionCopies {
   /** Anybody can send cookies, and each unknown cookie causes a call. */
   static final int MAX_OPEN_QUESTIONS = 200;
 
+  private static final int MAX_UNANSWERED = 1_000;
+
   private static final class Copy {
     final String owner;
     final Session session;
@@ -41,8 +43,8 @@ final class SessionCopies {
   private final Map<String, Copy> byKey = new HashMap<>();
   private final Map<String, Future<Void>> questions = new HashMap<>();
 
-  /** Requests don't wait for an owner whose last answer has not come. */
-  private final Set<String> silentOwners = new HashSet<>();
+  /** The keys whose last question got no answer, oldest first. Their requests don't wait again. */
+  private final Set<String> unanswered = new LinkedHashSet<>();
 
   SessionCopies(Owners owners, Clock clock) {
     this.owners = owners;
@@ -52,7 +54,7 @@ final class SessionCopies {
   /** Completes when the owner has answered or failed to answer. Never fails. */
   Future<Void> update(String owner, String key) {
     Future<Void> answered = ask(owner, key);
-    return silentOwners.contains(owner) ? Future.succeededFuture() : answered;
+    return unanswered.contains(key) ? Future.succeededFuture() : answered;
   }
 
   private Future<Void> ask(String owner, String key) {
@@ -69,9 +71,9 @@ final class SessionCopies {
         .onComplete(
             answer -> {
               if (answer.succeeded()) {
-                silentOwners.remove(owner);
+                unanswered.remove(key);
               } else {
-                silentOwners.add(owner);
+                noteUnanswered(key);
               }
               // A logout at this node has withdrawn the question.
               if (questions.remove(key, updated.future()) && answer.succeeded()) {
@@ -80,6 +82,13 @@ final class SessionCopies {
               updated.complete();
             });
     return updated.future();
+  }
+
+  private void noteUnanswered(String key) {
+    unanswered.add(key);
+    if (unanswered.size() > MAX_UNANSWERED) {
+      unanswered.remove(unanswered.iterator().next());
+    }
   }
 
   private void keep(String owner, String key, SessionFacts facts) {

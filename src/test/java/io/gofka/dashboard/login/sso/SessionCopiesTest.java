@@ -93,6 +93,13 @@ class SessionCopiesTest {
   }
 
   @Test
+  void newSessionWaitsForAnOwnerThatWasSilent() {
+    request();
+    last().fail("timeout");
+    assertFalse(copies.update("owner", "new key").isComplete());
+  }
+
+  @Test
   void lateAnswerDoesNotUndoALogout() {
     known();
     request();

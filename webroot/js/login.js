@@ -38,7 +38,7 @@ function offerSingleSignOn(refusal, withPasswords) {
   link.href = singleSignOn(here() === '/login.html' ? '/' : here() + location.search + location.hash);
   note.textContent = refusal ?? '';
   note.hidden = !refusal;
-  document.querySelector('h1 .rest').textContent = `With your company account${withPasswords ? ', or with a Kafka password' : ''}.`;
+  document.querySelector('h1 .rest').textContent = `With your company account${withPasswords ? ' or a password' : ''}.`;
   form.querySelector('button').classList.remove('main');
   link.focus();
 }

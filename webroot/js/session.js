@@ -12,6 +12,7 @@ export const readSession = () => fetch(PATH).then(answer => answer.json());
 
 /** The logout closes the socket. A reload must not stop the browser on its way to the provider. */
 let loggingOut = false;
+addEventListener('pageshow', () => { loggingOut = false; });
 
 /** Fails with the node's sentence. */
 export async function logIn(user, password) {

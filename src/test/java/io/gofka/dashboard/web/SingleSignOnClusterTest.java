@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 class SingleSignOnClusterTest {
   private static final String RENEWAL = "refresh_token";
   private static final String TOPICS = "dashboard.view.topics";
+  private static final String RECORD = JsonObject.of("value", "a".repeat(50_000)).encode();
   private static final int CONTROLLER_PORT = Ports.free();
   private static final List<TestNode> NODES = new ArrayList<>();
 
@@ -139,12 +140,12 @@ class SingleSignOnClusterTest {
   }
 
   private static HttpResponse<String> change(
-      Visitor browser, TestNode node, String method, String path) {
+      Visitor browser, TestNode node, String method, String path, String body) {
     Map<String, String> headers =
         Map.of(
             LoginRoutes.CSRF_HEADER, session(browser, broker).getString("csrf"),
             "Content-Type", "application/json");
-    return browser.send(method, page(node) + "/api/v1" + path, headers, "");
+    return browser.send(method, page(node) + "/api/v1" + path, headers, body);
   }
 
   private static TestBrowser socket(Visitor browser, TestNode node) {
@@ -195,7 +196,7 @@ class SingleSignOnClusterTest {
     assertFalse(provider.hasRevoked(refreshToken));
     Map<String, String> cookies = Map.copyOf(browser.cookies);
 
-    assertEquals(200, change(browser, otherVisualizer, "DELETE", "/session").statusCode());
+    assertEquals(200, change(browser, otherVisualizer, "DELETE", "/session", "").statusCode());
 
     browser.cookies.putAll(cookies);
     for (TestNode node : List.of(broker, visualizer, otherVisualizer)) {
@@ -249,7 +250,7 @@ class SingleSignOnClusterTest {
   void brokersApplyTheAclsAndQuotasOfTheUser() throws Exception {
     Visitor browser = logIn("ed", broker);
     assertShows(socket(browser, visualizer), "payments");
-    var refused = change(browser, visualizer, "POST", "/topics/shipping/records?value=a");
+    var refused = change(browser, visualizer, "POST", "/topics/shipping/records", RECORD);
     assertEquals(403, refused.statusCode(), refused.body());
 
     var quota = new ClientQuotaAlteration.Op("producer_byte_rate", 1e6);
@@ -261,7 +262,7 @@ class SingleSignOnClusterTest {
     Await.until(
         "a record from the page counts against the quota",
         () -> {
-          var sent = change(browser, visualizer, "POST", "/topics/payments/records?value=a");
+          var sent = change(browser, visualizer, "POST", "/topics/payments/records", RECORD);
           assertEquals(200, sent.statusCode(), sent.body());
           return NODES.stream().limit(2).anyMatch(node -> node.metric(used).orElse(0.0) > 0);
         });

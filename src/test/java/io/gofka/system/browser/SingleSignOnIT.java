@@ -179,7 +179,7 @@ class SingleSignOnIT {
     BROWSER.expectError("401");
     provider.setTokenSeconds(2);
     BROWSER.open(page + "topics");
-    BROWSER.see("With your company account, or with a Kafka password.");
+    BROWSER.see("With your company account or a password.");
     BROWSER.click(Kind.BUTTON, BUTTON);
     BROWSER.click(Kind.BUTTON, "Cancel");
     BROWSER.see("The provider has refused the login: access_denied");

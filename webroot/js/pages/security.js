@@ -1,4 +1,4 @@
-// Users, what they may do and their quotas, and the question “May ann read orders?”.
+// Users and their groups, what they may do and their quotas, and the question “May ann read orders?”.
 import { html, render, nothing } from '/lib/lit-html/lit-html.js';
 import { keep } from '../app.js';
 import { call, watch } from '../feed.js';
@@ -23,7 +23,9 @@ const limits = {
   connection_creation_rate: value => `opens up to ${plural(value, 'connection')} a second`,
 };
 
+const isGroup = principal => principal.startsWith('Group:');
 const nameOf = principal => principal === EVERYBODY ? 'everybody' : principal.replace(/^User:/, '');
+const listed = names => new Intl.ListFormat('en').format(names);
 const verb = operation => verbs[operation] ?? operation;
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
@@ -41,7 +43,7 @@ function sentence({ openListeners, authorizer, userCount, users }) {
   return [
     openListeners.length ? `Clients get in without a login at ${openListeners.join(', ')}.` : 'Nobody gets in without a login.',
     !authorizer ? `${plural(userCount, 'user')}; whoever gets in may do everything.`
-      : supers.length ? `${plural(userCount, 'user')}; only ${new Intl.ListFormat('en').format(supers)} may do everything.` : `${plural(userCount, 'user')}; the rules decide for all.`,
+      : supers.length ? `${plural(userCount, 'user')}; only ${listed(supers)} may do everything.` : `${plural(userCount, 'user')}; the rules decide for all.`,
   ];
 }
 
@@ -53,15 +55,23 @@ const entityOf = entity => Object.entries(entity).reverse().map(([type, name]) =
 const quota = ({ entity, limits: set }) => html`<li class="quota"><b>${entityOf(entity)}</b>
   ${Object.entries(set).map(([name, value]) => html`<span class="small">${limits[name]?.(value) ?? `${name}: ${value}`}</span>`)}</li>`;
 
+const userGroup = ({ name, members, more }) => html`<li class="quota"><b>${name}</b>
+  <span class="small">${listed(more ? [...members, `${count(more)} more`] : members)}</span></li>`;
+
+const userGroups = ({ userGroups: groups, userGroupCount, groupsClaim }) => html`<section class="panel"><header><h2>User groups</h2>
+    <span class="quiet small">${groupsClaim ? 'the groups in tokens count, too' : 'rules name them as Group:NAME'}</span></header>
+  ${groups.length ? html`<ul class="rows">${groups.map(userGroup)}</ul>` : html`<p class="pad quiet">The cluster lists no members.</p>`}
+  ${userGroupCount > groups.length ? html`<p class="pad quiet">These are the first ${count(groups.length)}; gofka user-groups lists all.</p>` : nothing}</section>`;
+
 export function open(main, { query }) {
-  let view, answer, asks = 0;
+  let view, answer, asks = 0, tokenGroups = [];
   const wanted = { who: query.who, may: query.may, kind: query.kind ?? 'topic', thing: query.thing };
 
   const people = () => view.users.filter(user => user.principal !== EVERYBODY);
 
   /** What the three lists show: what was chosen, or else their first entries. */
   function question() {
-    const user = people().find(one => nameOf(one.principal) === wanted.who) ?? people().find(one => !one.super) ?? people()[0];
+    const user = people().find(one => nameOf(one.principal) === wanted.who) ?? people().find(one => !one.super && !isGroup(one.principal)) ?? people().find(one => !one.super) ?? people()[0];
     const things = [...view.topics.map(name => ['topic', name]), ...view.groups.map(name => ['group', name])];
     const [kind, name] = things.find(([type, one]) => type === wanted.kind && one === wanted.thing) ?? things.find(([, one]) => !one.startsWith('__')) ?? [];
     return user && name && { user: user.principal, operation: askable[kind].includes(wanted.may) ? wanted.may : 'read', kind, name };
@@ -69,7 +79,7 @@ export function open(main, { query }) {
 
   async function ask() {
     const asked = view.authorizer && question(), number = ++asks;
-    const found = asked && await call('security.may', asked).catch(() => undefined);
+    const found = asked && await call('security.may', { ...asked, tokenGroups }).catch(() => undefined);
     if (number !== asks) return;
     answer = found && { ...found, asked };
     draw();
@@ -79,6 +89,11 @@ export function open(main, { query }) {
     const [kind, ...name] = elements.thing.value.split(' ');
     Object.assign(wanted, { who: elements.who.value, may: elements.what.value, kind, thing: name.join(' ') });
     keep(wanted);
+    ask();
+  }
+
+  function chooseTokenGroups({ currentTarget: { value } }) {
+    tokenGroups = value.split(',').map(name => name.trim()).filter(Boolean);
     ask();
   }
 
@@ -95,9 +110,9 @@ export function open(main, { query }) {
 
   function answered() {
     const { asked, allowed, rule } = answer, who = nameOf(asked.user), what = `${verb(asked.operation)} ${asked.name}`;
-    const why = answer.super ? `${who} may do everything.` : rule ? `${nameOf(rule.user)} ${said(rule)}.`
+    const why = answer.super ? `${nameOf(answer.superUser)} may do everything.` : rule ? `${nameOf(rule.user)} ${said(rule)}.`
       : allowed ? `No rule names ${asked.name}, so everybody may.` : `No rule lets ${who} ${what}.`;
-    return html`${state(allowed ? 'ok' : 'bad', allowed ? 'Yes' : 'No')}<p>${why}</p>
+    return html`${state(allowed ? 'ok' : 'bad', allowed ? 'Yes' : 'No')}<p>${why}${answer.userGroups.length ? ` Groups that count: ${listed(answer.userGroups)}.` : ''}</p>
       ${view.mayChange && rights.commands && (rule || !allowed) ? html`<button class="btn" type="button" @click=${change}><span class="clip">${rule ? 'Remove that rule' : `Let ${who} ${what}`}</span></button>` : nothing}`;
   }
 
@@ -109,28 +124,32 @@ export function open(main, { query }) {
       <label class="field verb"><select name="what" aria-label="Action">${askable[asked.kind].map(one => option(one, verb(one), one === asked.operation))}</select></label>
       <label class="field"><select name="thing" aria-label="Topic or group">${['topic', 'group'].map(kind => html`<optgroup label="${kind}s">
         ${view[`${kind}s`].map(name => option(`${kind} ${name}`, name, kind === asked.kind && name === asked.name))}</optgroup>`)}</select></label><span>?</span></form>
-    <div class="answer" role="status">${answer ? answered() : nothing}</div></section>`;
+    <div class="answer" role="status">${answer ? answered() : nothing}</div>
+    ${view.groupsClaim ? html`<label class="field"><span>Groups in the token</span><input placeholder="separated by commas" autocomplete="off" autocapitalize="none" spellcheck="false" @input=${chooseTokenGroups}></label>` : nothing}</section>`;
 
   const rules = user => user.super || !view.authorizer ? html`<li>may do everything</li>`
-    : !user.rules.length ? html`<li class="quiet">has no rules</li>`
+    : !user.rules.length ? html`<li class="quiet">has no rules${user.memberOf.length ? ' of its own' : ''}</li>`
     : html`${user.rules.map(rule => html`<li class="${rule.allows ? '' : 'not'} ${same(rule, answer?.rule) ? 'why' : ''}">${said(rule)}</li>`)}
       ${user.more ? html`<li class="quiet">and ${count(user.more)} more: see gofka acls</li>` : nothing}`;
 
-  const row = user => html`<li class="user"><div><b>${nameOf(user.principal)}</b><span class="small">${user.logins.at(-1) ?? (user.principal === EVERYBODY ? '' : 'no password')}</span></div><ul>${rules(user)}</ul></li>`;
+  const row = user => html`<li class="user"><div><b>${nameOf(user.principal)}</b><span class="small">${user.logins.at(-1) ?? (user.principal === EVERYBODY ? '' : isGroup(user.principal) ? 'each member' : 'no password')}</span></div>
+    <ul>${rules(user)}${user.memberOf.length ? html`<li class="quiet">is a member of ${listed(user.memberOf)}</li>` : nothing}</ul></li>`;
 
   function draw() {
     const asked = view.authorizer && question();
     render(html`<section class="hero">${health(undefined, ...sentence(view))}
-        <div class="bar actions">${view.mayChange ? html`<a class="btn" href="#user">Add user</a>` : nothing}</div></section>
+        <div class="bar actions">${view.mayChange ? html`<a class="btn" href="#user">Add user</a>` : nothing}
+          ${view.mayChange && view.authorizer ? html`<a class="btn" href="#member">Change a user group</a>` : nothing}</div></section>
       ${asked ? asking(asked) : nothing}
       <div class="cols">
         <section class="panel"><header><h2>Who may do what</h2><span class="quiet small">${!view.authorizer ? 'no rules apply without authorizer.class.name'
           : `${plural(view.ruleCount, 'rule')}; ${view.openWithoutAcls ? 'what no rule names is open to all' : 'what no rule allows is forbidden'}`}</span></header>
           ${view.users.length ? html`<ul class="rows">${view.users.map(row)}</ul>` : html`<p class="pad quiet">There are no users.</p>`}
-          ${view.userCount > view.users.length ? html`<p class="pad quiet">These are the first ${count(view.users.length)}; gofka users and gofka acls list all.</p>` : nothing}</section>
+          ${view.userCount > people().filter(one => !isGroup(one.principal)).length ? html`<p class="pad quiet">These are the first ${count(view.users.length)}; gofka users and gofka acls list all.</p>` : nothing}</section>
         <section class="panel"><header><h2>Quotas</h2><span class="quiet small">at each broker</span></header>
           ${view.quotas?.length ? html`<ul class="rows">${view.quotas.map(quota)}</ul>` : html`<p class="pad quiet">${view.quotas ? 'Nobody has a limit.' : 'To see them, you need DescribeConfigs on the cluster.'}</p>`}</section>
-      </div>`, main);
+      </div>
+      ${view.authorizer ? userGroups(view) : nothing}`, main);
   }
 
   const stop = watch('security', {}, next => {

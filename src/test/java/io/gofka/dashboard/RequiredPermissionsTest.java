@@ -100,6 +100,8 @@ class RequiredPermissionsTest {
         letters.preview RECORDS: READ TOPIC t
         letters.send COMMAND: READ TOPIC t
         me FIGURES: nothing
+        member.add COMMAND: ALTER CLUSTER kafka-cluster
+        member.remove COMMAND: ALTER CLUSTER kafka-cluster
         moment FIGURES: DESCRIBE all
         moves.cancel COMMAND: ALTER CLUSTER kafka-cluster, DESCRIBE all, ALTER_CONFIGS CLUSTER kafka-cluster, ALTER_CONFIGS TOPIC *
         moves.plan FIGURES: DESCRIBE all

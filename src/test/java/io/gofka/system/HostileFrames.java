@@ -3,10 +3,13 @@ package io.gofka.system;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.WireWriter;
 import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.AlterUserGroupsRequest;
 import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeNodesRequest;
 import io.gofka.protocol.message.DescribeTiersRequest;
+import io.gofka.protocol.message.DescribeUserGroupsRequest;
+import io.gofka.protocol.message.ExplainAccessRequest;
 import io.gofka.protocol.message.ExportMetadataRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.RestoreTopicRequest;
@@ -139,6 +142,12 @@ final class HostileFrames {
                 ApiKey.ALTER_MIRROR, new AlterMirrorRequest().name(name).action(step).topics(name)),
             Map.entry(ApiKey.VERIFY_TIER, new VerifyTierRequest().topic(name).partition(step)),
             Map.entry(ApiKey.CLAIM_BUCKET, new ClaimBucketRequest().timeoutMs(step)),
+            Map.entry(
+                ApiKey.ALTER_USER_GROUPS,
+                new AlterUserGroupsRequest()
+                    .changes(List.of(new AlterUserGroupsRequest.MemberChange().group(name).user(name)))),
+            Map.entry(ApiKey.DESCRIBE_USER_GROUPS, new DescribeUserGroupsRequest()),
+            Map.entry(ApiKey.EXPLAIN_ACCESS, new ExplainAccessRequest().principal(name).operation(step)),
             Map.entry(ApiKey.EXPORT_METADATA, new ExportMetadataRequest()),
             Map.entry(
                 ApiKey.DESCRIBE_NODES, new DescribeNodesRequest().detailsOf(name).timeoutMs(step)),

@@ -197,7 +197,9 @@ public final class Greetings {
                   .formatted(other.nodeId(), self.nodeId(), shared.get())));
     }
     int level = image.featureLevels().getOrDefault(Features.GOFKA_VERSION, (short) 0);
-    if (greeting.getVersion() < Limits.leastVersion(level)) {
+    // A visualizer doesn't register, so only this check keeps it from ignoring a group's ACLs.
+    if (greeting.getVersion() < Limits.leastVersion(level)
+        || (greeting.getVersion() < Limits.USER_GROUPS_VERSION && Features.usesUserGroups(image))) {
       return Optional.of(
           Refusals.of(
               ErrorCode.UNSUPPORTED_VERSION,

@@ -112,6 +112,14 @@ public final class Features {
     return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_USER_GROUPS);
   }
 
+  /** Whether the cluster has user groups, and the level that they need. Reads all ACLs. */
+  public static boolean usesUserGroups(ClusterImage image) {
+    short level = image.featureLevels().getOrDefault(GOFKA_VERSION, (short) 0);
+    return level >= FIRST_GOFKA_VERSION_WITH_USER_GROUPS
+        && (!image.groupsByUser().isEmpty()
+            || image.acls().values().stream().anyMatch(acl -> acl.acl().principal().isGroup()));
+  }
+
   /** Whether all nodes know the settings for schema validation. */
   public static boolean hasValidation(ClusterImage image) {
     return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_VALIDATION).isEmpty();

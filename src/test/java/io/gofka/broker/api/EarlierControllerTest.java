@@ -74,6 +74,13 @@ class EarlierControllerTest {
   }
 
   @Test
+  void aclForAUserGroupIsNotForwarded() throws Exception {
+    cluster.refuse(Commands.CREATE_ACLS, ErrorCode.REQUEST_TIMED_OUT);
+
+    assertAnswerHas(TOO_OLD, ApiKey.CREATE_ACLS, "creations: [{principal: 'Group:shop'}]");
+  }
+
+  @Test
   void aclForASubnetIsNotForwarded() throws Exception {
     cluster.refuse(Commands.CREATE_ACLS, ErrorCode.REQUEST_TIMED_OUT);
 

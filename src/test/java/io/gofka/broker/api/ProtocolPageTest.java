@@ -49,7 +49,7 @@ class ProtocolPageTest {
           key.apiName(),
           versions(key),
           controllers.handler(key).isPresent() ? "yes" : "",
-          MarkdownTable.code(brokers.handler(key).orElseThrow().getClass().getSimpleName()));
+          MarkdownTable.code(nameOf(brokers.handler(key).orElseThrow())));
     }
     table.assertStandsIn(PAGE);
     assertTrue(brokers.keys().containsAll(controllers.keys()));
@@ -75,5 +75,11 @@ class ProtocolPageTest {
     LogDirs directories = new LogDirs(List.of(), new TreeMap<>());
     return MirrorApis.addTo(
         BrokerApis.create(context, 1, directories, new NoValidation()), context);
+  }
+
+  private static String nameOf(ApiHandler<?> handler) {
+    return (handler instanceof LazyHandler<?> lazy ? lazy.handler().get() : handler)
+        .getClass()
+        .getSimpleName();
   }
 }

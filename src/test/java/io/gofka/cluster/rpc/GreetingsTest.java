@@ -26,6 +26,7 @@ import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.UserGroupRecord;
 import io.vertx.core.Future;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -208,6 +210,24 @@ class GreetingsTest {
     assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.errorCode());
     assertEquals(List.of(sentence), logged());
     assertFalse(reply(before.toBuilder().setVersion(4).build()).hasRefusal());
+  }
+
+  @Test
+  void releaseWithoutUserGroupsIsRefusedWhenTheClusterHasMembers() throws Exception {
+    HelloRequest before = oldGreeting().toBuilder().setLeastVersion(2).setVersion(7).build();
+    var raised = new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 3);
+    ClusterImage without = ImageUpdate.apply(ClusterImage.EMPTY, 1, List.of(raised)).image();
+    var image = new AtomicReference<>(without);
+    node.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image.get()));
+    assertFalse(reply(before).hasRefusal());
+
+    var member = new UserGroupRecord().group("shop").user("ann");
+    image.set(ImageUpdate.apply(without, 2, List.of(member)).image());
+    assertEquals(
+        "Node old1 is of an earlier release, which the cluster doesn't take any more since its"
+            + " feature gofka.version is at level 3: start it with the release of node new3",
+        reply(before).getRefusal().getMessage());
+    assertFalse(reply(before.toBuilder().setVersion(8).build()).hasRefusal());
   }
 
   @Test

@@ -30,6 +30,7 @@ class DescribedAnswersTest {
       PUT /schemas {'compatibility':'FULL'}
       PUT /users/{user} {'password':'annann'}
       POST /acls ?user=ann&operation=read&kind=topic&name=orders
+      POST /user-groups {'group':'team','user':'ann'}
       GET /permission ?user=ann&operation=read&kind=topic&name=orders
       GET /groups/{group}/move ?topic=orders&to=end
       GET /topics/{topic}/partitions/{partition}/markers ?offset=0

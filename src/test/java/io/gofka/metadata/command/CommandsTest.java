@@ -112,7 +112,7 @@ class CommandsTest {
   void everyCommandIsFoundByANumberOfItsOwn(Constant constant) {
     Command<?, ?> command = constant.command();
     assertEquals(Optional.of(command), Commands.of(command.id()));
-    boolean ofClients = command.id() < Commands.FIRST_OWN || command.equals(Commands.ALTER_MIRROR);
+    boolean ofClients = command.id() < Commands.FIRST_OWN || command.equals(Commands.ALTER_MIRROR) || command.equals(Commands.ALTER_USER_GROUPS);
     assertEquals(ofClients, ApiKey.of(command.id()).isPresent());
     assertTrue(command.versions().contains(command.versions().max()));
   }
@@ -120,7 +120,7 @@ class CommandsTest {
   @Test
   void allConstantsAreCommandsOfThisRelease() {
     assertEquals(commands().size(), Commands.all().size());
-    assertEquals(34, commands().size());
+    assertEquals(35, commands().size());
     assertEquals(Optional.empty(), Commands.of(32_000));
   }
 

@@ -100,6 +100,12 @@ class AclDecisionsTest {
   }
 
   @Test
+  void aclForAUserGroupKeepsOutReleasesThatWouldIgnoreIt() {
+    assertEquals(List.of(ErrorCode.NONE), create(read("a", LITERAL).principal("Group:shop")));
+    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), image.featureLevels());
+  }
+
+  @Test
   void equalAclsAreStoredOnce() {
     create(read("a", LITERAL), read("a", LITERAL), read("a", PREFIXED));
     assertEquals(2, image.acls().size());

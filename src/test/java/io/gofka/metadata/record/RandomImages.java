@@ -24,6 +24,7 @@ import io.gofka.protocol.message.NodeIdRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.TieredTopicRecord;
 import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.UserGroupRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +188,8 @@ final class RandomImages {
     records.add(
         ToRecord.acl(
             new AclImage(uuid(), (byte) 2, "t", (byte) 3, "User:u", "*", (byte) 3, (byte) 3)));
+    records.add(new UserGroupRecord().group("g").user("u"));
+    records.add(new UserGroupRecord().group("h").user("u"));
     image = ImageUpdate.apply(image, 5 + random.nextInt(50), records).image();
     return changed(image);
   }

@@ -45,6 +45,7 @@ import io.gofka.protocol.message.ScramCredentialRemovalRecord;
 import io.gofka.protocol.message.TieredTopicRecord;
 import io.gofka.protocol.message.TopicRecord;
 import io.gofka.protocol.message.TopicRemovalRecord;
+import io.gofka.protocol.message.UserGroupRecord;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -189,6 +190,7 @@ class RecordBytesTest {
             "credential.removed", new ScramCredentialRemovalRecord().user("u").mechanism((byte) 2)),
         arguments("token.removed", new DelegationTokenRemovalRecord().id("t")),
         arguments("acl.removed", new AclRemovalRecord().id(ACL.id())),
+        arguments("user-group", new UserGroupRecord().group("g").user("u").removed(true)),
         arguments("mirror", ToRecord.mirror(MIRROR)),
         arguments("mirror.topic", ToRecord.mirroredTopic(MIRRORED)),
         arguments("mirror.removed", new MirrorRemovalRecord().name("m")),

@@ -22,6 +22,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.protocol.message.TieredTopicRecord;
+import io.gofka.protocol.message.UserGroupRecord;
 import io.gofka.support.InCi;
 import java.util.Collections;
 import java.util.List;
@@ -421,6 +422,19 @@ class MirrorPlanTest {
     both.acls = Listing.failed("no authorizer");
     assertEquals(List.of(), steps());
     assertEquals(List.of(Kind.ACLS_UNREADABLE), problems());
+  }
+
+  @Test
+  void copiedDenialOfAUserGroupIsNamedUntilTheGroupHasMembersHere() {
+    Acl denial =
+        Acl.of(ResourceType.TOPIC.code(), "t", (byte) 3, "Group:guests", "*", (byte) 2, (byte) 2);
+    both.acls = Listing.of(List.of(denial));
+    both.select(MirrorImage.DEFAULT_TOPICS, "", ".*", true);
+    assertEquals(List.of(new Step.ChangeAcls(List.of(denial), List.of())), steps());
+    assertEquals(List.of(Kind.USER_GROUPS_EMPTY), problems());
+
+    both.apply(new UserGroupRecord().group("guests").user("ann"));
+    assertEquals(List.of(), problems());
   }
 
   @Test

@@ -93,6 +93,13 @@ public final class TestIssuer implements AutoCloseable {
         JsonObject.of("iss", url(), "aud", "kafka", "sub", user, "iat", now, "exp", now + seconds));
   }
 
+  /** A token for an hour with further claims. */
+  public String tokenWith(String user, JsonObject claims) {
+    long expires = System.currentTimeMillis() / 1000 + 3_600;
+    return key.sign(
+        "ES256", JsonObject.of("iss", url(), "aud", "kafka", "sub", user, "exp", expires).mergeIn(claims));
+  }
+
   @Override
   public void close() {
     server.stop(0);

@@ -76,6 +76,29 @@ class SecurityPagesIT {
   }
 
   @Test
+  void answerFollowsAUserIntoADeniedGroupAndOutOfIt() {
+    String denial = "/acls?user=Group:guests&operation=write&kind=topic&name=orders&allows=false";
+    node.done("admin", "POST", denial, "");
+    BROWSER.expectError("401");
+    BROWSER.open(node.page() + "security?who=shop&may=write&thing=orders");
+    logIn("admin", "adminadmin");
+    BROWSER.see("shop may write every topic.");
+
+    BROWSER.click(Kind.LINK, "Change a user group");
+    BROWSER.type("Group", "guests");
+    BROWSER.type("Member", "shop");
+    BROWSER.click(Kind.BUTTON, "Add shop to guests");
+    BROWSER.see("Group:guests may not write orders. Groups that count: guests.");
+    BROWSER.see("is a member of guests");
+
+    node.done("admin", "DELETE", "/user-groups?group=guests&user=shop", "");
+    BROWSER.see("shop may write every topic.");
+    node.done("admin", "DELETE", denial, "");
+    BROWSER.click(Kind.BUTTON, "Log out");
+    BROWSER.see("With the same user as a Kafka client.");
+  }
+
+  @Test
   void administratorAddsAUserWhoThenSeesOnlyItsTopic() {
     BROWSER.expectError("401");
     BROWSER.open(node.page() + "security");

@@ -593,6 +593,21 @@ DescribeNodes:
   asks: [DESCRIBE_CONFIGS CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+AlterUserGroups:
+  request: {changes: [{group: payments, user: ann}]}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+DescribeUserGroups:
+  request: {}
+  asks: [DESCRIBE CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+ExplainAccess:
+  request: {principal: "User:ann", operation: 3, resourceType: 2, resourceName: topic}
+  asks: [DESCRIBE CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 ExportMetadata:
   request: {}
   asks: [ALTER CLUSTER kafka-cluster]

@@ -27,6 +27,7 @@ final class RenewDelegationTokenHandler implements ApiHandler<RenewDelegationTok
 
   @Override
   public Future<Reply> handle(RenewDelegationTokenRequest request, RequestContext context) {
+    TokenAccess.requireNoGroupsClaim(context);
     long limitMs = broker.config().get().get(DELEGATION_TOKEN_EXPIRY_TIME_MS);
     return tokens
         .expireIn(request.hmac(), TokenAccess.within(request.renewPeriodMs(), limitMs), context)

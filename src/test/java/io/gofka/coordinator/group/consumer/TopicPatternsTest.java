@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.coordinator.group.CoordinatorDriver;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.protocol.message.UserGroupRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,17 @@ class TopicPatternsTest {
             Set.of(),
             Set.of(),
             Set.of()));
+    topics();
+    assertEquals(Set.of("orders-us"), topics());
+  }
+
+  @Test
+  void topicsAreMatchedAgainWhenAUserGroupChanges() {
+    member.mayDescribe = "orders-eu"::equals;
+    assertEquals(Set.of("orders-eu"), topics());
+    member.mayDescribe = "orders-us"::equals;
+    var joined = new UserGroupRecord().group("us").user("ann");
+    world.tell(ImageUpdate.apply(world.image(), world.image().metadataOffset(), List.of(joined)));
     topics();
     assertEquals(Set.of("orders-us"), topics());
   }

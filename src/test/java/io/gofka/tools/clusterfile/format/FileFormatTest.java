@@ -124,6 +124,8 @@ class FileFormatTest {
     file.groups().put(name(random), settings);
     file.users()
         .put(name(random), new ClusterFile.User(0, "${env:A}", Set.of(Scram.SHA_512), 8_192));
+    file.userGroups()
+        .put("g" + PIECES.get(random.nextInt(PIECES.size())), new ClusterFile.UserGroup(0, List.of(name(random) + "u")));
     for (int i = 0; i < 5; i++) {
       Acl.Type type = AccessSections.RESOURCE_TYPES.get(random.nextInt(6));
       Acl.Operation operation =
@@ -213,6 +215,8 @@ class FileFormatTest {
         "topics: {a b: {}}",
         "users: {a: {password: plain}}",
         "users: {a: {}}",
+        "user-groups: {a: [ann]}",
+        "user-groups: {a: {users: ann}}",
         "acls: [{principal: a, allow: read, deny: read, topic: t}]",
         "acls: [{principal: a, allow: read}]",
         "quotas: [{limits: {request_percentage: 1}}]",
@@ -229,6 +233,9 @@ class FileFormatTest {
   @Test
   void jsonSchemaHasTheReadersKeys() throws IOException {
     JsonNode schema = new ObjectMapper().readTree(SCHEMA.toFile());
+    Set<String> ofUserGroup = new HashSet<>();
+    schema.at("/definitions/userGroup/properties").fieldNames().forEachRemaining(ofUserGroup::add);
+    assertEquals(Set.copyOf(AccessSections.USER_GROUP_KEYS), ofUserGroup);
     Map.of(
             "", ClusterFileReader.SECTIONS,
             "/properties/owns", Kind.sections(),

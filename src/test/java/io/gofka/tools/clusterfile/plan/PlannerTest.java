@@ -204,6 +204,29 @@ class PlannerTest {
   }
 
   @Test
+  void membersJoinBeforeTheirPasswordsAndLeaveOnlyWithDeletions() throws IOException {
+    Map<String, List<String>> listed = state.userGroups().orElseThrow();
+    listed.put("shop", List.of("ann", "gone"));
+    listed.put("shop-old", List.of("ann"));
+    listed.put("other", List.of("ann"));
+    String file =
+        """
+        users: {bob: {password: '${P}'}}
+        user-groups: {shop: {members: [ann, 'User:bob']}}
+        owns: {user-groups: [shop*]}
+        """;
+
+    assertEquals(
+        List.of(
+            "user group shop: adds bob",
+            "user bob: sets the password for SCRAM-SHA-256 and SCRAM-SHA-512",
+            "user group shop: removes gone",
+            "user group shop-old: removes ann"),
+        plan(file, WITH_DELETIONS).changes().stream().map(Change::summary).toList());
+    assertEquals(2, plan(file, PlanRules.NO_DELETIONS).changes().size());
+  }
+
+  @Test
   void nothingIsPlannedForWhatCouldNotBeRead() throws IOException {
     state.gaps().add(new Gap(Kind.TOPICS, Optional.of("a"), "denied"));
     for (Kind kind : List.of(Kind.GROUPS, Kind.USERS, Kind.ACLS, Kind.QUOTAS, Kind.SCHEMAS)) {

@@ -1361,7 +1361,7 @@
                     <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
                     <exclude>**/package-info.class</exclude>
                     <exclude>%regex[io.gofka.client.fetch.(RawBatches|RawFetcher|SessionFetcher)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.common.(ClusterSecret|FoundNodes?|LargeBuffers|MovableClock|NodeFaults)[.$].*]</exclude>
+                    <exclude>%regex[io.gofka.common.(ClusterSecret|FoundNodes?|LargeBuffers|MovableClock|NodeFaults|UserGroupNames)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.common.tls.(CertificateAuthority|PrincipalRules|ServerTls)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.record.(BatchThinning|BatchValidator|Filler|RawRecords|Recompressor|RefusedSequences)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.schema.rest.Rest(Api|Request)[.$].*]</exclude>

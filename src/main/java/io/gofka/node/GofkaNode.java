@@ -110,7 +110,8 @@ public final class GofkaNode implements RunningNode {
             bus,
             stages,
             new LogShards(run.processors()),
-            new NodePermissions(vertx, bus, loops, config.kafka(), config.server().nodeId(), broken),
+            new NodePermissions(
+                vertx, bus, loops, config.kafka(), config.server().nodeId(), broken),
             new AuditLog((delayMs, action) -> vertx.setTimer(delayMs, id -> action.run())),
             broken);
     this.traffic = new NodeTraffic(bus, loops);

@@ -30,8 +30,8 @@ import java.util.UUID;
 import org.slf4j.Logger;
 
 /**
- * The one authorizer of a node. It follows the ACLs and user groups in the metadata on the control loop, and may be
- * asked on any thread.
+ * The one authorizer of a node. It follows the ACLs and user groups in the metadata on the control
+ * loop, and may be asked on any thread.
  */
 final class NodePermissions {
   private static final Logger LOG = Loggers.of(NodePermissions.class);

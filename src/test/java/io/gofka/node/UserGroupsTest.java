@@ -151,7 +151,8 @@ class UserGroupsTest {
   }
 
   private static String basic(String user) {
-    return "Basic " + Base64.getEncoder().encodeToString((user + ":" + user + "-pw").getBytes(UTF_8));
+    return "Basic "
+        + Base64.getEncoder().encodeToString((user + ":" + user + "-pw").getBytes(UTF_8));
   }
 
   @Test
@@ -229,7 +230,8 @@ class UserGroupsTest {
       DelegationToken token = bob.createDelegationToken().delegationToken().get();
       String id = token.tokenInfo().tokenId();
       try (Admin holder =
-          client("SCRAM-SHA-512", "scram.Scram", id, token.hmacAsBase64String(), "tokenauth=true")) {
+          client(
+              "SCRAM-SHA-512", "scram.Scram", id, token.hmacAsBase64String(), "tokenauth=true")) {
         assertEquals(BOTH, topics(holder));
         gofka("user-groups add guests bob");
         assertEquals(Set.of("orders"), topics(holder));
@@ -265,7 +267,8 @@ class UserGroupsTest {
     assertEquals(403, send(basic("cem"), "POST", records, "{\"value\":\"v\"}").statusCode());
 
     String question = "/api/v1/permission?user=cem&operation=read&kind=topic&name=cards";
-    var answer = new JsonObject(send(basic("admin"), "GET", question + "&tokenGroups=eu", "").body());
+    var answer =
+        new JsonObject(send(basic("admin"), "GET", question + "&tokenGroups=eu", "").body());
     assertFalse(answer.getBoolean("allowed"));
     assertEquals(JsonArray.of("eu", "guests", "staff"), answer.getJsonArray("userGroups"));
     assertEquals("Group:guests", answer.getJsonObject("rule").getString("user"));
@@ -284,7 +287,9 @@ class UserGroupsTest {
           Group:staff allow all on topic orders
         User:ida may not read topic other: no ACL allows it.
         """,
-        gofka(3, "acls check ida read --topic orders --topic cards --topic other --token-group guests"));
+        gofka(
+            3,
+            "acls check ida read --topic orders --topic cards --topic other --token-group guests"));
     assertEquals(
         "User groups: operators\nGroup:operators may alter cluster: Group:operators is in super.users.\n",
         gofka("acls check Group:operators alter --cluster"));

@@ -145,9 +145,11 @@ final class HostileFrames {
             Map.entry(
                 ApiKey.ALTER_USER_GROUPS,
                 new AlterUserGroupsRequest()
-                    .changes(List.of(new AlterUserGroupsRequest.MemberChange().group(name).user(name)))),
+                    .changes(
+                        List.of(new AlterUserGroupsRequest.MemberChange().group(name).user(name)))),
             Map.entry(ApiKey.DESCRIBE_USER_GROUPS, new DescribeUserGroupsRequest()),
-            Map.entry(ApiKey.EXPLAIN_ACCESS, new ExplainAccessRequest().principal(name).operation(step)),
+            Map.entry(
+                ApiKey.EXPLAIN_ACCESS, new ExplainAccessRequest().principal(name).operation(step)),
             Map.entry(ApiKey.EXPORT_METADATA, new ExportMetadataRequest()),
             Map.entry(
                 ApiKey.DESCRIBE_NODES, new DescribeNodesRequest().detailsOf(name).timeoutMs(step)),

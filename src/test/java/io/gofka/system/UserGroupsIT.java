@@ -103,7 +103,8 @@ class UserGroupsIT {
   private List<String> loadedForGroups(int node) throws IOException {
     return Files.readString(folder.resolve("loaded-" + node))
         .lines()
-        .filter(line -> line.matches(".* io\\.gofka\\.\\S*(UserGroup|security\\.group\\.|Explain).*"))
+        .filter(
+            line -> line.matches(".* io\\.gofka\\.\\S*(UserGroup|security\\.group\\.|Explain).*"))
         .filter(line -> !line.contains(" io.gofka.protocol.message."))
         .toList();
   }

@@ -52,7 +52,8 @@ import picocli.CommandLine.Parameters;
 public final class AclsCommand implements Callable<Integer> {
   public static final String SUMMARY = "List, add and remove ACLs: who may do what.";
 
-  private static final String PRINCIPAL = "A user such as ann or User:ann, or a user group such as Group:payments; '*' is every user.";
+  private static final String PRINCIPAL =
+      "A user such as ann or User:ann, or a user group such as Group:payments; '*' is every user.";
   static final String OPERATIONS =
       "producer, consumer, or operations such as read,write,describe-configs.";
 
@@ -108,7 +109,8 @@ public final class AclsCommand implements Callable<Integer> {
   /** {@code gofka acls list}. */
   @Command(
       name = "list",
-      description = "List the ACLs that apply to a user or a resource, also by a prefix, '*', or a user group that lists the user.",
+      description =
+          "List the ACLs that apply to a user or a resource, also by a prefix, '*', or a user group that lists the user.",
       abbreviateSynopsis = true)
   static final class ListAcls implements Callable<Integer> {
     @Mixin private ClientConnection connection;

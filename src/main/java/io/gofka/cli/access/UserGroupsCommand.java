@@ -7,7 +7,7 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.ErrorCode;
-import io.gofka.platform.security.group.GroupNames;
+import io.gofka.common.UserGroupNames;
 import io.gofka.tools.admin.UserGroupAdmin.Member;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -71,7 +71,7 @@ public final class UserGroupsCommand implements Callable<Integer> {
   }
 
   private static List<String> names(List<String> users) {
-    return users.stream().map(GroupNames::member).distinct().toList();
+    return users.stream().map(UserGroupNames::member).distinct().toList();
   }
 
   private static List<Member> members(String group, List<String> users) {
@@ -94,8 +94,8 @@ public final class UserGroupsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      String name = group == null ? null : connection.checked(() -> GroupNames.group(group));
-      String user = member == null ? null : connection.checked(() -> GroupNames.member(member));
+      String name = group == null ? null : connection.checked(() -> UserGroupNames.group(group));
+      String user = member == null ? null : connection.checked(() -> UserGroupNames.member(member));
       return connection.ask(
           tools -> tools.userGroups().list(),
           groups -> {
@@ -126,7 +126,7 @@ public final class UserGroupsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      String name = connection.checked(() -> GroupNames.group(group));
+      String name = connection.checked(() -> UserGroupNames.group(group));
       List<String> added = connection.checked(() -> names(users));
       return connection.ask(
           tools -> tools.userGroups().add(members(name, added)),
@@ -154,7 +154,7 @@ public final class UserGroupsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      String name = connection.checked(() -> GroupNames.group(group));
+      String name = connection.checked(() -> UserGroupNames.group(group));
       List<String> named = connection.checked(() -> names(users));
       List<String> listed = new ArrayList<>();
       int code =

@@ -93,7 +93,10 @@ public final class Permissions {
   }
 
   boolean mayCauseFaults(Caller caller) {
-    return !caller.isLoggedIn() || chaosUsers.contains(caller.principal().withoutGroups())
-        || groupsOf(caller.principal()).stream().map(Principal::ofGroup).anyMatch(chaosUsers::contains);
+    return !caller.isLoggedIn()
+        || chaosUsers.contains(caller.principal().withoutGroups())
+        || groupsOf(caller.principal()).stream()
+            .map(Principal::ofGroup)
+            .anyMatch(chaosUsers::contains);
   }
 }

@@ -35,7 +35,9 @@ final class Sessions {
   void add(Session session, long nowMs) {
     byKey.values().removeIf(old -> !isValid(old, nowMs));
     List<Session> own =
-        byKey.values().stream().filter(old -> old.principal.name().equals(session.principal.name())).toList();
+        byKey.values().stream()
+            .filter(old -> old.principal.name().equals(session.principal.name()))
+            .toList();
     if (own.size() >= MAX_PER_USER || byKey.size() >= MAX_SESSIONS) {
       (own.size() >= MAX_PER_USER ? own : byKey.values())
           .stream().min(Comparator.comparingLong(old -> old.usedMs)).ifPresent(this::end);

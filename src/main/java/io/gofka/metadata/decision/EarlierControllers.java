@@ -16,8 +16,8 @@ import java.util.TreeMap;
 
 /**
  * Checks that a node makes before it forwards a request. An active controller of release 0.2.0
- * stores any host and principal of an ACL and any unknown broker setting, and so would report success for a
- * restriction without effect.
+ * stores any host and principal of an ACL and any unknown broker setting, and so would report
+ * success for a restriction without effect.
  */
 public final class EarlierControllers {
   private EarlierControllers() {}
@@ -32,7 +32,8 @@ public final class EarlierControllers {
   }
 
   /**
-   * @throws ApiException UNSUPPORTED_VERSION for a subnet or a user group while a node runs an earlier release
+   * @throws ApiException UNSUPPORTED_VERSION for a subnet or a user group while a node runs an
+   *     earlier release
    */
   public static void check(ClusterImage image, CreateAclsRequest request) {
     if (request.creations().stream().anyMatch(acl -> Acl.isSubnet(acl.host()))) {

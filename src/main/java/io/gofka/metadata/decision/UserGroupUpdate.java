@@ -2,8 +2,8 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.UserGroupNames;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.platform.security.group.GroupNames;
 import io.gofka.protocol.message.AlterUserGroupsRequest;
 import io.gofka.protocol.message.AlterUserGroupsRequest.MemberChange;
 import io.gofka.protocol.message.AlterUserGroupsResponse;
@@ -57,19 +57,19 @@ final class UserGroupUpdate {
 
   private static void checkNames(MemberChange change) {
     try {
-      GroupNames.checkGroup(change.group());
-      GroupNames.checkMember(change.user());
+      UserGroupNames.checkGroup(change.group());
+      UserGroupNames.checkMember(change.user());
     } catch (IllegalArgumentException wrong) {
       throw new ApiException(ErrorCode.INVALID_REQUEST, wrong.getMessage());
     }
   }
 
   private static void checkCount(String user, Set<String> groups) {
-    if (groups.size() > GroupNames.MAX_GROUPS) {
+    if (groups.size() > UserGroupNames.MAX_GROUPS) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION,
           "the user %s would be in %d groups, and at most %d are allowed"
-              .formatted(user, groups.size(), GroupNames.MAX_GROUPS));
+              .formatted(user, groups.size(), UserGroupNames.MAX_GROUPS));
     }
   }
 }

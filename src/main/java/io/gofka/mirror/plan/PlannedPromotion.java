@@ -34,7 +34,8 @@ public final class PlannedPromotion {
 
   /** These problems hold up no promotion. */
   private static final Set<Kind> NOTES =
-      Set.of(Kind.SETTINGS_OMITTED, Kind.TOPICS_LEFT_OUT, Kind.OFFSET_AHEAD, Kind.USER_GROUPS_EMPTY);
+      Set.of(
+          Kind.SETTINGS_OMITTED, Kind.TOPICS_LEFT_OUT, Kind.OFFSET_AHEAD, Kind.USER_GROUPS_EMPTY);
 
   /** Where a partition of the source ends. The last stable offset is read after the other. */
   public record End(long highWatermark, long lastStableOffset) {}

@@ -59,7 +59,7 @@ public final class LoginKeys {
   static final ConfigKey<String> GROUPS_CLAIM =
       KEYS.add(
           ofText("login.oauth.groups_claim", "the name of a claim"),
-          "The claim of a token with the user's groups, such as `groups` or `realm_access.roles`."
+          "The claim of a token with the user's groups, such as `groups` or realm_access.roles."
               + " The same as kafka.gofka.oauthbearer.groups.claim.name.");
 
   /** These keys by Kafka's names for them. */

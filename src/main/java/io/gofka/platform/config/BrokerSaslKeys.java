@@ -104,7 +104,7 @@ public final class BrokerSaslKeys {
       BEARER_TOKEN_KEYS.add(
           ofText("gofka.oauthbearer.groups.claim.name", null, ANY),
           "The claim with the user's groups, which ACLs name as `Group:NAME`. Dots lead into"
-              + " objects, as in `realm_access.roles`. Must be the same on all nodes.");
+              + " objects, as in realm_access.roles. Must be the same on all nodes.");
 
   public static final ConfigKey<Integer> SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS =
       BEARER_TOKEN_KEYS.add(

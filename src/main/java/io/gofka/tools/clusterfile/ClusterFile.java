@@ -114,6 +114,7 @@ public record ClusterFile(
                   wanted.replicas().stream().map(count -> Math.min(most, count)).findFirst(),
                   new Settings(wanted.line(), values, wanted.settings().lines())));
         });
-    return new ClusterFile(name, owns, smaller, groups, users, userGroups, acls, quotas, registry, schemas);
+    return new ClusterFile(
+        name, owns, smaller, groups, users, userGroups, acls, quotas, registry, schemas);
   }
 }

@@ -1,7 +1,7 @@
 package io.gofka.tools.clusterfile;
 
 import io.gofka.client.value.TopicNames;
-import io.gofka.platform.security.group.GroupNames;
+import io.gofka.common.UserGroupNames;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.Quota;
 import java.util.Arrays;
@@ -55,7 +55,7 @@ public record Ownership(Map<Kind, List<String>> patterns) {
           "'" + text + "' names no quota; write it as in user=shop*, ip=10.* or default-user");
     }
     if (kind == Kind.USER_GROUPS) {
-      return GroupNames.group(text);
+      return UserGroupNames.group(text);
     }
     return kind == Kind.ACLS ? AclWords.principal(text) : text;
   }

@@ -96,7 +96,8 @@ public final class ScriptedCluster {
         HashTreePMap.empty(),
         TreePMap.empty(),
         ClusterImage.EMPTY.mirrors(),
-        ClusterImage.EMPTY.tiers());
+        ClusterImage.EMPTY.tiers(),
+        ClusterImage.EMPTY.groupsByUser());
   }
 
   private static BrokerImage broker(int id, boolean fenced) {

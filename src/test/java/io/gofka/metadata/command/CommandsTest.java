@@ -112,7 +112,10 @@ class CommandsTest {
   void everyCommandIsFoundByANumberOfItsOwn(Constant constant) {
     Command<?, ?> command = constant.command();
     assertEquals(Optional.of(command), Commands.of(command.id()));
-    boolean ofClients = command.id() < Commands.FIRST_OWN || command.equals(Commands.ALTER_MIRROR) || command.equals(Commands.ALTER_USER_GROUPS);
+    boolean ofClients =
+        command.id() < Commands.FIRST_OWN
+            || command.equals(Commands.ALTER_MIRROR)
+            || command.equals(Commands.ALTER_USER_GROUPS);
     assertEquals(ofClients, ApiKey.of(command.id()).isPresent());
     assertTrue(command.versions().contains(command.versions().max()));
   }

@@ -82,7 +82,8 @@ class StopPermitsTest {
         HashTreePMap.empty(),
         TreePMap.empty(),
         ClusterImage.EMPTY.mirrors(),
-        ClusterImage.EMPTY.tiers());
+        ClusterImage.EMPTY.tiers(),
+        ClusterImage.EMPTY.groupsByUser());
   }
 
   private QuorumState quorum() {

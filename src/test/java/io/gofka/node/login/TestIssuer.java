@@ -97,7 +97,8 @@ public final class TestIssuer implements AutoCloseable {
   public String tokenWith(String user, JsonObject claims) {
     long expires = System.currentTimeMillis() / 1000 + 3_600;
     return key.sign(
-        "ES256", JsonObject.of("iss", url(), "aud", "kafka", "sub", user, "exp", expires).mergeIn(claims));
+        "ES256",
+        JsonObject.of("iss", url(), "aud", "kafka", "sub", user, "exp", expires).mergeIn(claims));
   }
 
   @Override

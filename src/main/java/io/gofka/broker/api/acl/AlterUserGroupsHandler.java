@@ -30,6 +30,8 @@ final class AlterUserGroupsHandler implements ApiHandler<AlterUserGroupsRequest>
 
   @Override
   public ApiMessage errorResponse(AlterUserGroupsRequest request, ApiException error) {
-    return new AlterUserGroupsResponse().errorCode(error.errorCode().code()).errorMessage(error.getMessage());
+    return new AlterUserGroupsResponse()
+        .errorCode(error.errorCode().code())
+        .errorMessage(error.getMessage());
   }
 }

@@ -34,12 +34,15 @@ final class DescribeUserGroupsHandler implements ApiHandler<DescribeUserGroupsRe
     image
         .membersByGroup()
         .forEach(
-            (name, users) -> response.groups().add(new DescribedUserGroup().name(name).users(users)));
+            (name, users) ->
+                response.groups().add(new DescribedUserGroup().name(name).users(users)));
     return response;
   }
 
   @Override
   public ApiMessage errorResponse(DescribeUserGroupsRequest request, ApiException error) {
-    return new DescribeUserGroupsResponse().errorCode(error.errorCode().code()).errorMessage(error.getMessage());
+    return new DescribeUserGroupsResponse()
+        .errorCode(error.errorCode().code())
+        .errorMessage(error.getMessage());
   }
 }

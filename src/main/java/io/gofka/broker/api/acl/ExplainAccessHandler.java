@@ -21,7 +21,10 @@ import io.vertx.core.Future;
 import java.net.InetAddress;
 import java.util.List;
 
-/** ExplainAccess, Gofka's own key 20042, version 0: whether this broker allows a user something, and which ACLs and user groups decide that. */
+/**
+ * ExplainAccess, Gofka's own key 20042, version 0: whether this broker allows a user something, and
+ * which ACLs and user groups decide that.
+ */
 final class ExplainAccessHandler implements ApiHandler<ExplainAccessRequest> {
   private final BrokerContext broker;
 
@@ -77,6 +80,8 @@ final class ExplainAccessHandler implements ApiHandler<ExplainAccessRequest> {
 
   @Override
   public ApiMessage errorResponse(ExplainAccessRequest request, ApiException error) {
-    return new ExplainAccessResponse().errorCode(error.errorCode().code()).errorMessage(error.getMessage());
+    return new ExplainAccessResponse()
+        .errorCode(error.errorCode().code())
+        .errorMessage(error.getMessage());
   }
 }

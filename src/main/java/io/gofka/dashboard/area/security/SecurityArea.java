@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.security;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.Scram;
+import io.gofka.common.UserGroupNames;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.group.GroupLag;
@@ -18,7 +19,6 @@ import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.Verdict;
 import io.gofka.platform.security.acl.AccessQuestion;
-import io.gofka.platform.security.group.GroupNames;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.admin.UserGroupAdmin.Member;
@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 public final class SecurityArea implements Area {
   private static final List<Field> QUESTION =
       List.of(
-          Field.required("user", Field.Type.TEXT, "A user's name, or a principal such as Group:payments."),
+          Field.required(
+              "user", Field.Type.TEXT, "A user's name, or a principal such as Group:payments."),
           Field.required("operation", Field.Type.TEXT, "Such as read or describe_configs."),
           Field.required("kind", Field.Type.TEXT, "Such as topic, group or cluster."),
           Field.required("name", Field.Type.TEXT, "Name of the resource."));
@@ -179,7 +180,8 @@ public final class SecurityArea implements Area {
       member =
           List.of(
               new Member(
-                  GroupNames.group(asked.text("group")), GroupNames.member(asked.text("user"))));
+                  UserGroupNames.group(asked.text("group")),
+                  UserGroupNames.member(asked.text("user"))));
     } catch (IllegalArgumentException wrong) {
       throw Refused.badRequest(undone + " A name is wrong: " + wrong.getMessage() + ".");
     }

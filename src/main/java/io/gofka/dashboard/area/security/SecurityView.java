@@ -28,9 +28,10 @@ import java.util.stream.Stream;
 
 /**
  * The state is {@code {authorizer, openWithoutAcls, openListeners, mayChange, userCount, ruleCount,
- * users, topics, groups, userGroups, userGroupCount, groupsClaim, quotas}}. {@code users} has {@code {principal, logins, super, rules,
- * more, memberOf}}, also for the user groups with ACLs; {@code userGroups} has {@code {name, members, more}}; {@code quotas} has {@code {entity, limits}} and is missing for a caller who may not
- * describe them.
+ * users, topics, groups, userGroups, userGroupCount, groupsClaim, quotas}}. {@code users} has
+ * {@code {principal, logins, super, rules, more, memberOf}}, also for the user groups with ACLs;
+ * {@code userGroups} has {@code {name, members, more}}; {@code quotas} has {@code {entity, limits}}
+ * and is missing for a caller who may not describe them.
  */
 final class SecurityView implements View {
   private static final int MAX_ROWS = 200;

@@ -3,9 +3,9 @@ package io.gofka.platform.security.acl;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
+import io.gofka.common.UserGroupNames;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.platform.security.group.GroupNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,12 +44,12 @@ public record AccessQuestion(Principal user, Operation operation, ResourceType t
   }
 
   private static Set<String> groups(List<String> names) {
-    if (names.size() > GroupNames.MAX_GROUPS) {
+    if (names.size() > UserGroupNames.MAX_GROUPS) {
       throw new IllegalArgumentException(
-          "a token has at most " + GroupNames.MAX_GROUPS + " groups, not " + names.size());
+          "a token has at most " + UserGroupNames.MAX_GROUPS + " groups, not " + names.size());
     }
     Set<String> groups = new HashSet<>();
-    names.forEach(name -> GroupNames.addFromToken(GroupNames.group(name), groups));
+    names.forEach(name -> UserGroupNames.addFromToken(UserGroupNames.group(name), groups));
     return groups;
   }
 }

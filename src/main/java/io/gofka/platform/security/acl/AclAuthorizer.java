@@ -214,7 +214,8 @@ public final class AclAuthorizer implements Authorizer {
       }
       String prefix = prefixed ? acl.name() : "";
       Predicate<PSet<Acl>> denies = acls -> has(acls, Permission.DENY);
-      return own.anyForAllWith(prefix, denies) || shared.anyForAllWith(prefix, denies)
+      return own.anyForAllWith(prefix, denies)
+          || shared.anyForAllWith(prefix, denies)
           || ofGroups.stream().anyMatch(it -> it.anyForAllWith(prefix, denies));
     }
 

@@ -15,7 +15,8 @@ import org.pcollections.PSet;
  * and a change take logarithmic time in the number of ACLs. Immutable.
  */
 public final class AclIndex {
-  public static final AclIndex EMPTY = new AclIndex(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), Map.of());
+  public static final AclIndex EMPTY =
+      new AclIndex(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), Map.of());
 
   private static final NamePatterns<PSet<Acl>> NO_ACLS = NamePatterns.empty();
   private static final NamePatterns<Integer> NO_COUNTS = NamePatterns.empty();

@@ -1,8 +1,9 @@
 package io.gofka.platform.security.group;
 
-import static io.gofka.platform.security.group.GroupNames.MAX_GROUPS;
-import static io.gofka.platform.security.group.GroupNames.MAX_GROUP_CHARS;
+import static io.gofka.common.UserGroupNames.MAX_GROUPS;
+import static io.gofka.common.UserGroupNames.MAX_GROUP_CHARS;
 
+import io.gofka.common.UserGroupNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
@@ -47,7 +48,7 @@ public final class GroupsClaim {
             "the token's claim %s must be a list of names with up to %d characters"
                 .formatted(claim, MAX_GROUP_CHARS));
       }
-      GroupNames.addFromToken(name, groups);
+      UserGroupNames.addFromToken(name, groups);
     }
     return groups;
   }

@@ -53,7 +53,8 @@ final class Operations {
   }
 
   /**
-   * ACLs share a request, so that an ACL that allows doesn't hold before the ACL that limits it. User groups share a request for the same reason.
+   * ACLs share a request, so that an ACL that allows doesn't hold before the ACL that limits it.
+   * User groups share a request for the same reason.
    */
   void perform(List<Change> changes, Consumer<Change> onDone) {
     int from = 0;

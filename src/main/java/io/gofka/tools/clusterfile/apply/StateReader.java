@@ -92,7 +92,8 @@ final class StateReader {
         Kind.QUOTAS,
         () -> await(tools.quotas().list()).forEach(it -> quotas.put(Quota.text(it.entity()), it)));
     readKind(Kind.SCHEMAS, this::readSchemas);
-    return new ClusterState(topics, groups, users, userGroups, acls, quotas, registrySettings, subjects, gaps);
+    return new ClusterState(
+        topics, groups, users, userGroups, acls, quotas, registrySettings, subjects, gaps);
   }
 
   private void readKind(Kind kind, Runnable reading) {

@@ -1,7 +1,7 @@
 package io.gofka.tools.clusterfile.format;
 
 import io.gofka.common.Scram;
-import io.gofka.platform.security.group.GroupNames;
+import io.gofka.common.UserGroupNames;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.AclWords.Resource;
@@ -128,12 +128,12 @@ final class AccessSections {
         (name, value) -> {
           List<String> members =
               value.fields(USER_GROUP_KEYS).items("members").stream()
-                  .flatMap(item -> item.parsed(GroupNames::member).stream())
+                  .flatMap(item -> item.parsed(UserGroupNames::member).stream())
                   .distinct()
                   .sorted()
                   .toList();
           try {
-            groups.put(GroupNames.checkGroup(name), new UserGroup(value.line(), members));
+            groups.put(UserGroupNames.checkGroup(name), new UserGroup(value.line(), members));
           } catch (IllegalArgumentException wrong) {
             value.refuse(wrong.getMessage());
           }

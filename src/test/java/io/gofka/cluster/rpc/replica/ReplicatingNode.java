@@ -182,7 +182,8 @@ final class ReplicatingNode implements AutoCloseable {
         empty.acls(),
         TreePMap.empty(),
         ClusterImage.EMPTY.mirrors(),
-        ClusterImage.EMPTY.tiers());
+        ClusterImage.EMPTY.tiers(),
+        ClusterImage.EMPTY.groupsByUser());
   }
 
   /** It hears of this image. */

@@ -50,7 +50,7 @@ class AclAuthorizerTest {
 
   private static final List<String> NAMES = List.of("a", "ab", "abc", "abd", "b", "ba", "*");
   private static final List<Principal> PRINCIPALS =
-      List.of(ALICE, Principal.parse("Group:alice"), Acl.EVERYBODY, Principal.parse("Group:*"));
+      List.of(ALICE, Principal.parse("Team:alice"), Acl.EVERYBODY, Principal.parse("Team:*"));
 
   private static Acl acl(Permission permission, Principal who, Operation operation, String name) {
     boolean prefixed = name.endsWith("-");

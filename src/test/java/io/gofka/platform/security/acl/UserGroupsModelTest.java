@@ -137,7 +137,9 @@ class UserGroupsModelTest {
     Operation wanted = any(random, OPERATIONS.subList(0, 3));
     for (String topic : List.of("a", "ab", "abc", "abz", "b", "z")) {
       Supplier<String> context =
-          () -> "seed %d: %s".formatted(seed, List.of(user, user.tokenGroups(), wanted, topic, model));
+          () ->
+              "seed %d: %s"
+                  .formatted(seed, List.of(user, user.tokenGroups(), wanted, topic, model));
       boolean allowed = model.may(user, wanted, topic);
       Verdict verdict = authorizer.explain(user, HERE, wanted, TOPIC, topic);
       assertEquals(allowed, authorizer.may(user, HERE, wanted, TOPIC, topic), context);

@@ -125,7 +125,9 @@ class FileFormatTest {
     file.users()
         .put(name(random), new ClusterFile.User(0, "${env:A}", Set.of(Scram.SHA_512), 8_192));
     file.userGroups()
-        .put("g" + PIECES.get(random.nextInt(PIECES.size())), new ClusterFile.UserGroup(0, List.of(name(random) + "u")));
+        .put(
+            "g" + PIECES.get(random.nextInt(PIECES.size())),
+            new ClusterFile.UserGroup(0, List.of(name(random) + "u")));
     for (int i = 0; i < 5; i++) {
       Acl.Type type = AccessSections.RESOURCE_TYPES.get(random.nextInt(6));
       Acl.Operation operation =

@@ -1,15 +1,15 @@
-package io.gofka.platform.security.group;
+package io.gofka.common;
 
 import java.util.Set;
 
 /**
  * The names of user groups and of their members. Mistakes are {@link IllegalArgumentException}s.
  */
-public final class GroupNames {
+public final class UserGroupNames {
   /** For one bearer token, and for one user in the cluster's list. */
   public static final int MAX_GROUPS = 500;
 
-  static final int MAX_GROUP_CHARS = 255;
+  public static final int MAX_GROUP_CHARS = 255;
 
   /** The subject of a certificate can be long. */
   private static final int MAX_USER_CHARS = 1_000;
@@ -17,7 +17,7 @@ public final class GroupNames {
   private static final String GROUP = "Group:";
   private static final String USER = "User:";
 
-  private GroupNames() {}
+  private UserGroupNames() {}
 
   /** The name in what a person has written: {@code payments} or {@code Group:payments}. */
   public static String group(String text) {

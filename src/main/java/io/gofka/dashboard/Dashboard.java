@@ -1,7 +1,5 @@
 package io.gofka.dashboard;
 
-import io.gofka.dashboard.login.sso.SingleSignOnShell;
-import java.util.Optional;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
@@ -14,6 +12,7 @@ import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.MetricsLogin;
+import io.gofka.dashboard.login.sso.SingleSignOnShell;
 import io.gofka.dashboard.registry.Registries;
 import io.gofka.dashboard.registry.RegistrySettings;
 import io.gofka.dashboard.web.RegistryRoutes;
@@ -27,6 +26,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -283,6 +283,8 @@ public final class Dashboard implements Handler<HttpServerRequest> {
         singleSignOn.isPresent() ? singleSignOn.get().close() : Future.succeededFuture();
     return loaded == null
         ? closed
-        : Future.join(closed, loaded.compose(DashboardShell::close)).<Void>mapEmpty().otherwiseEmpty();
+        : Future.join(closed, loaded.compose(DashboardShell::close))
+            .<Void>mapEmpty()
+            .otherwiseEmpty();
   }
 }

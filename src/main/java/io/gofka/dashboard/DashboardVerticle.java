@@ -1,6 +1,5 @@
 package io.gofka.dashboard;
 
-import io.gofka.dashboard.cluster.KnownVisualizers;
 import io.gofka.broker.api.cluster.DescriptionAddresses;
 import io.gofka.broker.api.cluster.DescriptionAddresses.DescribeSelf;
 import io.gofka.broker.network.NetworkAddresses;
@@ -8,6 +7,7 @@ import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Clock;
+import io.gofka.dashboard.cluster.KnownVisualizers;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.dashboard.registry.Registries;
 import io.gofka.metadata.image.ClusterImage;

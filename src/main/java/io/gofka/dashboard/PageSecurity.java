@@ -1,7 +1,7 @@
 package io.gofka.dashboard;
 
-import io.gofka.dashboard.login.sso.Provider;
 import io.gofka.common.Principal;
+import io.gofka.dashboard.login.sso.Provider;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.audit.AuditLog;

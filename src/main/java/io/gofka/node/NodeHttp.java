@@ -2,8 +2,6 @@ package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
-import io.gofka.node.config.PageClientKeys;
-import io.gofka.node.login.ProviderShell;
 import io.gofka.broker.api.cluster.HttpAddresses;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
@@ -24,8 +22,10 @@ import io.gofka.log.message.LogShards;
 import io.gofka.node.config.HttpEndpoint;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.PageClientKeys;
 import io.gofka.node.config.RegistryKeys;
 import io.gofka.node.description.DescriptionVerticle;
+import io.gofka.node.login.ProviderShell;
 import io.gofka.node.metrics.HttpSettings;
 import io.gofka.node.metrics.InitialSync;
 import io.gofka.node.metrics.MetricsVerticle;

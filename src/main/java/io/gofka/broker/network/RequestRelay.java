@@ -1,15 +1,15 @@
 package io.gofka.broker.network;
 
-import io.gofka.common.Clock;
-import io.gofka.platform.quota.RequestQuota;
-import io.gofka.protocol.ThrottledResponse;
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext.Connection;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ReadableRegion;
+import io.gofka.platform.quota.RequestQuota;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.ThrottledResponse;
 import io.gofka.protocol.Wire;
 import io.gofka.protocol.message.ResponseHeader;
 import io.netty.buffer.ByteBuf;
@@ -27,7 +27,8 @@ import java.util.List;
 
 /**
  * Answers {@link RelayedRequest}s with the handlers of a broker, which authorize them as they do
- * the requests of a connection. A user's requests count against the user's quotas. Confined to the data loop of these handlers.
+ * the requests of a connection. A user's requests count against the user's quotas. Confined to the
+ * data loop of these handlers.
  */
 public final class RequestRelay {
   private final RequestReader requests;

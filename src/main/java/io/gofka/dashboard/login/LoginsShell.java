@@ -2,12 +2,12 @@ package io.gofka.dashboard.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gofka.dashboard.login.sso.SingleSignOnShell;
 import io.gofka.common.Clock;
 import io.gofka.common.Principal;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.login.sso.SingleSignOnShell;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.platform.security.sasl.BearerMessage;
@@ -284,7 +284,11 @@ public final class LoginsShell {
               String cookie = Secrets.create();
               Session session =
                   new Session(
-                      Secrets.digest(cookie), caller.principal(), Secrets.create(), credentials, clock.nowMs());
+                      Secrets.digest(cookie),
+                      caller.principal(),
+                      Secrets.create(),
+                      credentials,
+                      clock.nowMs());
               sessions.add(session, clock.nowMs());
               request.response().addCookie(cookie(request, cookie));
               audit.changed(caller.auditEntry("login", "", "done"));
@@ -297,7 +301,9 @@ public final class LoginsShell {
     passwordSession(request).ifPresent(sessions::end);
   }
 
-  /** Completes with the address at which the user also logs out at the provider, if there is one. */
+  /**
+   * Completes with the address at which the user also logs out at the provider, if there is one.
+   */
   public Future<Optional<String>> logOut(Session session, HttpServerRequest request) {
     if (passwordSession(request).isPresent()) {
       sessions.end(session);

@@ -140,7 +140,9 @@ final class Bridge {
   private boolean isAdmitted(Viewer viewer) {
     return viewer
         .session()
-        .map(session -> logins.keep(session) && session.principal().equals(viewer.caller().principal()))
+        .map(
+            session ->
+                logins.keep(session) && session.principal().equals(viewer.caller().principal()))
         .orElseGet(() -> !logins.rule().isRequired());
   }
 

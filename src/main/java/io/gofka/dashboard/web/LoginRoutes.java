@@ -2,13 +2,13 @@ package io.gofka.dashboard.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.vertx.core.Future;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.MetricsLogin;
 import io.gofka.dashboard.login.Session;
 import io.gofka.platform.security.sasl.PasswordCheck;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;

@@ -1,7 +1,5 @@
 package io.gofka.node.login;
 
-import java.util.function.Function;
-import io.gofka.platform.security.sasl.LoginResult;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -10,12 +8,14 @@ import io.gofka.common.tls.FileTls;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.gofka.platform.security.oauth.TokenRules;
+import io.gofka.platform.security.sasl.LoginResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**

@@ -1,6 +1,5 @@
 package io.gofka.node.login;
 
-import java.util.function.Function;
 import io.gofka.common.ClientName;
 import io.gofka.common.TlsFailure;
 import io.gofka.common.tls.FileTls;
@@ -11,7 +10,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.DecodeException;
@@ -22,6 +20,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Reads an issuer's keys from the configured URL, or from the one that the issuer names (OpenID

@@ -156,7 +156,8 @@ public final class LoginVerticle extends ImageVerticle {
     IssuerShell issuer = issuersByListener.get(step.listener());
     return issuer
         .check(
-            keys -> onWorker(() -> issuer.rules().check(message.token(), keys, clock.timestampMs())))
+            keys ->
+                onWorker(() -> issuer.rules().check(message.token(), keys, clock.timestampMs())))
         .map(message::result);
   }
 

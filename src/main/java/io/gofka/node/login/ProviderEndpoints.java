@@ -28,7 +28,8 @@ record ProviderEndpoints(
         KeyDownload.url(issuer, description, "token_endpoint"),
         optional(issuer, description, "revocation_endpoint"),
         optional(issuer, description, "end_session_endpoint"),
-        !(description.getValue("token_endpoint_auth_methods_supported") instanceof JsonArray methods)
+        !(description.getValue("token_endpoint_auth_methods_supported")
+                instanceof JsonArray methods)
             || methods.contains("client_secret_basic"));
   }
 
@@ -38,7 +39,8 @@ record ProviderEndpoints(
   }
 
   OAuth2Options options(String clientId, Optional<String> secret) {
-    // RFC 6749 section 2.3.1 wants both parts of Basic authentication encoded; Vert.x doesn't do it.
+    // RFC 6749 section 2.3.1 wants both parts of Basic authentication encoded; Vert.x doesn't do
+    // it.
     boolean basic = takesBasic && URLEncoder.encode(clientId, UTF_8).equals(clientId);
     return new OAuth2Options()
         .setAuthorizationPath(authorization)

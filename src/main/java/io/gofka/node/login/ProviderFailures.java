@@ -33,7 +33,8 @@ final class ProviderFailures {
     for (String secret : sent) {
       reason = reason.replace(secret, "[hidden]");
     }
-    reason = LIKE_A_TOKEN.matcher(reason).replaceAll("[hidden]").replaceAll("[\\s\\p{Cntrl}]+", " ");
+    reason =
+        LIKE_A_TOKEN.matcher(reason).replaceAll("[hidden]").replaceAll("[\\s\\p{Cntrl}]+", " ");
     reason = reason.substring(0, Math.min(reason.length(), MAX_CHARS));
     if (!isFinal) {
       return Refused.unavailable("The provider " + issuer + " can't be used: " + reason);

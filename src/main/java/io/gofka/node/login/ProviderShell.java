@@ -158,7 +158,10 @@ public final class ProviderShell implements Provider {
     return withClient(found -> found.oauth.authenticate(credentials), code, attempt.codeVerifier())
         .compose(
             tokens ->
-                check(tokens, ID_TOKEN, (token, known) -> rules.check(token, known, clock.timestampMs()))
+                check(
+                        tokens,
+                        ID_TOKEN,
+                        (token, known) -> rules.check(token, known, clock.timestampMs()))
                     .compose(identified -> grant(tokens)));
   }
 
@@ -186,7 +189,8 @@ public final class ProviderShell implements Provider {
   /** Names the client, because {@code id_token_hint} would give the browser a token. */
   @Override
   public Future<Optional<String>> logoutUrl(PageAddress page) {
-    JsonObject query = JsonObject.of("client_id", clientId, "post_logout_redirect_uri", page.home());
+    JsonObject query =
+        JsonObject.of("client_id", clientId, "post_logout_redirect_uri", page.home());
     return config.get(PageClientKeys.PROVIDER_LOGOUT)
         ? client()
             .map(found -> found.oauth.endSessionURL(User.create(new JsonObject()), query))
@@ -238,7 +242,8 @@ public final class ProviderShell implements Provider {
   private static Future<Accepted> refusal(String field, String reason) {
     return Future.failedFuture(
         new Refused(
-            Refused.Kind.NOT_LOGGED_IN, "The provider's " + field + " is refused: " + reason + "."));
+            Refused.Kind.NOT_LOGGED_IN,
+            "The provider's " + field + " is refused: " + reason + "."));
   }
 
   private static Optional<String> token(User tokens, String field) {
@@ -253,7 +258,8 @@ public final class ProviderShell implements Provider {
   private <T> Future<T> withClient(Function<Client, Future<T>> request, String... sent) {
     List<String> secrets = Stream.concat(Stream.of(sent), secret.stream()).toList();
     return client()
-        .compose(found -> request.apply(found).timeout(KeyDownload.TIMEOUT_MS, TimeUnit.MILLISECONDS))
+        .compose(
+            found -> request.apply(found).timeout(KeyDownload.TIMEOUT_MS, TimeUnit.MILLISECONDS))
         .recover(cause -> Future.failedFuture(ProviderFailures.of(issuer, cause, secrets)));
   }
 

@@ -95,16 +95,16 @@ public final class SaslConfig {
   /** The settings for bearer tokens, also if OAUTHBEARER isn't offered. */
   public Bearer tokenSettings() {
     return new Bearer(
-            text(SASL_OAUTHBEARER_EXPECTED_ISSUER),
-            oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
-            acceptsAnyAudience(),
-            text(SASL_OAUTHBEARER_SUB_CLAIM_NAME).orElse("sub"),
-            text(BrokerSaslKeys.GROUPS_CLAIM_NAME),
-            oauth.get(SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * 1000L,
-            text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL),
-            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
-            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
-            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS));
+        text(SASL_OAUTHBEARER_EXPECTED_ISSUER),
+        oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
+        acceptsAnyAudience(),
+        text(SASL_OAUTHBEARER_SUB_CLAIM_NAME).orElse("sub"),
+        text(BrokerSaslKeys.GROUPS_CLAIM_NAME),
+        oauth.get(SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * 1000L,
+        text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL),
+        oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
+        oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
+        oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS));
   }
 
   /** The JAAS options for TLS to the issuer, by names such as {@code ssl.truststore.location}. */

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sessions at a real provider with a private CA, used at all nodes of a cluster: two brokers and two
- * visualizers. The node without single sign-on is the only node that knows the visualizers.
+ * Sessions at a real provider with a private CA, used at all nodes of a cluster: two brokers and
+ * two visualizers. The node without single sign-on is the only node that knows the visualizers.
  */
 @Needs(Need.IDENTITY_PROVIDER)
 class SingleSignOnClusterTest {
@@ -61,7 +61,8 @@ class SingleSignOnClusterTest {
       for (String operation : List.of("describe", "write")) {
         asAdmin(
             first,
-            "/acls?kind=topic&user=Group:%s&name=%s&operation=%s".formatted(group, group, operation));
+            "/acls?kind=topic&user=Group:%s&name=%s&operation=%s"
+                .formatted(group, group, operation));
       }
     }
   }
@@ -102,8 +103,10 @@ class SingleSignOnClusterTest {
   private static void asAdmin(TestNode node, String path) {
     Map<String, String> headers =
         Map.of(
-            "Authorization", SecuredNode.basic("admin", "adminadmin"),
-            "Content-Type", "application/json");
+            "Authorization",
+            SecuredNode.basic("admin", "adminadmin"),
+            "Content-Type",
+            "application/json");
     var answer = provider.visitor().send("POST", page(node) + "/api/v1" + path, headers, "");
     assertEquals(200, answer.statusCode(), answer.body());
   }
@@ -143,8 +146,10 @@ class SingleSignOnClusterTest {
       Visitor browser, TestNode node, String method, String path, String body) {
     Map<String, String> headers =
         Map.of(
-            LoginRoutes.CSRF_HEADER, session(browser, broker).getString("csrf"),
-            "Content-Type", "application/json");
+            LoginRoutes.CSRF_HEADER,
+            session(browser, broker).getString("csrf"),
+            "Content-Type",
+            "application/json");
     return browser.send(method, page(node) + "/api/v1" + path, headers, body);
   }
 

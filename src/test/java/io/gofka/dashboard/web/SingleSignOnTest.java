@@ -107,7 +107,8 @@ class SingleSignOnTest {
   private HttpResponse<String> start(String claimedPage, String next) {
     return browser.get(
         "%s/login/start?page=%s&next=%s"
-            .formatted(page, URLEncoder.encode(claimedPage, UTF_8), URLEncoder.encode(next, UTF_8)));
+            .formatted(
+                page, URLEncoder.encode(claimedPage, UTF_8), URLEncoder.encode(next, UTF_8)));
   }
 
   /** Begins a login, and lets the provider answer with valid tokens. */
@@ -209,7 +210,8 @@ class SingleSignOnTest {
     assertEquals(403, browser.send("DELETE", url, Map.of(), "").statusCode());
 
     var csrf = Map.of(LoginRoutes.CSRF_HEADER, session().getString("csrf"));
-    String logout = new JsonObject(browser.send("DELETE", url, csrf, "").body()).getString("logout");
+    String logout =
+        new JsonObject(browser.send("DELETE", url, csrf, "").body()).getString("logout");
 
     assertEquals(
         Map.of("client_id", List.of("page"), "post_logout_redirect_uri", List.of(page + "/")),
@@ -258,7 +260,8 @@ class SingleSignOnTest {
     begin("/");
     provider.tokenRequests.clear();
     long longAgoMs = System.currentTimeMillis() - 10 * 60_000;
-    browser.cookies.replaceAll((name, value) -> value.replaceFirst(":\\d+:", ":" + longAgoMs + ":"));
+    browser.cookies.replaceAll(
+        (name, value) -> value.replaceFirst(":\\d+:", ":" + longAgoMs + ":"));
     assertRefused(callback(), "more than 10 minutes");
     assertEquals(List.of(), provider.tokenRequests);
   }

@@ -1,18 +1,19 @@
 package io.gofka.system.browser;
 
-import java.util.function.Function;
 import io.vertx.core.Future;
-import io.vertx.core.net.NetSocket;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.net.NetSocket;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /**
- * A proxy that shows a node's page below a path, which it removes. By default it lets no WebSocket through.
+ * A proxy that shows a node's page below a path, which it removes. By default it lets no WebSocket
+ * through.
  */
 final class PathProxy implements AutoCloseable {
   static final String PATH = "/tools/kafka";
@@ -114,7 +115,8 @@ final class PathProxy implements AutoCloseable {
               NetSocket toNode = answer.netSocket().pause();
               return request
                   .toNetSocket()
-                  .compose(toBrowser -> Future.all(toBrowser.pipeTo(toNode), toNode.pipeTo(toBrowser)))
+                  .compose(
+                      toBrowser -> Future.all(toBrowser.pipeTo(toNode), toNode.pipeTo(toBrowser)))
                   .mapEmpty();
             })
         .onFailure(cause -> request.connection().close());

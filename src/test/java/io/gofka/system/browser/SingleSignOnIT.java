@@ -62,10 +62,14 @@ class SingleSignOnIT {
 
   private static Map<String, String> forListeners(IdentityProvider provider) {
     return Map.of(
-        "LOGIN_USERS_ADMIN", "admin-pw",
-        "LOGIN_OAUTH_ISSUER", provider.issuer(),
-        "LOGIN_OAUTH_AUDIENCE", IdentityProvider.AUDIENCE,
-        "LOGIN_OAUTH_GROUPS_CLAIM", "groups");
+        "LOGIN_USERS_ADMIN",
+        "admin-pw",
+        "LOGIN_OAUTH_ISSUER",
+        provider.issuer(),
+        "LOGIN_OAUTH_AUDIENCE",
+        IdentityProvider.AUDIENCE,
+        "LOGIN_OAUTH_GROUPS_CLAIM",
+        "groups");
   }
 
   @Test

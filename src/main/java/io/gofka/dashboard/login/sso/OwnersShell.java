@@ -1,10 +1,10 @@
 package io.gofka.dashboard.login.sso;
 
-import io.gofka.dashboard.cluster.KnownVisualizers;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.dashboard.cluster.KnownVisualizers;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
@@ -105,7 +105,8 @@ final class OwnersShell implements Owners {
   private Future<?> searchVisualizers() {
     List<Future<Buffer>> answers = new ArrayList<>(List.of(KnownVisualizers.ofThisNode(bus)));
     members()
-        .forEach((node, at) -> answers.add(call(node, at, PassedCall.VISUALIZERS, Buffer.buffer())));
+        .forEach(
+            (node, at) -> answers.add(call(node, at, PassedCall.VISUALIZERS, Buffer.buffer())));
     return Future.join(
         answers.stream()
             .map(answer -> answer.map(KnownVisualizers::read).onSuccess(visualizers::putAll))

@@ -1,15 +1,15 @@
 package io.gofka.dashboard.login.sso;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.login.Session;
 import io.gofka.dashboard.login.Sessions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What this node knows of the sessions that other nodes own. Each request asks the owner, and an

@@ -3,7 +3,6 @@ package io.gofka.broker.api.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.platform.quota.RequestQuota;
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
@@ -22,6 +21,7 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.metadata.recovery.RecoveryFiles;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.quota.RequestQuota;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
@@ -115,7 +115,8 @@ class ExportMetadataHandlerTest {
     var request =
         new RelayedRequest(
             Principal.ANONYMOUS, InetAddress.getLoopbackAddress(), "PLAINTEXT", frame);
-    Buffer answer = TestLoop.await(new RequestRelay(apis, RequestQuota.UNLIMITED).answer(request.bytes()));
+    Buffer answer =
+        TestLoop.await(new RequestRelay(apis, RequestQuota.UNLIMITED).answer(request.bytes()));
     int headerBytes = Integer.BYTES + 1;
     return Wire.readFully(
         Unpooled.wrappedBuffer(answer.getBytes(headerBytes, answer.length())),

@@ -6,7 +6,6 @@ import static io.gofka.platform.config.KeyBuilder.ofForm;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.KeySection;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The settings for the dashboard's single sign-on. They belong to {@link NodeKeys#ALL}. */
 public final class PageClientKeys {
@@ -50,11 +49,10 @@ public final class PageClientKeys {
     return scopes;
   }
 
-  /** Settings that would have no effect. */
+  /** A secret without its client would leave single sign-on off unnoticed. */
   static List<Mistake> check(NodeValues values) {
-    return Stream.<ConfigKey<?>>of(SECRET, SCOPE, PROVIDER_LOGOUT)
-        .filter(key -> values.isSet(key.name()) && !values.isSet(ID.name()))
-        .map(key -> Mistake.refused(values.setting(key.name()), "", "it needs " + ID.name()))
-        .toList();
+    return values.isSet(SECRET.name()) && !values.isSet(ID.name())
+        ? List.of(Mistake.refused(values.setting(SECRET.name()), "", "it needs " + ID.name()))
+        : List.of();
   }
 }

@@ -5,5 +5,7 @@
  *
  * <p>{@code acl} answers from ACLs, {@code audit} is the audit log, {@code sasl} has the mechanisms
  * with which clients log in, and {@code oauth} the checks of bearer tokens.
+ *
+ * <p>{@code group} reads user groups from the claims of a token.
  */
 package io.gofka.platform.security;

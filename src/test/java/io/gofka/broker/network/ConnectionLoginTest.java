@@ -78,7 +78,10 @@ class ConnectionLoginTest extends ChannelInboundHandlerAdapter {
         new ApiHandler<>() {
           @Override
           public Future<Reply> handle(ApiMessage request, RequestContext context) {
-            served.add(context.principal().name() + (context.byToken() ? " by token" : ""));
+            served.add(
+                context.principal().name()
+                    + (context.byToken() ? " by token" : "")
+                    + context.principal().tokenGroups().map(groups -> " in " + groups).orElse(""));
             return Future.succeededFuture(Reply.NOTHING);
           }
 
@@ -384,6 +387,17 @@ class ConnectionLoginTest extends ChannelInboundHandlerAdapter {
         "Authentication failed: re-authentication can't change the principal User:alice",
         logIn("PLAIN", user("admin")).errorMessage());
     assertFalse(channel.isOpen());
+  }
+
+  @Test
+  void reauthenticationBringsTheGroupsOfTheNewToken() {
+    for (String group : List.of("staff", "guests")) {
+      Principal member = new Principal("User", "alice").withTokenGroups(Set.of(group));
+      logIn("PLAIN", new Accepted(member, Accepted.NEVER, false, ""));
+      send(heartbeat());
+    }
+
+    assertEquals(List.of("alice in [staff]", "alice in [guests]"), served);
   }
 
   @Test

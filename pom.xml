@@ -274,6 +274,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-auth-oauth2</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit-html</artifactId>
       <version>${lit.version}</version>
@@ -1362,14 +1367,14 @@
                     <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
                     <exclude>**/package-info.class</exclude>
                     <exclude>%regex[io.gofka.client.fetch.(RawBatches|RawFetcher|SessionFetcher)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.common.(ClusterSecret|FoundNodes?|LargeBuffers|MovableClock|NodeFaults)[.$].*]</exclude>
+                    <exclude>%regex[io.gofka.common.(ClusterSecret|FoundNodes?|LargeBuffers|MovableClock|NodeFaults|UserGroupNames)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.common.tls.(CertificateAuthority|PrincipalRules|ServerTls)[.$].*]</exclude>
                     <exclude>io/gofka/common/kerberos/KerberosRules*</exclude>
                     <exclude>%regex[io.gofka.protocol.record.(BatchThinning|BatchValidator|Filler|RawRecords|Recompressor|RefusedSequences)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.schema.rest.Rest(Api|Request)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|ClientQuotas|Controller|DelegationToken|Mirror|QuorumEpoch|RaftVoter|ShareGroupState|Snapshot|Telemetry|TopologyDescriptionUpdate).*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|CreateAcls|DeleteAcls|DescribeNodes|DescribeTiers|DescribeTopicPartitions|DescribeUserScramCredentials|Envelope|ExportMetadata|ListConfigResources|RestoreTopic|StreamsGroupHeartbeat|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|ClientQuotas|Controller|DelegationToken|Mirror|QuorumEpoch|RaftVoter|ShareGroupState|Snapshot|Telemetry|TopologyDescriptionUpdate|UserGroups).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|CreateAcls|DeleteAcls|DescribeNodes|DescribeTiers|DescribeTopicPartitions|DescribeUserScramCredentials|Envelope|ExplainAccess|ExportMetadata|ListConfigResources|RestoreTopic|StreamsGroupHeartbeat|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
                   </excludes>
                 </filter>
                 <!-- Only for the text of the Apache License, which the jars of Vert.x and Netty lack. -->

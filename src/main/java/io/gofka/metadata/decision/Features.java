@@ -73,6 +73,7 @@ public final class Features {
   static final short FIRST_GOFKA_VERSION_WITH_TOPIC_POLICY = 3;
   static final short FIRST_GOFKA_VERSION_WITH_CORDONS = 3;
   static final short FIRST_GOFKA_VERSION_WITH_BALANCING = 3;
+  static final short FIRST_GOFKA_VERSION_WITH_USER_GROUPS = 3;
   public static final short FIRST_GOFKA_VERSION_WITH_RECOVERIES = 3;
 
   private static final SortedMap<String, VersionRange> SUPPORTED =
@@ -105,6 +106,19 @@ public final class Features {
   /** The nodes whose release deletes in the bucket at once, without looking for other clusters. */
   public static Set<String> nodesWithoutMarks(ClusterImage image) {
     return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_MARKS);
+  }
+
+  /** The nodes whose release ignores the ACLs of user groups. */
+  public static Set<String> nodesWithoutUserGroups(ClusterImage image) {
+    return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_USER_GROUPS);
+  }
+
+  /** Whether the cluster has user groups, and the level that they need. Reads all ACLs. */
+  public static boolean usesUserGroups(ClusterImage image) {
+    short level = image.featureLevels().getOrDefault(GOFKA_VERSION, (short) 0);
+    return level >= FIRST_GOFKA_VERSION_WITH_USER_GROUPS
+        && (!image.groupsByUser().isEmpty()
+            || image.acls().values().stream().anyMatch(acl -> acl.acl().principal().isGroup()));
   }
 
   /** Whether all nodes know the settings for schema validation. */

@@ -56,6 +56,12 @@ public final class LoginKeys {
           "The claim of a token with the user's name; by default `sub`. The same as"
               + " kafka.sasl.oauthbearer.sub.claim.name.");
 
+  static final ConfigKey<String> GROUPS_CLAIM =
+      KEYS.add(
+          ofText("login.oauth.groups_claim", "the name of a claim"),
+          "The claim of a token with the user's groups, such as `groups` or realm_access.roles."
+              + " The same as kafka.gofka.oauthbearer.groups.claim.name.");
+
   static final ConfigKey<String> TRUSTSTORE =
       KEYS.add(
           ofText("login.oauth.truststore", "a path, or a list of paths"),
@@ -77,6 +83,7 @@ public final class LoginKeys {
       Map.of(
           "sasl.oauthbearer.expected.issuer", ISSUER,
           "sasl.oauthbearer.expected.audience", AUDIENCE,
+          "gofka.oauthbearer.groups.claim.name", GROUPS_CLAIM,
           "sasl.oauthbearer.sub.claim.name", CLAIM);
 
   private LoginKeys() {}
@@ -142,7 +149,7 @@ public final class LoginKeys {
     return conflicts;
   }
 
-  private static KeyBuilder<String> ofText(String name, String allowed) {
+  static KeyBuilder<String> ofText(String name, String allowed) {
     return ofForm(name, null, allowed, LoginKeys::notEmpty);
   }
 

@@ -8,12 +8,14 @@ import io.gofka.common.tls.FileTls;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.gofka.platform.security.oauth.TokenRules;
+import io.gofka.platform.security.sasl.LoginResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**
@@ -22,7 +24,7 @@ import org.slf4j.Logger;
  * nothing new, so that clients can't make the node flood the issuer. After a failure the previous
  * keys stay in use.
  *
- * <p>Confined to the event loop of {@link LoginVerticle}.
+ * <p>Confined to the event loop that has opened it.
  */
 final class IssuerShell {
   private static final Logger LOG = Loggers.of(IssuerShell.class);
@@ -52,7 +54,8 @@ final class IssuerShell {
             settings.audiences(),
             settings.anyAudience(),
             settings.claim(),
-            settings.skewMs());
+            settings.skewMs(),
+            settings.groupsClaim());
     this.download = new KeyDownload(vertx, settings, tls, KeyDownload.TIMEOUT_MS);
     this.pauseMs = settings.backoffMs();
   }
@@ -71,6 +74,17 @@ final class IssuerShell {
 
   SigningKeys keys() {
     return keys;
+  }
+
+  /** Checks a token with the known keys, and again after a fetch if its key is unknown. */
+  Future<LoginResult> check(Function<SigningKeys, Future<LoginResult>> check) {
+    return check
+        .apply(keys)
+        .compose(
+            result ->
+                result.equals(TokenRules.UNKNOWN_KEY)
+                    ? fetchAgain().compose(check)
+                    : Future.succeededFuture(result));
   }
 
   /** The keys after the next fetch; NETWORK_EXCEPTION when that fails. */

@@ -122,6 +122,12 @@ public final class BrokerSaslKeys {
       BEARER_TOKEN_KEYS.add(
           ofText("sasl.oauthbearer.sub.claim.name", "sub", ANY), "The claim with the user's name.");
 
+  static final ConfigKey<String> GROUPS_CLAIM_NAME =
+      BEARER_TOKEN_KEYS.add(
+          ofText("gofka.oauthbearer.groups.claim.name", null, ANY),
+          "The claim with the user's groups, which ACLs name as `Group:NAME`. Dots lead into"
+              + " objects, as in realm_access.roles. Must be the same on all nodes.");
+
   public static final ConfigKey<Integer> SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS =
       BEARER_TOKEN_KEYS.add(
           ofInt("sasl.oauthbearer.clock.skew.seconds", 30, ANY),
@@ -204,6 +210,11 @@ public final class BrokerSaslKeys {
           "Time after its expiry from which a token is unknown to requests that renew or expire it.");
 
   private BrokerSaslKeys() {}
+
+  /** Whether a node takes user groups from bearer tokens. */
+  public static boolean hasGroupsClaim(BrokerConfig config) {
+    return !config.find(GROUPS_CLAIM_NAME).orElse("").isBlank();
+  }
 
   /**
    * @throws IllegalArgumentException when it is no URL at all

@@ -22,6 +22,7 @@ final class KafkaKeys {
           "gofka.recovery.hold",
           "gofka.mirror.allowed.token.urls",
           "gofka.mirror.allowed.aws.hosts",
+          "gofka.oauthbearer.groups.claim.name",
           "gofka.balance.enable",
           "gofka.balance.settle.ms",
           "gofka.balance.dead.broker.ms",

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Principal;
 import io.gofka.common.kerberos.KerberosOptions;
 import io.gofka.platform.security.sasl.LoginResult.Accepted;
 import io.gofka.platform.security.sasl.LoginResult.Challenge;
@@ -135,7 +136,8 @@ public final class SaslSession {
     if (result instanceof Refused) {
       phase = Phase.FAILED;
     } else if (result instanceof Accepted accepted) {
-      if (login.isPresent() && !login.get().principal().equals(accepted.principal())) {
+      Principal user = accepted.principal().withoutGroups();
+      if (login.isPresent() && !login.get().principal().withoutGroups().equals(user)) {
         phase = Phase.FAILED;
         return Refused.because(
             accepted.principal().name(),

@@ -57,7 +57,7 @@ public final class UserGroupNames {
   private static String check(String what, String name, int maxChars) {
     if (name.isBlank() || name.length() > maxChars) {
       throw new IllegalArgumentException(
-          "the name of %s needs 1 to %d characters".formatted(what, maxChars));
+          "the name of %s needs 1 to %s characters".formatted(what, maxChars));
     }
     if (name.equals("*") || name.startsWith(GROUP) || name.startsWith(USER)) {
       throw new IllegalArgumentException(

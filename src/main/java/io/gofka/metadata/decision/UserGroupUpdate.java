@@ -68,7 +68,7 @@ final class UserGroupUpdate {
     if (groups.size() > UserGroupNames.MAX_GROUPS) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION,
-          "the user %s would be in %d groups, and at most %d are allowed"
+          "the user %s would be in %s groups, and at most %s are allowed"
               .formatted(user, groups.size(), UserGroupNames.MAX_GROUPS));
     }
   }

@@ -4,8 +4,7 @@
  * what the client may not know. Resources and operations are those of Kafka's access control lists.
  *
  * <p>{@code acl} answers from ACLs, {@code audit} is the audit log, {@code sasl} has the mechanisms
- * with which clients log in, and {@code oauth} the checks of bearer tokens.
- *
- * <p>{@code group} reads user groups from the claims of a token.
+ * with which clients log in, and {@code oauth} the checks of bearer tokens. {@code group} reads
+ * user groups from a token.
  */
 package io.gofka.platform.security;

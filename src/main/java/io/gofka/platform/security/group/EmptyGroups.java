@@ -2,8 +2,8 @@ package io.gofka.platform.security.group;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Finds the user groups in which the cluster lists nobody. */
@@ -11,9 +11,9 @@ public final class EmptyGroups {
   private EmptyGroups() {}
 
   /** The groups among these without a listed member. {@code *} has the members of all groups. */
-  public static SortedSet<String> among(
+  public static NavigableSet<String> among(
       Collection<String> groups, Map<String, ? extends Set<String>> groupsByUser) {
-    SortedSet<String> empty = new TreeSet<>(groups);
+    NavigableSet<String> empty = new TreeSet<>(groups);
     if (!groupsByUser.isEmpty()) {
       empty.remove("*");
     }

@@ -37,7 +37,7 @@ public final class GroupsClaim {
     List<?> names = value instanceof JsonArray list ? list.stream().toList() : List.of(value);
     if (names.size() > MAX_GROUPS) {
       throw new IllegalArgumentException(
-          ("the token has %d groups in its claim %s, and at most %d are accepted; let the provider"
+          ("the token has %s groups in its claim %s, and at most %s are accepted; let the provider"
                   + " send only the groups that ACLs name")
               .formatted(names.size(), claim, MAX_GROUPS));
     }
@@ -45,7 +45,7 @@ public final class GroupsClaim {
     for (Object entry : names) {
       if (!(entry instanceof String name) || name.length() > MAX_GROUP_CHARS) {
         throw new IllegalArgumentException(
-            "the token's claim %s must be a list of names with up to %d characters"
+            "the token's claim %s must be a list of names with up to %s characters"
                 .formatted(claim, MAX_GROUP_CHARS));
       }
       UserGroupNames.addFromToken(name, groups);

@@ -158,6 +158,19 @@ class PageLoginTest {
   }
 
   @Test
+  void creatingATopicNeedsOnlyCreate() {
+    node.addUser("cleo");
+    node.allow("cleo", "create", "topic", "of-cleo");
+    String topic = "{'name':'of-cleo','partitions':1}";
+
+    node.done("cleo", "POST", "/topics", topic);
+
+    eventually(200, () -> status("admin", "GET", "/topics/of-cleo/settings", ""));
+    String again = node.as("cleo", "POST", "/topics", topic).body();
+    assertTrue(again.contains("There is already a topic of this name."), again);
+  }
+
+  @Test
   void readerSeesAndReadsOnlyItsTopic() {
     node.addUser("ann");
     node.allow("ann", "read", "topic", "orders");

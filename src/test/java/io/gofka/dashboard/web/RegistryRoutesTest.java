@@ -409,8 +409,11 @@ class RegistryRoutesTest {
 
     assertEquals(401, node.send("POST", path, topic, AUTHORIZATION, expired).statusCode());
     assertEquals(403, node.send("POST", path, topic, AUTHORIZATION, valid).statusCode());
-    node.allow("tess", "describe", "topic", "of-tess");
     node.allow("tess", "create", "topic", "of-tess");
+    assertEquals(
+        403,
+        node.send("POST", path, topic, AUTHORIZATION, valid, "Origin", "https://other.example")
+            .statusCode());
     assertEquals(200, node.send("POST", path, topic, AUTHORIZATION, valid).statusCode());
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.topic;
 
+import io.gofka.client.Gofka;
 import io.gofka.client.NewTopic;
 import io.gofka.client.Position;
 import io.gofka.dashboard.call.Access;
@@ -13,6 +14,8 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.tools.admin.Tools;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.OptionalLong;
 /** Creates and deletes topics, adds partitions, empties topics. */
 final class TopicCommands {
   private static final int MOST_PARTITIONS = 10_000;
+  private static final String NAME_IS_TAKEN = " There is already a topic of this name.";
   private static final Field TOPIC = Field.required("topic", Field.Type.TEXT, "Name of the topic.");
 
   private final Cluster cluster;
@@ -88,7 +92,7 @@ final class TopicCommands {
     String name = wanted.text("name");
     String undone = name + " was not created.";
     if (cluster.image().topic(name).isPresent()) {
-      throw new Refused(undone + " There is already a topic of this name.");
+      throw new Refused(undone + NAME_IS_TAKEN);
     }
     long partitions = wanted.whole("partitions");
     if (partitions < 1 || partitions > MOST_PARTITIONS) {
@@ -106,8 +110,25 @@ final class TopicCommands {
         .ask(
             wanted.caller(),
             undone,
-            gofka -> gofka.admin().ensureTopic(topic(wanted, name, (int) partitions, copies)))
-        .map(done -> new JsonObject().put("topic", name));
+            gofka ->
+                create(
+                    gofka,
+                    wanted.caller().seesTopic(name),
+                    topic(wanted, name, (int) partitions, copies)))
+        .map(
+            isCreated -> {
+              if (!isCreated) {
+                throw new Refused(undone + NAME_IS_TAKEN);
+              }
+              return new JsonObject().put("topic", name);
+            });
+  }
+
+  /** Waiting for the leaders needs Describe on the topic, which CreateTopics doesn't need. */
+  private static Uni<Boolean> create(Gofka gofka, boolean mayDescribe, NewTopic topic) {
+    return mayDescribe
+        ? gofka.admin().ensureTopic(topic).replaceWith(true)
+        : Tools.of(gofka).topics().create(topic);
   }
 
   private static NewTopic topic(

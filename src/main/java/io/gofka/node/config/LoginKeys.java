@@ -60,7 +60,7 @@ public final class LoginKeys {
       KEYS.add(
           ofText("login.oauth.truststore", "a path, or a list of paths"),
           "The CAs that sign the issuer's certificate: a file in PEM, PKCS12 or JKS. A changed file"
-              + " is read again. For a listener, the option `ssl.truststore.location` in its"
+              + " is read again. For a listener, the option ssl.truststore.location in its"
               + " sasl.jaas.config takes precedence. Default: the JVM's CAs.");
 
   static final ConfigKey<String> TRUSTSTORE_PASSWORD =

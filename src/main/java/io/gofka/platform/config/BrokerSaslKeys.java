@@ -55,8 +55,8 @@ public final class BrokerSaslKeys {
               new ValueRule(JaasText.FORM, text -> JaasConfig.parse((String) text) != null)),
           "Users of PLAIN in addition to the SCRAM users, as options `user_NAME=\"password\"`."
               + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`."
-              + " OAuthBearerLoginModule takes `ssl.truststore.*`, `ssl.keystore.*` and"
-              + " `ssl.key.password` for TLS to the issuer. Options for a broker's"
+              + " OAuthBearerLoginModule takes the options of a trust store and a key store, such as"
+              + " ssl.truststore.location, for TLS to the issuer. Options for a broker's"
               + " own login, such as `username`, have no effect; others are refused.");
 
   public static final ConfigKey<Long> CONNECTIONS_MAX_REAUTH_MS =

@@ -2,6 +2,7 @@ package io.gofka.cli.login;
 
 import io.gofka.cli.oauth.IssuerSettings;
 import io.gofka.client.connection.Login;
+import io.gofka.client.connection.Secret;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.SaslProperties;
@@ -196,11 +197,20 @@ public final class CommandConfig {
 
   /** The login with tokens of the issuer, to which this file adds at most SASL extensions. */
   Login loginAtIssuer(Login tokens, Optional<String> only) {
-    if (!protocol().startsWith("SASL_")
-        || !only.or(this::mechanism).orElse(Login.BEARER).equals(Login.BEARER)) {
-      throw mistake(
-          "%s needs %s=SASL_SSL, and no other mechanism than %s"
-              .formatted(IssuerSettings.ISSUER, PROTOCOL, Login.BEARER));
+    if (!protocol().startsWith("SASL_")) {
+      throw mistake("%s needs %s=SASL_SSL".formatted(IssuerSettings.ISSUER, PROTOCOL));
+    }
+    return withExtensions(tokens, only);
+  }
+
+  /** Refuses the properties {@code sasl.*} that a login at the issuer can't follow. */
+  void checkSaslForIssuer() {
+    withExtensions(Login.bearer(new Secret.Fixed("unused"), Map.of()), Optional.empty());
+  }
+
+  private Login withExtensions(Login tokens, Optional<String> only) {
+    if (!only.or(this::mechanism).orElse(Login.BEARER).equals(Login.BEARER)) {
+      throw mistake(IssuerSettings.ISSUER + " takes no other mechanism than " + Login.BEARER);
     }
     try {
       return SaslProperties.read(values, Optional.empty(), Optional.of(tokens)).orElseThrow();

@@ -215,8 +215,10 @@ public final class LoginOptions {
       requireTlsForToken();
       Map<String, String> login = new HashMap<>(issuer);
       login.put(SaslProperties.MECHANISM, Login.BEARER);
-      if (config.hasIssuer() && config.values().containsKey(SaslProperties.JAAS)) {
-        login.put(SaslProperties.JAAS, config.values().get(SaslProperties.JAAS));
+      if (config.hasIssuer()) {
+        config.checkSaslForIssuer();
+        Optional.ofNullable(config.values().get(SaslProperties.JAAS))
+            .ifPresent(extensions -> login.put(SaslProperties.JAAS, extensions));
       }
       return login;
     }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
@@ -83,6 +84,10 @@ final class Answer {
     return fields.getValue(field) instanceof String text && !text.isEmpty()
         ? Optional.of(text)
         : Optional.empty();
+  }
+
+  boolean lists(String field, String value) {
+    return fields.getValue(field) instanceof JsonArray values && values.contains(value);
   }
 
   /** A token or code: printable ASCII. */

@@ -54,16 +54,24 @@ final class DeviceFlow {
         new Registration(
             settings.issuer(),
             settings.clientId(),
+            settings.scope(),
+            settings.audience(),
             description
                 .url("token_endpoint")
                 .orElseThrow(() -> description.missing("token_endpoint")),
             description.url("revocation_endpoint"));
-    Answer started = start(deviceEndpoint);
-    String secret = started.code("device_code").orElseThrow(() -> started.missing("device_code"));
+    Pkce pkce = Pkce.offeredIn(description);
+    Answer started = start(deviceEndpoint, pkce);
+    Map<String, String> fields = new HashMap<>(pkce.verifier());
+    fields.put("grant_type", GRANT);
+    fields.put("client_id", settings.clientId());
+    fields.put(
+        "device_code",
+        started.code("device_code").orElseThrow(() -> started.missing("device_code")));
     DeviceCode code = codeIn(started);
     show.accept(code);
     long intervalMs = started.millis("interval").orElse(DEFAULT_INTERVAL_MS);
-    return poll(registration, secret, Math.max(MIN_INTERVAL_MS, intervalMs), code.lifetimeMs());
+    return poll(registration, fields, Math.max(MIN_INTERVAL_MS, intervalMs), code.lifetimeMs());
   }
 
   /** OpenID Connect Discovery, 4. */
@@ -82,8 +90,8 @@ final class DeviceFlow {
     return description;
   }
 
-  private Answer start(URI endpoint) {
-    Map<String, String> fields = new HashMap<>();
+  private Answer start(URI endpoint, Pkce pkce) {
+    Map<String, String> fields = new HashMap<>(pkce.challenge());
     fields.put("client_id", settings.clientId());
     fields.put("scope", settings.scope());
     settings.audience().ifPresent(audience -> fields.put("audience", audience));
@@ -112,10 +120,9 @@ final class DeviceFlow {
   }
 
   /** RFC 8628, 3.4 and 3.5. While the issuer is away, the pauses double. */
-  private Tokens poll(Registration registration, String secret, long firstMs, long lifetimeMs)
+  private Tokens poll(
+      Registration registration, Map<String, String> fields, long firstMs, long lifetimeMs)
       throws InterruptedException {
-    Map<String, String> fields =
-        Map.of("grant_type", GRANT, "device_code", secret, "client_id", settings.clientId());
     long deadlineMs = clock.nowMs() + lifetimeMs;
     long intervalMs = firstMs;
     long pauseMs = intervalMs;

@@ -35,7 +35,7 @@ final class IssuerHttp {
   static final int MAX_BYTES = 1 << 20;
 
   private static final List<String> SECRET_FIELDS =
-      List.of("device_code", "refresh_token", "token");
+      List.of("device_code", Pkce.VERIFIER, "refresh_token", "token");
 
   private final IssuerSettings settings;
   private final long timeoutMs;

@@ -51,6 +51,9 @@ public final class IssuerSettings {
           "The issuer must be a URL with https, and without a login or a query; http is only for"
               + " this machine");
     }
+    if (settings.value(TRUSTSTORE_PASSWORD).isPresent() && settings.value(TRUSTSTORE).isEmpty()) {
+      throw new IllegalArgumentException(TRUSTSTORE_PASSWORD + " needs " + TRUSTSTORE);
+    }
     return settings;
   }
 

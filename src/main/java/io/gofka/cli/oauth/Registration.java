@@ -4,13 +4,21 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * The client to which tokens were issued, and where they are renewed and revoked. It is saved with
- * the tokens, so that a refresh token goes only to its own issuer.
+ * What tokens were asked for, and where they are renewed and revoked. It is saved with the tokens,
+ * so that a refresh token goes only to its own issuer, and an access token only to its audience.
  */
 record Registration(
-    String issuer, String clientId, URI tokenEndpoint, Optional<URI> revocationEndpoint) {
+    String issuer,
+    String clientId,
+    String scope,
+    Optional<String> audience,
+    URI tokenEndpoint,
+    Optional<URI> revocationEndpoint) {
 
   boolean belongsTo(IssuerSettings settings) {
-    return issuer.equals(settings.issuer()) && clientId.equals(settings.clientId());
+    return issuer.equals(settings.issuer())
+        && clientId.equals(settings.clientId())
+        && scope.equals(settings.scope())
+        && audience.equals(settings.audience());
   }
 }

@@ -79,6 +79,7 @@ final class TokenFile {
   private static Optional<Tokens> parse(JsonObject json) {
     if (json.getValue("issuer") instanceof String issuer
         && json.getValue("clientId") instanceof String clientId
+        && json.getValue("scope") instanceof String scope
         && url(json, "tokenEndpoint").isPresent()
         && json.getValue("accessToken") instanceof String access
         && json.getValue("requestedMs") instanceof Number requestedMs
@@ -86,7 +87,13 @@ final class TokenFile {
       URI tokenEndpoint = url(json, "tokenEndpoint").orElseThrow();
       return Optional.of(
           new Tokens(
-              new Registration(issuer, clientId, tokenEndpoint, url(json, "revocationEndpoint")),
+              new Registration(
+                  issuer,
+                  clientId,
+                  scope,
+                  Optional.ofNullable(json.getString("audience")),
+                  tokenEndpoint,
+                  url(json, "revocationEndpoint")),
               access,
               Optional.ofNullable(json.getString("refreshToken")),
               requestedMs.longValue(),
@@ -104,6 +111,8 @@ final class TokenFile {
     return new JsonObject()
         .put("issuer", registration.issuer())
         .put("clientId", registration.clientId())
+        .put("scope", registration.scope())
+        .put("audience", registration.audience().orElse(null))
         .put("tokenEndpoint", registration.tokenEndpoint().toString())
         .put(
             "revocationEndpoint", registration.revocationEndpoint().map(URI::toString).orElse(null))

@@ -174,6 +174,41 @@ class ProfilesTest {
     assertRefused(why, () -> addWithIssuer(WITH_ISSUER + " " + words));
   }
 
+  private void addWithIssuerFromFile(String line) throws IOException {
+    String text =
+        """
+        bootstrap.servers=a:1
+        security.protocol=SASL_SSL
+        gofka.login.issuer=https://login.example
+        gofka.login.client.id=cli
+        """;
+    addWithIssuer("--command-config=" + Files.writeString(home.resolve("given"), text + line));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sasl.mechanism=PLAIN                                  | no other mechanism
+          sasl.oauthbearer.token.endpoint.url=https://a.example | can't be used together with gofka.login.issuer
+          gofka.login.ssl.truststore.password=x                 | needs gofka.login.ssl.truststore.location
+          """)
+  void propertyThatTheIssuerWouldDropIsRefused(String line, String why) {
+    assertRefused(why, () -> addWithIssuerFromFile(line));
+  }
+
+  @Test
+  void extensionsOfAFileAreSavedWithItsIssuer() throws IOException {
+    addWithIssuerFromFile(
+        "sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule"
+            + " required extension_pool=\"blue\";");
+
+    assertEquals(
+        Optional.of(Map.of("pool", "blue")),
+        given("--profile=sso").security().login().map(Login::extensions));
+  }
+
   @Test
   void loginAtAnIssuerNeedsAProfileWithAnIssuer() throws IOException {
     addWithIssuer(WITH_ISSUER);

@@ -10,6 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +27,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -133,6 +135,29 @@ class ProfileLoginTest {
     Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-r--r--"));
 
     assertTrue(failure(this::token).endsWith("run: chmod 600 " + file()));
+  }
+
+  @Test
+  void issuerThatOffersPkceGetsANewChallengeAndItsVerifier() throws Exception { // RFC 7636
+    List<String> verifiers = new ArrayList<>();
+    for (int login = 0; login < 2; login++) {
+      issuer.requests.clear();
+      issuer.nextWith(DISCOVERY, "code_challenge_methods_supported", List.of("plain", "S256"));
+
+      logIn();
+
+      String verifier = issuer.requests.get(2).replaceFirst(".*code_verifier=([^,]*),.*", "$1");
+      assertTrue(verifier.matches("[\\w-]{43,128}"), verifier);
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(UTF_8));
+      assertEquals(
+          "/device{client_id=cli, code_challenge=%s, code_challenge_method=S256, scope=%s}"
+              .formatted(
+                  Base64.getUrlEncoder().withoutPadding().encodeToString(hash),
+                  IssuerSettings.DEFAULT_SCOPE),
+          issuer.requests.get(1));
+      verifiers.add(verifier);
+    }
+    assertNotEquals(verifiers.get(0), verifiers.get(1));
   }
 
   @Test
@@ -395,6 +420,19 @@ class ProfileLoginTest {
     properties.put(IssuerSettings.ISSUER, issuer.url());
     Files.writeString(file(), Files.readString(file()).substring(0, 200));
     assertEquals(NOT_LOGGED_IN, failure(this::token));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {IssuerSettings.AUDIENCE, IssuerSettings.SCOPE})
+  void tokensForAnotherAudienceOrScopeAreNotSentButCanBeRevoked(String property) throws Exception {
+    properties.put(property, "production");
+    logInAndWait(0);
+    assertEquals("access-1", token());
+
+    properties.put(property, "staging");
+
+    assertEquals(NOT_LOGGED_IN, failure(this::token));
+    assertEquals(LoggedOut.REVOKED, command().logOut());
   }
 
   @Test

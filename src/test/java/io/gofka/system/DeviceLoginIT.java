@@ -73,6 +73,7 @@ class DeviceLoginIT {
                 .with("connections.max.reauth.ms", "1000")
                 .with("sasl.oauthbearer.clock.skew.seconds", "3600"),
             Map.of(
+                "HTTP_HOSTS", "page.example",
                 "LOGIN_OAUTH_ISSUER", provider.issuer(),
                 "LOGIN_OAUTH_AUDIENCE", IdentityProvider.AUDIENCE,
                 "LOGIN_OAUTH_TRUSTSTORE", provider.caFile().toString()));
@@ -235,6 +236,20 @@ class DeviceLoginIT {
     String page = Browser.pageOf(node).replace("127.0.0.1", "page.example");
     var plain = start("chaos list --profile prod --page " + page, "-Djdk.net.hosts.file=" + hosts);
     assertTrue(ended(1, plain).err().contains("A token is not sent over plain HTTP"), plain::err);
+  }
+
+  @Test
+  @InLongRuns
+  void plainPageWithoutALoginServesACommandThatHasAToken() throws IOException {
+    Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.1 page.example\n");
+    Path token = Files.writeString(home.resolve("token"), "a.b.c");
+    var variables = Map.of("HTTP_HOSTS", "page.example", "CHAOS_ENABLED", "true");
+    try (var open = new GofkaProcess(BrokerSettings.named("open-page"), variables)) {
+      open.start();
+      out("profiles add prod -b " + open.bootstrap() + " --token-file " + token);
+      String page = Browser.pageOf(open).replace("127.0.0.1", "page.example");
+      ended(0, start("chaos list --page " + page, "-Djdk.net.hosts.file=" + hosts));
+    }
   }
 
   @Test

@@ -105,25 +105,31 @@ final class PageClient {
   private JsonObject send(String method, String path, HttpRequest.BodyPublisher body)
       throws Failure {
     boolean isToken = login.filter(Login::isBearer).isPresent();
-    if (isToken && !SafeUrls.isSafe(page)) {
-      throw new Failure(
-          "NOT_LOGGED_IN",
-          "A token is not sent over plain HTTP to another machine. Give --page a URL with https.");
-    }
     findTop();
+    if (isToken && !SafeUrls.isSafe(page)) {
+      if (session().getBoolean("required", true)) {
+        throw new Failure(
+            "NOT_LOGGED_IN",
+            "A token is not sent over plain HTTP to another machine. Give --page a URL with https.");
+      }
+      return send(method, path, body, Optional.empty());
+    }
     if (login.isPresent()
         && !isToken
         && !takesLogins
         && "http".equalsIgnoreCase(page.getScheme())) {
-      String obstacle =
-          send("GET", "/session", HttpRequest.BodyPublishers.noBody(), Optional.empty())
-              .getString("obstacle");
+      String obstacle = session().getString("obstacle");
       if (obstacle != null) {
         throw new Failure("NOT_LOGGED_IN", obstacle);
       }
       takesLogins = true;
     }
     return send(method, path, body, login);
+  }
+
+  /** What the page says of its login to a caller that isn't logged in. */
+  private JsonObject session() throws Failure {
+    return send("GET", "/session", HttpRequest.BodyPublishers.noBody(), Optional.empty());
   }
 
   /**
@@ -133,9 +139,7 @@ final class PageClient {
   private void findTop() {
     while (!topFound && !top.isEmpty()) {
       try {
-        topFound =
-            send("GET", "/session", HttpRequest.BodyPublishers.noBody(), Optional.empty())
-                .containsKey("required");
+        topFound = session().containsKey("required");
       } catch (Failure notHere) {
         topFound = !notHere.code.equals(NO_PAGE); // The request itself tells why it is refused.
       }

@@ -73,10 +73,14 @@ class DeviceLoginIT {
                 .with("connections.max.reauth.ms", "1000")
                 .with("sasl.oauthbearer.clock.skew.seconds", "3600"),
             Map.of(
-                "HTTP_HOSTS", "page.example",
-                "LOGIN_OAUTH_ISSUER", provider.issuer(),
-                "LOGIN_OAUTH_AUDIENCE", IdentityProvider.AUDIENCE,
-                "LOGIN_OAUTH_TRUSTSTORE", provider.caFile().toString()));
+                "HTTP_HOSTS",
+                "page.example",
+                "LOGIN_OAUTH_ISSUER",
+                provider.issuer(),
+                "LOGIN_OAUTH_AUDIENCE",
+                IdentityProvider.AUDIENCE,
+                "LOGIN_OAUTH_TRUSTSTORE",
+                provider.caFile().toString()));
     node.start();
     addProfile("prod", " --issuer-ca " + provider.caFile());
   }
@@ -246,7 +250,7 @@ class DeviceLoginIT {
     var variables = Map.of("HTTP_HOSTS", "page.example", "CHAOS_ENABLED", "true");
     try (var open = new GofkaProcess(BrokerSettings.named("open-page"), variables)) {
       open.start();
-      out("profiles add prod -b " + open.bootstrap() + " --token-file " + token);
+      out("profiles add prod -b SASL_PLAINTEXT://" + open.bootstrap() + " --token-file " + token);
       String page = Browser.pageOf(open).replace("127.0.0.1", "page.example");
       ended(0, start("chaos list --page " + page, "-Djdk.net.hosts.file=" + hosts));
     }

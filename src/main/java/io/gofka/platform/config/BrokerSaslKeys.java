@@ -74,14 +74,7 @@ public final class BrokerSaslKeys {
 
   static final ConfigKey<List<String>> SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES =
       LOGIN_KEYS.add(
-          ofList(
-              "sasl.kerberos.principal.to.local.rules",
-              "DEFAULT",
-              readableBy(
-                  "each DEFAULT or of the form RULE:[n:format]s/pattern/replacement/",
-                  rules ->
-                      rules.equals(List.of("DEFAULT"))
-                          || KerberosConfig.areRules((List<?>) rules))),
+          ofList("sasl.kerberos.principal.to.local.rules", "DEFAULT", ANY),
           "Rules that turn a Kerberos principal into a user; the first that applies decides."
               + " DEFAULT takes the first component of a principal of the default realm.");
 

@@ -65,7 +65,22 @@ public record KerberosConfig(
                 ConfigError.of(
                     gssapi.source(SASL_JAAS_CONFIG.name()),
                     "[hidden]",
-                    "with the node's keytab and principal, as in " + EXAMPLE));
+                    "with the node's keytab and principal, as in " + EXAMPLE))
+        .or(() -> wrongRule(gssapi));
+  }
+
+  private static Optional<ConfigError> wrongRule(ListenerConfig gssapi) {
+    try {
+      var unused = new KerberosRules(gssapi.get(SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES));
+      return Optional.empty();
+    } catch (IllegalArgumentException noRule) {
+      String name = SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES.name();
+      return Optional.of(
+          ConfigError.of(
+              gssapi.source(name),
+              gssapi.text(name).orElse(""),
+              "a list of rules, each DEFAULT or of the form RULE:[n:format]s/pattern/replacement/"));
+    }
   }
 
   private static Optional<KerberosOptions> options(ListenerConfig gssapi) {
@@ -88,12 +103,5 @@ public record KerberosConfig(
     } catch (IllegalArgumentException wrong) {
       throw new RefusedValueException("without the option " + wrong.getMessage());
     }
-  }
-
-  /**
-   * @throws IllegalArgumentException when an item of the list is no rule
-   */
-  static boolean areRules(List<?> texts) {
-    return new KerberosRules(texts.stream().map(String::valueOf).toList()) != null;
   }
 }

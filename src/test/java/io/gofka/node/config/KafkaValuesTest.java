@@ -62,8 +62,6 @@ class KafkaValuesTest {
           "group\\.max\\.session\\.timeout\\.ms=(-.*|\\d{1,4})", // Less than the minimum.
           "group\\.min\\.session\\.timeout\\.ms=2147483647",
           "sasl\\.oauthbearer\\.jwks\\.endpoint\\.refresh\\.ms=(0|-.*)",
-          "sasl\\.kerberos\\.principal\\.to\\.local\\.rules=default", // A listener fails at its
-          // start.
           "sasl\\.server\\.max\\.receive\\.size=(0|-2)",
           "socket\\.(send|receive)\\.buffer\\.bytes=(0|-2)",
           "(group\\.share\\.(persister|dlq\\.manager)\\.class\\.name|replica\\.selector\\.class)=(|[a-z.]+|[A-Z.]+)",

@@ -1,6 +1,7 @@
 package io.gofka.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -65,6 +66,16 @@ class KerberosSettingsTest {
     assertEquals(Optional.of("app"), kerberos.rules().userOf("app/n@SHOP.TEST", "SHOP.TEST"));
   }
 
+  @Test
+  void rulesMatterOnlyToAListenerThatOffersGssapi() throws IOException {
+    String rules = "sasl.kerberos.principal.to.local.rules=RULE:[1:$1\n";
+    assertFalse(new SaslConfig(listener(rules, Map.of())).offersGssapi());
+
+    settingThatWouldNotBeHonouredStopsTheStart(
+        rules + "sasl.jaas.config=MODULE useKeyTab=true keyTab=k principal=p;",
+        "of the form RULE:[n:format]");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -73,8 +84,7 @@ class KerberosSettingsTest {
         "sasl.jaas.config=MODULE useTicketCache=true; | with the node's keytab and principal",
         "sasl.jaas.config=MODULE useKeyTab=true keyTab=k; | with the node's keytab and principal",
         "sasl.jaas.config=MODULE keyTab=k principal=p; | keyTab, which needs useKeyTab=true",
-        "sasl.jaas.config=MODULE useKeytab=true; | useKeytab, which Krb5LoginModule doesn't have",
-        "sasl.kerberos.principal.to.local.rules=RULE:[1:$1 | of the form RULE:[n:format]"
+        "sasl.jaas.config=MODULE useKeytab=true; | useKeytab, which Krb5LoginModule doesn't have"
       })
   void settingThatWouldNotBeHonouredStopsTheStart(String line, String told) {
     String mistake =

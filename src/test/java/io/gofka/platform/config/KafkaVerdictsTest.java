@@ -117,7 +117,6 @@ class KafkaVerdictsTest {
           "log.roll.jitter.ms",
           "log.roll.ms",
           "sasl.jaas.config",
-          "sasl.kerberos.principal.to.local.rules",
           "sasl.oauthbearer.clock.skew.seconds",
           "sasl.oauthbearer.jwks.endpoint.refresh.ms",
           "sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms",

@@ -43,7 +43,8 @@ class KerberosSourceTest {
         "sasl.jaas.config | MODULE useTicketCache=true; | no default ticket cache",
         "sasl.jaas.config | ' MODULE useKeyTab=true principal=a; ' | no default keytab",
         "sasl.jaas.config | MODULE useKeyTab=true keyTab=k principal=a useTicketCache=true; | no default ticket",
-        "sasl.jaas.config | MODULE useKeyTab=true keyTab=k principal=a debug=true; | option debug"
+        "sasl.jaas.config | MODULE useKeyTab=true keyTab=k principal=a debug=true; | option debug",
+        "sasl.jaas.config | MODULE useKeyTab=true keyTab=k principal=a; | sasl.mechanism must be GSSAPI"
       })
   void mirrorGetsNoDefaultOfTheMachine(String name, String value, String told) {
     Map<String, String> properties = new HashMap<>(Map.of("sasl.mechanism", ""));

@@ -40,6 +40,11 @@ public final class KerberosSourceLogin {
 
   /** The machine checks the files each time before they are read. */
   public static Login login(Map<String, String> properties, LoginMachine machine) {
-    return read(properties).login(machine.kerberosFiles());
+    KerberosProperties kerberos = read(properties);
+    // By the mechanism's name, the controller knows that all brokers must have this login.
+    if (properties.getOrDefault(MECHANISM, "").isBlank()) {
+      throw new WrongSetting(MECHANISM, "must be GSSAPI for a mirror's login by Kerberos");
+    }
+    return kerberos.login(machine.kerberosFiles());
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.security.auth.RefreshFailedException;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosTicket;
@@ -19,8 +20,14 @@ import javax.security.auth.login.LoginException;
  * A ticket-granting ticket, and the service tickets that the JDK has got with it. For any thread.
  *
  * @param subject has all these tickets
+ * @param ticket the JDK erases its name and times when a login finds it expired
  */
-record KerberosCredentials(Subject subject, KerberosTicket ticket) {
+record KerberosCredentials(
+    Subject subject,
+    KerberosTicket ticket,
+    String principal,
+    long startTimestampMs,
+    long endTimestampMs) {
   /**
    * Reads the ticket cache, or else asks the KDC with the keytab. Blocks.
    *
@@ -48,7 +55,12 @@ record KerberosCredentials(Subject subject, KerberosTicket ticket) {
     Subject subject = new Subject();
     subject.getPrincipals().add(ticket.getClient());
     subject.getPrivateCredentials().add(ticket);
-    return new KerberosCredentials(subject, ticket);
+    return new KerberosCredentials(
+        subject,
+        ticket,
+        ticket.getClient().getName(),
+        ticket.getStartTime().toInstant().toEpochMilli(),
+        ticket.getEndTime().toInstant().toEpochMilli());
   }
 
   private static String missing(KerberosOptions options) {
@@ -98,16 +110,8 @@ record KerberosCredentials(Subject subject, KerberosTicket ticket) {
     return new ClientException(isTemporary ? Kind.UNREACHABLE : Kind.LOGIN_REFUSED, why);
   }
 
-  String principal() {
-    return ticket.getClient().getName();
-  }
-
-  long startTimestampMs() {
-    return ticket.getStartTime().toInstant().toEpochMilli();
-  }
-
-  long endTimestampMs() {
-    return ticket.getEndTime().toInstant().toEpochMilli();
+  boolean hasExpired() {
+    return !ticket.isCurrent();
   }
 
   boolean canBeRenewed() {
@@ -139,20 +143,24 @@ record KerberosCredentials(Subject subject, KerberosTicket ticket) {
     return of(copy);
   }
 
-  KerberosCredentials withoutServiceTickets() {
-    return of(ticket);
+  /** Whether a login at this host needs no KDC. */
+  boolean hasTicketFor(String service, String host) {
+    return ticketsFor(service, host).anyMatch(KerberosTicket::isCurrent);
   }
 
-  /** Whether a login at this host needs no KDC. The JDK may have added a domain to the host. */
-  boolean hasTicketFor(String service, String host) {
-    String wanted = service + "/" + host.toLowerCase(Locale.ROOT);
-    for (KerberosTicket each : subject.getPrivateCredentials(KerberosTicket.class)) {
-      String server = String.valueOf(each.getServer());
-      if (each.isCurrent()
-          && (server.startsWith(wanted + "@") || server.startsWith(wanted + "."))) {
-        return true;
-      }
-    }
-    return false;
+  /** The next login at this host asks the KDC. */
+  void removeTicketsFor(String service, String host) {
+    ticketsFor(service, host).forEach(subject.getPrivateCredentials()::remove);
+  }
+
+  /** The JDK may have added a domain to the host. */
+  private Stream<KerberosTicket> ticketsFor(String service, String host) {
+    String wanted = (service + "/" + host).toLowerCase(Locale.ROOT);
+    return subject.getPrivateCredentials(KerberosTicket.class).stream()
+        .filter(
+            each -> {
+              String server = String.valueOf(each.getServer()).toLowerCase(Locale.ROOT);
+              return server.startsWith(wanted + "@") || server.startsWith(wanted + ".");
+            });
   }
 }

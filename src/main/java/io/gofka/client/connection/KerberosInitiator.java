@@ -1,6 +1,7 @@
 package io.gofka.client.connection;
 
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.common.kerberos.KerberosError;
 import io.gofka.common.kerberos.KerberosOptions;
 import io.gofka.protocol.message.SaslAuthenticateResponse;
 import io.netty.buffer.ByteBufUtil;
@@ -109,11 +110,20 @@ final class KerberosInitiator {
           .compose(chosen -> call(chosen, () -> client().evaluateChallenge(challenge)))
           .recover(cause -> Future.failedFuture(denied.apply(explained(cause))))
           .compose(message -> send.apply(message == null ? new byte[0] : message))
+          .recover(this::withoutRefusedTicket)
           .compose(
               next ->
                   client.isComplete()
                       ? Future.succeededFuture(next)
                       : answer(ByteBufUtil.getBytes(next.authBytes()), number + 1));
+    }
+
+    /** The broker may have got a new key, for which the client needs a new service ticket. */
+    private <T> Future<T> withoutRefusedTicket(Throwable cause) {
+      if (cause instanceof ClientException failure && failure.kind().isDenied()) {
+        credentials.removeTicketsFor(tickets.service(), host);
+      }
+      return Future.failedFuture(cause);
     }
 
     /** As in Kafka's client, an IP address stands for its host name. */
@@ -166,11 +176,14 @@ final class KerberosInitiator {
             "the KDC gives no ticket for %s in time; %s"
                 .formatted(wanted, KerberosTickets.CHECK_KDC));
       }
+      if (credentials.hasExpired()) {
+        return new ClientException(Kind.UNREACHABLE, "its ticket has expired during the login");
+      }
       ClientException failure =
           KerberosCredentials.explained(
               cause instanceof PrivilegedActionException ? cause.getCause() : cause, wanted);
-      if (failure.kind().isDenied()) {
-        tickets.onRefused(credentials.principal());
+      if (failure.kind().isDenied() && KerberosError.of(cause) != KerberosError.UNKNOWN_SERVICE) {
+        tickets.discard(credentials);
       }
       return failure;
     }

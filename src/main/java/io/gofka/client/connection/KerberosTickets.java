@@ -52,9 +52,11 @@ public final class KerberosTickets implements Secret {
   private final String service;
   private final Renewal renewal;
   private final Consumer<Path> fileCheck;
+  private final Clock clock;
   private final ChangingSecret principal;
   private final double random = ThreadLocalRandom.current().nextDouble();
   private volatile Optional<KerberosCredentials> held = Optional.empty();
+  private volatile boolean isDiscarded;
 
   /**
    * @param service the first component of the brokers' principals
@@ -62,17 +64,24 @@ public final class KerberosTickets implements Secret {
    *     read, and refuses a file with an IllegalArgumentException; may block
    */
   public KerberosTickets(
-      KerberosOptions options, String service, Renewal renewal, Consumer<Path> fileCheck) {
+      KerberosOptions options,
+      String service,
+      Renewal renewal,
+      Consumer<Path> fileCheck,
+      Clock clock) {
     this.options = options;
     this.service = service;
     this.renewal = renewal;
     this.fileCheck = fileCheck;
+    this.clock = clock;
     Limits limits = new Limits(TIMEOUT_MS, new Pauses(500, 10_000));
-    this.principal = new ChangingSecret("Kerberos", this::obtain, limits, Clock.SYSTEM);
+    this.principal = new ChangingSecret("Kerberos", this::obtain, limits, clock);
   }
 
   @Override
   public CompletableFuture<String> get() {
+    // The principal's expiry goes by the monotonic clock, which stops while the machine sleeps.
+    held.filter(KerberosCredentials::hasExpired).ifPresent(this::discard);
     CompletableFuture<String> answer = new CompletableFuture<>();
     var unused =
         principal
@@ -95,11 +104,12 @@ public final class KerberosTickets implements Secret {
         : failure;
   }
 
-  /** A broker may have got a new key, for which the client needs a new service ticket. */
-  @Override
-  public synchronized void onRefused(String value) {
-    held = held.map(KerberosCredentials::withoutServiceTickets);
-    principal.onRefused(value);
+  /** The next login gets a new ticket-granting ticket, unless that has happened meanwhile. */
+  synchronized void discard(KerberosCredentials useless) {
+    if (held.filter(it -> it.ticket().equals(useless.ticket())).isPresent()) {
+      isDiscarded = true;
+      principal.onRefused(useless.principal());
+    }
   }
 
   String service() {
@@ -113,7 +123,7 @@ public final class KerberosTickets implements Secret {
 
   /** The time after which {@link #get} should be called again. */
   long renewInMs() {
-    long leftMs = held.map(it -> dueMs(it) - Clock.SYSTEM.timestampMs()).orElse(0L);
+    long leftMs = held.map(it -> dueMs(it) - clock.timestampMs()).orElse(0L);
     return leftMs > 0 ? leftMs : renewal.minPauseMs();
   }
 
@@ -121,7 +131,14 @@ public final class KerberosTickets implements Secret {
     return renewal.dueMs(credentials.startTimestampMs(), credentials.endTimestampMs(), random);
   }
 
+  /** A ticket that has come too late for its login serves the next login. */
   private Value obtain() {
+    KerberosCredentials next =
+        held.filter(it -> !isDiscarded && clock.timestampMs() < dueMs(it)).orElseGet(this::replace);
+    return new Value(next.principal(), renewInMs(), next.endTimestampMs() - clock.timestampMs());
+  }
+
+  private KerberosCredentials replace() {
     try {
       options.keytab().ifPresent(fileCheck);
       options.ticketCache().ifPresent(fileCheck);
@@ -132,17 +149,17 @@ public final class KerberosTickets implements Secret {
         options.usesTicketCache() ? maybeRenew(newest()) : KerberosCredentials.obtain(options);
     synchronized (this) {
       held = Optional.of(next);
+      isDiscarded = false;
     }
-    return new Value(
-        next.principal(), renewInMs(), next.endTimestampMs() - Clock.SYSTEM.timestampMs());
+    return next;
   }
 
   /** The ticket in memory outlives the ticket in the cache once it has been renewed. */
   private KerberosCredentials newest() {
-    Optional<KerberosCredentials> own = held.filter(it -> it.ticket().isCurrent());
+    Optional<KerberosCredentials> own = held.filter(it -> !it.hasExpired());
     try {
       KerberosCredentials found = KerberosCredentials.obtain(options);
-      return own.filter(it -> it.principal().equals(found.principal()))
+      return own.filter(it -> !isDiscarded && it.principal().equals(found.principal()))
           .filter(it -> it.endTimestampMs() >= found.endTimestampMs())
           .orElse(found);
     } catch (ClientException none) {
@@ -151,7 +168,7 @@ public final class KerberosTickets implements Secret {
   }
 
   private KerberosCredentials maybeRenew(KerberosCredentials credentials) {
-    if (Clock.SYSTEM.timestampMs() < dueMs(credentials) || !credentials.canBeRenewed()) {
+    if (clock.timestampMs() < dueMs(credentials) || !credentials.canBeRenewed()) {
       return credentials;
     }
     try {

@@ -7,6 +7,7 @@ import static io.gofka.common.kerberos.KerberosOptions.SERVICE_SETTING;
 import io.gofka.client.connection.KerberosTickets;
 import io.gofka.client.connection.KerberosTickets.Renewal;
 import io.gofka.client.connection.Login;
+import io.gofka.common.Clock;
 import io.gofka.common.kerberos.KerberosOptions;
 import java.nio.file.Path;
 import java.util.Map;
@@ -138,7 +139,7 @@ public record KerberosProperties(KerberosOptions options, String service, Renewa
   public Login login(Consumer<Path> fileCheck) {
     return new Login(
         options.principal().orElse("the client"),
-        new KerberosTickets(options, service, renewal, fileCheck),
+        new KerberosTickets(options, service, renewal, fileCheck, Clock.SYSTEM),
         Optional.of(Login.GSSAPI),
         false,
         Map.of());

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,24 +22,35 @@ import java.util.stream.Stream;
  */
 final class Kdc implements AutoCloseable {
   static final String REALM = "SHOP.TEST";
-  static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule required ";
+
+  /** With this option, the JDK forgets the krb5.conf that an earlier test has made it read. */
+  static final String MODULE =
+      "com.sun.security.auth.module.Krb5LoginModule required refreshKrb5Config=true ";
 
   private static final String PROPERTY = "java.security.krb5.conf";
 
   private final Path folder = TestFolders.create("kdc").toAbsolutePath();
+  private final int port = Ports.free();
+  private final String realm;
   private final Path database;
   private final ForkedProcess process;
 
   /** With an empty database. This JVM's Kerberos uses it from its next refreshKrb5Config on. */
   Kdc() {
-    database = folder;
-    configure();
-    run("/usr/sbin/kdb5_util", "create", "-s", "-r", REALM, "-P", "master");
-    process = start(0);
+    this(REALM);
     System.setProperty(PROPERTY, config().toString());
   }
 
+  private Kdc(String realm) {
+    this.realm = realm;
+    database = folder;
+    configure();
+    run("/usr/sbin/kdb5_util", "create", "-s", "-r", realm, "-P", "master");
+    process = start(0);
+  }
+
   private Kdc(Path database, int aheadSeconds) {
+    this.realm = REALM;
     this.database = database;
     configure();
     process = start(aheadSeconds);
@@ -47,6 +59,17 @@ final class Kdc implements AutoCloseable {
   /** Another KDC with the same principals. */
   Kdc withClockAhead(int seconds) {
     return new Kdc(database, seconds);
+  }
+
+  /** The KDC of another realm, whose principals get tickets for the services of SHOP.TEST. */
+  Kdc trustedRealm(String name) throws IOException {
+    Kdc other = new Kdc(name);
+    for (Kdc each : List.of(this, other)) {
+      each.admin("addprinc", "-pw", "shared", "krbtgt/" + REALM + "@" + name);
+    }
+    String section = "[realms]\n  %s = {\n    kdc = 127.0.0.1:%d\n  }\n";
+    Files.writeString(config(), section.formatted(name, other.port), StandardOpenOption.APPEND);
+    return other;
   }
 
   private void configure() {
@@ -74,7 +97,7 @@ final class Kdc implements AutoCloseable {
         [logging]
           default = STDERR
         """
-            .formatted(REALM, Ports.free(), database));
+            .formatted(realm, port, database));
   }
 
   private ForkedProcess start(int aheadSeconds) {
@@ -161,7 +184,7 @@ final class Kdc implements AutoCloseable {
 
   static String jaas(String principal, Path keytab) {
     return MODULE
-        + "refreshKrb5Config=true useKeyTab=true storeKey=true keyTab='%s' principal='%s@%s';"
+        + "useKeyTab=true storeKey=true keyTab='%s' principal='%s@%s';"
             .formatted(keytab, principal, REALM);
   }
 

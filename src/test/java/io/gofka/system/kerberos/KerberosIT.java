@@ -16,6 +16,12 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
+import io.gofka.client.connection.ClientSecurity;
+import io.gofka.client.connection.KerberosTickets;
+import io.gofka.client.connection.Login;
+import io.gofka.client.facade.ClientBuilder;
+import io.gofka.client.security.KerberosProperties;
+import io.gofka.common.Clock;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -32,13 +38,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kafka's Java client, kcat, Gofka's client and the command line log in at one node. */
 @Needs({Need.KERBEROS, Need.KCAT})
@@ -111,6 +122,12 @@ class KerberosIT {
     return Gofka.builder("localhost:" + port).properties(login).connect();
   }
 
+  private static Gofka client(int port, Login login) {
+    return new ClientBuilder("localhost:" + port)
+        .security(ClientSecurity.NONE.withLogin(login))
+        .connect();
+  }
+
   private static Admin kafkaAdmin(int port, Map<String, String> login) {
     return Admin.create(
         new HashMap<>(with(login, Map.of("bootstrap.servers", "localhost:" + port))));
@@ -121,7 +138,11 @@ class KerberosIT {
   }
 
   private static void assertDenied(String told, Map<String, String> login) {
-    try (Gofka client = client(PORT, login)) {
+    assertDenied(told, client(PORT, login));
+  }
+
+  private static void assertDenied(String told, Gofka client) {
+    try (client) {
       var denied =
           assertThrows(GofkaException.AccessDenied.class, () -> await(client.admin().brokers()));
       assertTrue(denied.getMessage().contains(told), denied::getMessage);
@@ -146,7 +167,7 @@ class KerberosIT {
 
   private static ForkedProcess.Result gofka(Kdc of, String words, String... jvmOptions) {
     List<String> options = new ArrayList<>(List.of(jvmOptions));
-    options.add("-XX:+UseSerialGC");
+    options.addAll(List.of("-XX:+UseSerialGC", of.jvmOption()));
     Map<String, String> variables =
         Map.of(
             "GOFKA_BOOTSTRAP",
@@ -319,9 +340,7 @@ class KerberosIT {
             "sasl.kerberos.ticket.renew.window.factor", "0",
             "sasl.kerberos.ticket.renew.jitter", "0",
             "sasl.kerberos.min.time.before.relogin", "200");
-    String cache =
-        Kdc.MODULE
-            + "refreshKrb5Config=true useTicketCache=true ticketCache='%s';".formatted(kdc.cache());
+    String cache = Kdc.MODULE + "useTicketCache=true ticketCache='%s';".formatted(kdc.cache());
     try (Gofka byKeytab = client(PORT, with(login(jaas("eve", kdc.add("eve"))), early));
         Gofka byCache = client(PORT, with(login(cache), early))) {
       assertServed(byKeytab);
@@ -332,6 +351,75 @@ class KerberosIT {
       Await.until("new tickets by the keytab", () -> kdc.issued("AS_REQ", "eve") > tickets + 2);
       Await.until(
           "renewals of the cache's ticket", () -> kdc.issued("TGS_REQ", "Ann") > renewals + 2);
+    }
+  }
+
+  /** The monotonic clock stands still while a machine sleeps, and its tickets expire. */
+  @Test
+  void ticketThatHasExpiredUnnoticedIsReplaced() {
+    Path keytab = kdc.add("gil");
+    kdc.admin("modprinc", "-maxlife", "3s", "gil");
+    Clock asleep =
+        new Clock() {
+          @Override
+          public long nowMs() {
+            return 0;
+          }
+
+          @Override
+          public long timestampMs() {
+            return SYSTEM.timestampMs();
+          }
+        };
+    KerberosProperties gil = KerberosProperties.read(login(jaas("gil", keytab)));
+    var tickets = new KerberosTickets(gil.options(), "kafka", gil.renewal(), any -> {}, asleep);
+
+    try (Gofka client =
+        client(SHORT_PORT, new Login("gil", tickets, Optional.of("GSSAPI"), false, Map.of()))) {
+      Await.until(
+          "a second ticket",
+          () -> {
+            assertServed(client);
+            return kdc.issued("AS_REQ", "gil") >= 2;
+          });
+    }
+  }
+
+  /** A new ticket-granting ticket would need the KDC, for the logins at all other brokers too. */
+  @ParameterizedTest
+  @CsvSource({"kafka, no rule gives a user's name", "bus, the KDC doesn't know bus/localhost"})
+  void failureAtOneBrokerCostsNoTicketGrantingTicket(String service, String told)
+      throws IOException {
+    String principal = "hal/" + service;
+    Path keytab = kdc.add(principal);
+    var properties =
+        with(login(jaas(principal, keytab)), Map.of("sasl.kerberos.service.name", service));
+    Login login = KerberosProperties.read(properties).login();
+    assertDenied(told, client(PORT, login));
+
+    Files.delete(keytab);
+
+    assertDenied(told, client(PORT, login));
+  }
+
+  /** The JDK asks a realm's second KDC only after the login has ended. */
+  @Test
+  @InLongRuns
+  void ticketThatComesTooLateServesALaterLogin() {
+    Semaphore slow = new Semaphore(0);
+    Login login = KerberosProperties.read(ann()).login(file -> slow.acquireUninterruptibly());
+    try {
+      var late = assertThrows(CompletionException.class, login.secret().get()::join);
+      assertTrue(late.getMessage().contains("no answer in"), late::getMessage);
+      long before = kdc.issued("AS_REQ", "Ann");
+      slow.release();
+      Await.until("the KDC has answered", () -> kdc.issued("AS_REQ", "Ann") > before);
+
+      Await.until(
+          "a login has the late ticket",
+          () -> login.secret().get().exceptionally(failure -> "").join().equals("Ann@SHOP.TEST"));
+    } finally {
+      slow.release(100);
     }
   }
 
@@ -397,6 +485,19 @@ class KerberosIT {
     assertTrue(report.contains("by GSSAPI"), report);
   }
 
+  /** The keytab lacks the principal, so no KDC is asked, whichever krb5.conf is read. */
+  @Test
+  @InLongRuns
+  void commandLineReadsTheKrb5ConfOfKinit() {
+    Path noRealm = kdc.write("no-realm.conf", "[libdefaults]\n  dns_lookup_realm = false\n");
+    String words = "topics --bootstrap localhost:" + PORT + " --user nobody --keytab " + annKeytab;
+    var command = GofkaProcess.shortLived("200m", List.of(), words.split(" "));
+
+    assertTold(
+        "krb5.conf lacks the realm",
+        ended(ForkedProcess.start(command, Map.of("KRB5_CONFIG", "" + noRealm), null)));
+  }
+
   @Test
   @InLongRuns
   void doctorSaysThatTheKdcIsAway() {
@@ -432,7 +533,7 @@ class KerberosIT {
 
     assertTold(
         "can't offer GSSAPI: the keytab " + annKeytab + " has no usable key of " + SERVICE,
-        gofka(kdc, "server --config " + config, kdc.jvmOption()));
+        gofka(kdc, "server --config " + config));
   }
 
   @Test
@@ -443,6 +544,7 @@ class KerberosIT {
     try (Broker other =
         new GofkaProcess(
             BrokerSettings.named("no-kerberos")
+                .withJvmOption(kdc.jvmOption())
                 .withJvmOption("-Xlog:class+load:file=" + ofNode)
                 .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT")
                 .with("sasl.jaas.config", plain))) {

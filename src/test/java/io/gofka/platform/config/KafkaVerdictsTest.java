@@ -171,6 +171,7 @@ class KafkaVerdictsTest {
           "log.dir=delete,delete is accepted by us only",
           "log.dirs=delete,delete is accepted by us only",
           "sasl.enabled.mechanisms=delete,delete is accepted by us only",
+          "sasl.kerberos.principal.to.local.rules=delete,delete is accepted by us only",
           "sasl.oauthbearer.expected.audience=delete,delete is accepted by us only",
           "ssl.cipher.suites=delete,delete is accepted by us only");
 

@@ -376,11 +376,13 @@ class KerberosIT {
 
     try (Gofka client =
         client(SHORT_PORT, new Login("gil", tickets, Optional.of("GSSAPI"), false, Map.of()))) {
+      assertServed(client);
+      long first = kdc.issued("AS_REQ", "gil");
       Await.until(
           "a second ticket",
           () -> {
             assertServed(client);
-            return kdc.issued("AS_REQ", "gil") >= 2;
+            return kdc.issued("AS_REQ", "gil") > first;
           });
     }
   }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 public enum Need {
   BINDFS(debian("bindfs")),
   CHROMIUM(debian("chromium and chromium-driver")),
+  COMPOSE("Docker Compose and make. Run .ci/install"),
   FISH(debian("fish")),
   GCC(debian("gcc and libc6-dev")),
   GIT(debian("git")),
@@ -30,6 +32,7 @@ public enum Need {
   KUBECTL(condaForge("kubernetes-client")),
   LIBRDKAFKA("librdkafka. Run .ci/install --long, or give its folder with -Dgofka.librdkafka"),
   OPENSSL(debian("openssl")),
+  PODMAN("podman with its helpers, mmdebstrap, and a JDK 25. Run .ci/install as root"),
   PROMETHEUS(debian("prometheus")),
   RCLONE(condaForge("rclone")),
   SCHEMA_CLIENTS("Confluent's clients for Python and Node.js. Run .ci/install"),
@@ -43,6 +46,7 @@ public enum Need {
   MOUNTS("the right to mount file systems, which root has"),
   LOOP_AND_FUSE_DEVICES("a loop device and /dev/fuse, which root may use"),
   NETWORK_NAMESPACES("the right to create network namespaces, which root has"),
+  CONTAINERS("a Docker engine, or for podman the right to create namespaces, which root has"),
   TUN_DEVICE("/dev/net/tun"),
   SCHEDULER_STATISTICS("a kernel that counts waits for a processor in /proc"),
   WINDOWS_JDK("the folder of a JDK for Windows in GOFKA_WINDOWS_JDK"),
@@ -56,6 +60,7 @@ public enum Need {
           MOUNTS,
           LOOP_AND_FUSE_DEVICES,
           NETWORK_NAMESPACES,
+          CONTAINERS,
           TUN_DEVICE,
           SCHEDULER_STATISTICS,
           WINDOWS_JDK,
@@ -63,6 +68,9 @@ public enum Need {
 
   public static final Path CHROMIUM_PROGRAM = Path.of("/usr/bin/chromium");
   public static final Path CHROMIUM_DRIVER = Path.of("/usr/bin/chromedriver");
+  public static final Path COMPOSE_PROGRAM =
+      Path.of(System.getProperty("gofka.compose", "target/programs/compose/bin/docker-compose"))
+          .toAbsolutePath();
   public static final Path LIBRDKAFKA_FOLDER =
       Path.of(System.getProperty("gofka.librdkafka", "target/programs/librdkafka"));
   public static final Path SCHEMA_CLIENT_MODULES =
@@ -109,6 +117,7 @@ public enum Need {
     return switch (this) {
       case BINDFS -> isOnPath("bindfs");
       case CHROMIUM -> Files.isExecutable(CHROMIUM_PROGRAM) && Files.isExecutable(CHROMIUM_DRIVER);
+      case COMPOSE -> Files.isExecutable(COMPOSE_PROGRAM) && isOnPath("make");
       case FISH -> isOnPath("fish");
       case GCC -> isOnPath("gcc");
       case GIT -> isOnPath("git");
@@ -119,6 +128,8 @@ public enum Need {
       case KUBECTL -> isOnPath("kubectl");
       case LIBRDKAFKA -> Files.isDirectory(LIBRDKAFKA_FOLDER.resolve("include/librdkafka"));
       case OPENSSL -> isOnPath("openssl");
+      case PODMAN ->
+          Stream.of("podman", "mmdebstrap").allMatch(Need::isOnPath) && jdkOfImage().isPresent();
       case PROMETHEUS -> isOnPath("prometheus") && isOnPath("promtool");
       case RCLONE -> isOnPath("rclone");
       case SCHEMA_CLIENTS -> hasSchemaClients();
@@ -132,11 +143,33 @@ public enum Need {
       case LOOP_AND_FUSE_DEVICES ->
           MOUNTS.isMet() && succeeds("sh", "-c", ": < /dev/fuse && : < \"$(losetup -f)\"");
       case NETWORK_NAMESPACES -> LINUX.isMet() && canCreateNamespaces();
+      case CONTAINERS ->
+          LINUX.isMet() && (usesDocker() || succeeds("unshare", "--net", "--mount", "true"));
       case TUN_DEVICE -> Files.exists(Path.of("/dev/net/tun"));
       case SCHEDULER_STATISTICS -> Files.exists(Path.of("/proc/thread-self/schedstat"));
       case WINDOWS_JDK -> !WINDOWS_JDK_FOLDER.isEmpty();
       case GOFKA_AS_BROKER -> !"kafka".equals(System.getProperty("gofka.peer"));
     };
+  }
+
+  /** Whether Docker runs the containers of tests, and not podman. No engine is asked. */
+  public static boolean usesDocker() {
+    String chosen = System.getProperty("gofka.containers", "");
+    return switch (chosen) {
+      case "docker" -> true;
+      case "podman" -> false;
+      case "" -> isOnPath("docker") && Files.isWritable(Path.of("/var/run/docker.sock"));
+      default -> throw new AssertionError("gofka.containers is docker or podman, not " + chosen);
+    };
+  }
+
+  /** A JDK of the image's version: the machine's Temurin, or the JDK from .ci/install. */
+  public static Optional<Path> jdkOfImage() {
+    String temurin = "/usr/lib/jvm/temurin-25-jdk-";
+    return Stream.of(temurin + "amd64", temurin + "arm64", "target/programs/jdk-25/lib/jvm")
+        .map(folder -> Path.of(folder).toAbsolutePath())
+        .filter(folder -> Files.isExecutable(folder.resolve("bin/jlink")))
+        .findFirst();
   }
 
   private static boolean isOnPath(String program) {

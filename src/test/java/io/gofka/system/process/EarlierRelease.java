@@ -37,18 +37,7 @@ public final class EarlierRelease {
    */
   public EarlierRelease(String commit) {
     this.commit = commit;
-    this.jar = cache().resolve(commit).resolve("gofka.jar");
-  }
-
-  private static Path cache() {
-    String chosen = System.getProperty("gofka.cache", "");
-    if (!chosen.isEmpty()) {
-      return Path.of(chosen).toAbsolutePath();
-    }
-    String caches = Optional.ofNullable(System.getenv("XDG_CACHE_HOME")).orElse("");
-    Path root =
-        caches.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(caches);
-    return root.toAbsolutePath().resolve("gofka");
+    this.jar = TestFolders.cache().resolve(commit).resolve("gofka.jar");
   }
 
   /** The jar, built now if it isn't there yet. */

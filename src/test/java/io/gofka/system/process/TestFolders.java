@@ -28,6 +28,18 @@ public final class TestFolders {
     }
   }
 
+  /** The folder for what is kept from one run to the next. */
+  public static Path cache() {
+    String chosen = System.getProperty("gofka.cache", "");
+    if (!chosen.isEmpty()) {
+      return Path.of(chosen).toAbsolutePath();
+    }
+    String caches = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+    Path root =
+        caches.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(caches);
+    return root.toAbsolutePath().resolve("gofka");
+  }
+
   /** Removes a folder and all below it. */
   public static void delete(Path folder) {
     if (!Files.exists(folder)) {

@@ -2,12 +2,15 @@
 # The targets concern only the containers, networks and volumes of docker/compose.cluster.yaml.
 # With TIERED=1, they concern another cluster, which has the bucket of docker/compose.tiered.yaml.
 folder := $(dir $(lastword $(MAKEFILE_LIST)))
-compose := docker compose --file $(folder)compose.cluster.yaml $(if $(TIERED),--file $(folder)compose.tiered.yaml)
+COMPOSE ?= docker compose
+compose := $(COMPOSE) --file $(folder)compose.cluster.yaml $(if $(TIERED),--file $(folder)compose.tiered.yaml)
 
-.PHONY: run-all stop clean
+.PHONY: image run-all stop clean
 
-run-all: ## Builds the image and starts the cluster.
+image: ## Builds the image.
 	$(compose) build gofka-controller1
+
+run-all: image ## Starts the cluster.
 	$(compose) up --detach --wait
 	@echo "Dashboard: http://localhost:8080/ - Kafka clients: localhost:9092"
 

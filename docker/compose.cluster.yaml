@@ -29,7 +29,7 @@ x-client: &client
     gofka-broker1: {condition: service_healthy}
     gofka-broker2: {condition: service_healthy}
     gofka-broker3: {condition: service_healthy}
-  healthcheck: {disable: true} # No node runs there.
+  healthcheck: {test: [CMD, "true"]} # No node runs there. On podman, --wait fails for a disabled check.
   init: true # Ends the shell, which as the first process would ignore SIGTERM.
   restart: unless-stopped
 
@@ -127,6 +127,7 @@ services:
     command:
       - |
         gofka topics create orders --partitions 6 --if-not-exists
+        [[ -z $$TOPIC_SETTINGS ]] || gofka configs set topic orders $$TOPIC_SETTINGS || exit
         for ((i = 1; ; i++)); do echo "customer-$$((i % 50)):order $$i"; sleep 0.2; done |
           gofka produce orders --key-separator :
   gofka-consumer:

@@ -16,6 +16,8 @@ x-broker: &broker
     KAFKA_REMOTE_LOG_STORAGE_SYSTEM_ENABLE: "true"
     KAFKA_GOFKA_REMOTE_BUCKET: archive
     KAFKA_GOFKA_REMOTE_ENDPOINT: http://bucket:8333
+    SERVER_BIND_ADDRESS: 0.0.0.0 # A broker's name has an address in each of its networks.
+  networks: [default, storage]
   depends_on:
     bucket: {condition: service_healthy}
 
@@ -24,7 +26,8 @@ services:
     image: chrislusf/seaweedfs:4.18
     environment: *keys
     entrypoint: [sh, -c]
-    # Other containers reach only the S3 server, which asks for the keys.
+    # The S3 server asks for the keys at port 8333, but not at its gRPC port 18333. Only the brokers share its network.
+    networks: [storage]
     command:
       - |
         until echo s3.bucket.list | weed shell | grep -q archive; do
@@ -46,12 +49,11 @@ services:
   gofka-broker3: *broker
 
   gofka-producer:
-    command:
-      - |
-        gofka topics create orders --partitions 6 --if-not-exists
-        gofka configs set topic orders remote.storage.enable=true gofka.remote.upload.ms=1m segment.ms=2m local.retention.ms=5m || exit
-        for ((i = 1; ; i++)); do echo "customer-$$((i % 50)):order $$i"; sleep 0.2; done |
-          gofka produce orders --key-separator :
+    environment:
+      TOPIC_SETTINGS: remote.storage.enable=true gofka.remote.upload.ms=1m segment.ms=2m local.retention.ms=5m
+
+networks:
+  storage:
 
 volumes:
   bucket:

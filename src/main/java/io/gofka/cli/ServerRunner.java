@@ -2,6 +2,7 @@ package io.gofka.cli;
 
 import io.gofka.common.HeapShare;
 import io.gofka.common.Loggers;
+import io.gofka.node.CodecWarning;
 import io.gofka.node.MemoryLimit;
 import io.gofka.node.NodeStarter;
 import io.gofka.node.RunningNode;
@@ -119,6 +120,9 @@ public final class ServerRunner {
     }
     config.notes().forEach(log::warn);
     MemoryLimit.OF_PROCESS.warning(HeapShare.HEAP_BYTES).ifPresent(log::warn);
+    if (config.server().isBroker()) {
+      CodecWarning.find().ifPresent(log::warn);
+    }
     config.interpretations().forEach(log::info);
     try {
       RunningNode node =

@@ -10,6 +10,7 @@ import io.gofka.broker.network.RequestRelay;
 import io.gofka.common.tls.FileTls;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.node.config.ImageListener;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.listener.BrokerListeners;
 import io.gofka.node.listener.ConnectionSettings;
@@ -118,7 +119,7 @@ final class NodeClients {
               altering = opening;
               return node.stages()
                   .loops()
-                  .callOnControlLoop(opening::open)
+                  .callOnControlLoop(() -> opening.open(ImageListener.secondPort(config)))
                   .map(opened -> actual(prepared))
                   .onSuccess(opened -> warn(brokerId, opened));
             });

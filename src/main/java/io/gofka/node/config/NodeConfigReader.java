@@ -2,6 +2,7 @@ package io.gofka.node.config;
 
 import io.gofka.node.config.environment.EnvironmentSettings;
 import io.gofka.node.config.environment.StraySettings;
+import io.gofka.node.config.file.DottedPeers;
 import io.gofka.node.config.file.JaasFile;
 import io.gofka.node.config.file.MirrorReferences;
 import io.gofka.node.config.file.References;
@@ -85,10 +86,11 @@ public final class NodeConfigReader {
    */
   public static NodeConfig read(Map<String, String> settings) {
     NodeConfigReader reader = new NodeConfigReader();
+    List<Setting> all = new ArrayList<>();
     new TreeMap<>(settings)
         .forEach(
-            (key, value) ->
-                reader.given.put(new Setting(key, value, "given settings", Setting.Form.YAML)));
+            (key, value) -> all.add(new Setting(key, value, "given settings", Setting.Form.YAML)));
+    DottedPeers.joined(all).forEach(reader.given::put);
     return reader.checked(Map.of());
   }
 

@@ -30,6 +30,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -82,14 +83,21 @@ public final class BrokerListeners {
     this.onChanged = onChanged;
   }
 
-  /** Opens the listeners and then follows the metadata. Called on the event loop of this object. */
-  public Future<Void> open() {
+  /**
+   * Opens the listeners and then follows the metadata. Called on the event loop of this object.
+   *
+   * @param secondPort an advertised port at which the first configured listener is to be open too
+   */
+  public Future<Void> open(Optional<Integer> secondPort) {
     return new ImageShell(bus)
         .follow(first -> image = first, this::onChange)
         .compose(
             first -> {
               List<Map<String, String>> stored = stored();
-              return openFirst(config()).compose(opened -> catchUp(stored));
+              return openFirst(config())
+                  .compose(
+                      opened -> secondPort.map(this::openSecond).orElse(Future.succeededFuture()))
+                  .compose(opened -> catchUp(stored));
             })
         .compose(caughtUp -> bus.serve(CommandAddresses.CHECK_ALTERATION, this::check));
   }
@@ -153,6 +161,22 @@ public final class BrokerListeners {
               return wanted(config).equals(wanted(configured))
                   ? listeners.change(wanted(configured))
                   : openStored(config);
+            });
+  }
+
+  /** The start goes on without that port: a proxy for the listener may have it. */
+  private Future<Void> openSecond(int port) {
+    Listener first = configured.get(LISTENERS).get(0);
+    return listeners
+        .openAlsoAt(first, port)
+        .otherwise(
+            cause -> {
+              LOG.warn(
+                  "The advertised port {} has to lead to port {}. {}",
+                  port,
+                  first.port(),
+                  cause.getMessage());
+              return null;
             });
   }
 

@@ -58,6 +58,13 @@ final class KafkaListener {
     return new KafkaServerVerticle(settings(), gate, quota, apis, traffic, loops);
   }
 
+  /** The same listener at another port. It uses the keys of this listener, and isn't closed. */
+  KafkaListener at(int port) {
+    var second = new KafkaListener(config, new Listener(listener.name(), listener.host(), port));
+    second.tls = tls;
+    return second;
+  }
+
   /** The settings that it was opened with. */
   BrokerConfig config() {
     return config;

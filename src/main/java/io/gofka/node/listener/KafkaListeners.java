@@ -163,7 +163,37 @@ public final class KafkaListeners {
         .onFailure(cause -> listener.close());
   }
 
+  /**
+   * Lets a listener accept connections at a further port until the listener is closed. Does nothing
+   * if the listener isn't open.
+   */
+  Future<Void> openAlsoAt(Listener configured, int port) {
+    Open first = open.get(configured);
+    if (first == null) {
+      return Future.succeededFuture();
+    }
+    KafkaListener second = first.listener().at(port);
+    return startVerticles(second, configured.name())
+        .recover(cause -> Future.failedFuture(second.asStartException(cause)))
+        .map(
+            verticles -> {
+              List<EventLoops.Deployed> all = new ArrayList<>(first.verticles());
+              all.addAll(verticles);
+              replace(configured, new Open(first.listener(), List.copyOf(all)));
+              return null;
+            });
+  }
+
   private Future<Void> deploy(KafkaListener listener, Listener configured) {
+    return startVerticles(listener, configured.name())
+        .map(
+            verticles -> {
+              replace(configured, new Open(listener, verticles));
+              return null;
+            });
+  }
+
+  private Future<List<EventLoops.Deployed>> startVerticles(KafkaListener listener, String name) {
     List<EventLoops.Deployed> verticles = new ArrayList<>();
     Future<Void> all = Future.succeededFuture();
     for (int loop = 0; loop < loops.dataLoops(); loop++) {
@@ -172,7 +202,7 @@ public final class KafkaListeners {
           listener.on(apis.get(loop), quotas, gate, traffic.get(loop), loops.dataLoops());
       listener.tls().ifPresent(tls -> server.requireTls(tls, loops.dataLoops()));
       if (listener.protocol().sasl()) {
-        server.requireLogin(sasl.login(listener.config(), configured.name()));
+        server.requireLogin(sasl.login(listener.config(), name));
       }
       all =
           all.compose(next -> loops.startOnDataLoop(dataLoop, server))
@@ -184,11 +214,7 @@ public final class KafkaListeners {
                     return null;
                   });
     }
-    return all.map(
-            opened -> {
-              replace(configured, new Open(listener, List.copyOf(verticles)));
-              return (Void) null;
-            })
+    return all.map(opened -> List.copyOf(verticles))
         .recover(cause -> stop(verticles).transform(stopped -> Future.failedFuture(cause)));
   }
 

@@ -146,6 +146,12 @@ public final class BatchValidator {
               + codec.missingLibrary().get()
               + " on the class path of the broker");
     }
+    if (codec != Codec.NONE && codec.nativeFailure().isPresent()) {
+      throw refused(
+          ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
+          "the broker can't load the native library of %s; its java.io.tmpdir must be writable, have free space and allow execution"
+              .formatted(codec.configName()));
+    }
   }
 
   /** Whether the topic stores batches with another codec than this one's. */

@@ -1,6 +1,8 @@
 package io.gofka.node.listener;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.network.LoopTraffic;
@@ -20,30 +22,35 @@ import io.gofka.platform.config.Listener;
 import io.gofka.platform.quota.ClientQuotas;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.support.TestLoop;
+import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Listeners of a broker whose metadata the test tells. */
 class BrokerListenersTest {
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
   private final Vertx vertx = Vertx.vertx(EventLoops.options(1));
   private final Bus bus = new Bus(vertx);
+  private final BrokerConfig config =
+      BrokerConfig.of(Map.of("listeners", "PLAINTEXT://127.0.0.1:0"));
+  private final EventLoops loops = EventLoops.of(vertx, 1);
+  private KafkaListeners listeners;
 
-  @AfterEach
-  void close() throws Exception {
-    TestLoop.await(vertx.close());
-  }
-
-  @Test
-  void alterationThatComesWhileTheListenersOpenHolds() throws Exception {
-    BrokerConfig config = BrokerConfig.of(Map.of("listeners", "PLAINTEXT://127.0.0.1:0"));
-    EventLoops loops = EventLoops.of(vertx, 1);
-    KafkaListeners listeners =
+  @BeforeEach
+  void prepare() throws Exception {
+    listeners =
         TestLoop.await(
             KafkaListeners.prepare(
                 config,
@@ -52,6 +59,15 @@ class BrokerListenersTest {
                 List.of(new LoopTraffic()),
                 new SaslListeners(bus, new AuditLog((delayMs, action) -> {})),
                 loop -> Future.succeededFuture(new ApiRegistry())));
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    TestLoop.await(vertx.close());
+  }
+
+  @Test
+  void alterationThatComesWhileTheListenersOpenHolds() throws Exception {
     ConfigResource broker = ConfigResource.broker(1);
     ImageChange altered =
         ImageUpdate.apply(
@@ -69,12 +85,46 @@ class BrokerListenersTest {
                           v -> bus.announce(ImageAddresses.METADATA_CHANGED, altered));
                       return Future.succeededFuture(ClusterImage.EMPTY);
                     }));
-    BrokerListeners opening =
-        new BrokerListeners(vertx, bus, Set.of(Role.BROKER), 1, config, listeners, opened -> {});
 
-    TestLoop.await(loops.callOnControlLoop(opening::open));
+    open(Optional.empty());
 
     assertEquals(
         List.of("127.0.0.2"), listeners.configured().stream().map(Listener::host).toList());
+  }
+
+  private void open(Optional<Integer> secondPort) throws Exception {
+    BrokerListeners opening =
+        new BrokerListeners(vertx, bus, Set.of(Role.BROKER), 1, config, listeners, opened -> {});
+    TestLoop.await(loops.callOnControlLoop(() -> opening.open(secondPort)));
+  }
+
+  private void openWithSecondPort(int port) throws Exception {
+    new TestLoop(vertx)
+        .run(
+            () ->
+                bus.serve(
+                    ImageAddresses.METADATA_IMAGE,
+                    asked -> Future.succeededFuture(ClusterImage.EMPTY)));
+    open(Optional.of(port));
+  }
+
+  @Test
+  void secondPortIsNoFurtherListenerAndClosesWithItsListener() throws Exception {
+    int port = Ports.free();
+    openWithSecondPort(port);
+    new Socket(LOOPBACK, port).close();
+    assertEquals(1, listeners.actual().size());
+    assertNotEquals(port, listeners.actual().get(0).port());
+
+    TestLoop.await(loops.callOnControlLoop(() -> listeners.change(List.of())));
+    assertThrows(ConnectException.class, () -> new Socket(LOOPBACK, port).close());
+  }
+
+  @Test
+  void listenerOpensAlthoughAnotherProgramHasTheSecondPort() throws Exception {
+    try (ServerSocket proxy = new ServerSocket(0, 1, LOOPBACK)) {
+      openWithSecondPort(proxy.getLocalPort());
+      new Socket(LOOPBACK, listeners.actual().get(0).port()).close();
+    }
   }
 }

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.support.Need;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
+import io.gofka.system.process.MachineNetwork;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +90,7 @@ public final class Browser
   }
 
   private ChromeDriver driver;
+  private Closeable network = () -> {};
   private final List<String> expectedErrors = new ArrayList<>();
 
   /** The address of a node's dashboard, without a slash at the end. */
@@ -98,6 +103,7 @@ public final class Browser
   @Override
   public void beforeAll(ExtensionContext context) {
     Need.CHROMIUM.require();
+    network = MachineNetwork.keepUnchanged();
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.ALL);
     logs.enable(LogType.PERFORMANCE, Level.ALL);
@@ -144,8 +150,12 @@ public final class Browser
 
   @Override
   public void afterAll(ExtensionContext context) {
-    if (driver != null) {
-      driver.quit();
+    try (Closeable unused = network) {
+      if (driver != null) {
+        driver.quit();
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
     }
   }
 

@@ -139,6 +139,11 @@ public abstract sealed class ContainerEngine implements AutoCloseable
     }
   }
 
+  /** The output of a line of bash on the host that must succeed. */
+  public String outputOnHost(String line) {
+    return outputOnHost(Map.of(), List.of("bash", "-c", "set -o pipefail; " + line));
+  }
+
   static String succeeded(Object what, ForkedProcess.Result result) {
     if (result.exitCode() != 0) {
       throw new AssertionError(what + " ended with " + result.exitCode() + ":\n" + result.all());

@@ -164,7 +164,8 @@ class ContainerFilesTest {
         Pattern.compile("^COPY (docker/\\S+) ", Pattern.MULTILINE)
             .matcher(Files.readString(ComposeFile.FOLDER.resolve("Dockerfile")));
     assertEquals(
-        List.of("docker/bin", "docker/gofka.yaml"),
+        List.of(
+            "docker/java-modules", "docker/unpack-libraries", "docker/bin", "docker/gofka.yaml"),
         copied.results().map(found -> found.group(1)).toList());
     copied
         .reset()

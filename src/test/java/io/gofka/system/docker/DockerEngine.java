@@ -1,12 +1,17 @@
 package io.gofka.system.docker;
 
+import io.gofka.system.process.MachineNetwork;
 import io.gofka.system.process.TestFolders;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The machine's Docker, with base images from its registry. Only the test's own is removed. */
+/** The machine's Docker, with base images from its registry. It removes only what the test made. */
 final class DockerEngine extends ContainerEngine {
+  private final Closeable network = MachineNetwork.change();
 
   @Override
   String program() {
@@ -43,6 +48,14 @@ final class DockerEngine extends ContainerEngine {
 
   @Override
   public void close() {
+    try (network) {
+      removeOwn();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private void removeOwn() {
     String own = "label=" + label();
     output("ps", "--all", "--quiet", "--filter", own)
         .lines()

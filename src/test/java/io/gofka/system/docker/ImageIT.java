@@ -12,11 +12,15 @@ import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Ports;
+import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.ModuleFinder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +29,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +44,8 @@ class ImageIT {
 
   static final int TERMINATED = 143;
   private static final int KILLED = 137;
+  private static final int ELF_PROCESSOR_OFFSET = 18;
+  private static final byte ELF_ARM64 = (byte) 183;
   private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
 
   private final int port = Ports.free();
@@ -65,10 +72,6 @@ class ImageIT {
     return engine.run(arguments).awaitHealthy();
   }
 
-  private String onHost(String line) {
-    return engine.outputOnHost(Map.of(), List.of("bash", "-c", "set -o pipefail; " + line));
-  }
-
   @Test
   void nodeTakesMoreThanItsMemoryLimitStopsCleanlyAndKeepsItsRecords() throws IOException {
     String[] options = {
@@ -76,7 +79,7 @@ class ImageIT {
     };
     Container node = node(engine.image(), options);
     node.output("gofka topics create orders --partitions 3");
-    onHost(
+    engine.outputOnHost(
         "for p in 0 1 2; do seq -f %01000.0f 100000 | "
             + (kcat + " -P -t orders -p $p -X enable.idempotence=true & done; ")
             + "for p in 0 1 2; do wait -n || exit; done");
@@ -88,7 +91,7 @@ class ImageIT {
     node.remove();
 
     Container next = node(engine.image(), options);
-    assertEquals("300000", onHost(kcat + " -C -e -q -t orders -f '%o\\n' | wc -l"));
+    assertEquals("300000", engine.outputOnHost(kcat + " -C -e -q -t orders -f '%o\\n' | wc -l"));
     // The kernel does enforce the limit: tail keeps a line in memory.
     assertEquals(KILLED, next.exec("head -c 1G /dev/zero | tail -n 1 > /dev/null").exitCode());
   }
@@ -116,19 +119,35 @@ class ImageIT {
             .toList());
   }
 
+  /** The records have many zeros: librdkafka compresses only a batch that gets smaller. */
+  private String produce(String codec) {
+    return "seq -f %0100.0f 100 | " + kcat + " -P -t codecs -z " + codec;
+  }
+
   private void usesEveryCodec(Container node) {
     node.output("gofka topics create codecs");
-    for (String codec : CODECS) {
-      // librdkafka sends a batch uncompressed if that is smaller.
-      onHost(
-          "seq -f %0100.0f 100 | "
-              + kcat
-              + " -P -t codecs -X message.timeout.ms="
-              + Hang.LIMIT_MS
-              + " -z "
-              + codec);
+    CODECS.forEach(codec -> engine.outputOnHost(produce(codec)));
+    assertEquals("500", engine.outputOnHost(kcat + " -C -e -q -t codecs | wc -l"));
+  }
+
+  @Test
+  void jarAloneSaysOnceThatItCannotLoadTwoCodecs() throws IOException {
+    Container node =
+        node(
+            engine.image(),
+            "--tmpfs=/tmp:noexec",
+            "--entrypoint=/opt/gofka/bin/gofka",
+            "--env=JAVA_HOME=/opt/gofka/java",
+            "--env=KAFKA_HEAP_OPTS=-Xmx128m");
+    node.output("gofka topics create codecs");
+    for (String codec : List.of("snappy", "zstd")) {
+      String refusal = engine.outputOnHost("! " + produce(codec) + " 2>&1");
+      assertTrue(refusal.contains("Unsupported compression type"), refusal);
     }
-    assertEquals("500", onHost(kcat + " -C -e -q -t codecs | wc -l"));
+    engine.outputOnHost(produce("lz4"));
+    List<String> lines = node.log().lines().filter(it -> it.contains("UnsatisfiedLink")).toList();
+    assertEquals(1, lines.size(), node::log);
+    assertTrue(lines.get(0).matches(".* WARN .*snappy.* or zstd.*java.io.tmpdir.*"), node::log);
   }
 
   @Test
@@ -203,6 +222,20 @@ class ImageIT {
       }
     }
     return modules;
+  }
+
+  @Test
+  void jarHasTheNativeLibrariesForArm64() throws IOException {
+    Path folder = TestFolders.create("arm64");
+    String jar = GofkaProcess.jar().toString();
+    engine.outputOnHost("docker/unpack-libraries '%s' aarch64 '%s'".formatted(jar, folder));
+    try (Stream<Path> libraries = Files.list(folder)) {
+      List<Byte> processors = new ArrayList<>();
+      for (Path library : libraries.toList()) {
+        processors.add(Files.readAllBytes(library)[ELF_PROCESSOR_OFFSET]);
+      }
+      assertEquals(Collections.nCopies(5, ELF_ARM64), processors);
+    }
   }
 
   @InLongRuns

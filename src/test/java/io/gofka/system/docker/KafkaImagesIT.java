@@ -7,59 +7,83 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.TestCertificates;
 import io.gofka.support.InLongRuns;
-import io.gofka.system.process.Ports;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Services that were written for Kafka's images, run by the scripts of Gofka's image. */
+/** Services that were written for Kafka's images, in containers of Gofka's image. */
+@Needs(Need.CONTAINERS)
 class KafkaImagesIT {
+  private static final int PORT = 19_092;
   private static final String MODULES = "org.apache.kafka.common.security.";
 
   private final TestCertificates certificates = new TestCertificates("images");
-  private final int port = Ports.free();
-  private final String address = "127.0.0.1:" + port;
+  private final String address = "127.0.0.1:" + PORT;
   private final String bootstrap = " --bootstrap-server " + address;
+  private final List<String> options = new ArrayList<>(List.of("--memory=512m"));
 
-  private ImageContainer container;
+  private ContainerEngine engine;
+  private Container container;
 
   @BeforeEach
   void create() throws IOException {
-    container = new ImageContainer();
+    engine = ContainerEngine.start();
+    Path ca = engine.file("client/ca.pem", certificates.ca().chainPem());
+    options.add("--volume=" + ca.getParent() + ":/client:ro");
   }
 
   @AfterEach
   void stop() {
-    container.close();
+    engine.close();
+  }
+
+  /** Gives the container a file, and returns its path there. */
+  private String mount(String path, String text) throws IOException {
+    options.add("--volume=" + engine.file(path.substring(1), text) + ":" + path + ":ro");
+    return path;
+  }
+
+  /**
+   * @param variables lines of the form NAME=value
+   */
+  private void start(String variables, String... command) throws IOException {
+    variables.lines().forEach(line -> options.add("--env=" + line));
+    options.add(engine.image());
+    options.addAll(List.of(command));
+    container = engine.run(options).awaitHealthy();
   }
 
   /** The options of a tool for a login over TLS. */
   private String as(String mechanism, String user, String password) throws IOException {
-    Path ca = container.mount("/client/ca.pem", certificates.ca().chainPem());
     String module = mechanism.equals("PLAIN") ? "plain.Plain" : "scram.Scram";
     String properties =
         """
         security.protocol=SASL_SSL
         ssl.truststore.type=PEM
-        ssl.truststore.location=%s
+        ssl.truststore.location=/client/ca.pem
         sasl.mechanism=%s
         sasl.jaas.config=%s%sLoginModule required username="%s" password="%s";
         """
-            .formatted(ca, mechanism, MODULES, module, user, password);
-    return bootstrap + " --command-config " + container.mount("/client/" + password, properties);
+            .formatted(mechanism, MODULES, module, user, password);
+    engine.file("client/" + password, properties);
+    return bootstrap + " --command-config /client/" + password;
   }
 
   @Test
   void serviceForConfluentsImageHasItsKeyItsUsersAndItsHealthChecks() throws IOException {
-    container.mount("/etc/kafka/secrets/node.pem", TestCertificates.pem(certificates.node("n")));
-    Path jaas =
-        container.mount(
+    mount("/etc/kafka/secrets/node.pem", TestCertificates.pem(certificates.node("n")));
+    String jaas =
+        mount(
             "/etc/kafka/jaas.conf",
             "KafkaServer { " + MODULES + "plain.PlainLoginModule required user_ann=\"a\"; };");
-    String id = container.output("kafka-storage random-uuid");
-    container.start(
+    String id = engine.output("run", "--rm", engine.image(), "kafka-storage", "random-uuid");
+    start(
         """
         KAFKA_LISTENERS=SASL_SSL://%s
         KAFKA_SECURITY_PROTOCOL=SASL_SSL
@@ -70,11 +94,11 @@ class KafkaImagesIT {
         "bash",
         "-c",
         "kafka-storage format -t %s --add-scram 'SCRAM-SHA-512=[name=Bob,password=b]' && exec %s"
-            .formatted(id, "$SERVER_CONTAINER_ROOT/etc/confluent/docker/run"));
+            .formatted(id, "/etc/confluent/docker/run"));
 
     String ann = as("PLAIN", "ann", "a");
     container.output("kafka-topics --create --if-not-exists --topic orders --partitions 2" + ann);
-    assertEquals("orders", container.output("$ROOT/opt/kafka/bin/kafka-topics.sh --list" + ann));
+    assertEquals("orders", container.output("/opt/kafka/bin/kafka-topics.sh --list" + ann));
     assertEquals(
         "Cluster ID: " + id,
         container.output("kafka-cluster cluster-id" + as("SCRAM-SHA-512", "Bob", "b")));
@@ -85,18 +109,17 @@ class KafkaImagesIT {
     var unregister = container.exec("kafka-cluster unregister --id 4" + ann);
     assertEquals(1, unregister.exitCode());
     assertTrue(unregister.err().contains("use 'gofka cluster remove 4'"), unregister.err());
-    container.output("nc -z 127.0.0.1 " + port + " && nc -vw1 127.0.0.1 " + port + " -z");
-    assertEquals(1, container.exec("nc -z 127.0.0.1 " + Ports.free()).exitCode());
+    container.output("nc -z 127.0.0.1 " + PORT + " && nc -vw1 127.0.0.1 " + PORT + " -z");
+    assertEquals(1, container.exec("nc -z 127.0.0.1 " + (PORT + 1)).exitCode());
   }
 
   @Test
   void serviceForBitnamisImageLetsOnlyItsUsersIn() throws IOException {
     Identity node = certificates.node("n");
-    container.mount("/bitnami/kafka/config/certs/kafka.keystore.key", node.keyPem());
-    container.mount("/bitnami/kafka/config/certs/kafka.keystore.pem", node.chainPem());
-    container.mount(
-        "/bitnami/kafka/config/certs/kafka.truststore.pem", certificates.ca().chainPem());
-    container.start(
+    mount("/bitnami/kafka/config/certs/kafka.keystore.key", node.keyPem());
+    mount("/bitnami/kafka/config/certs/kafka.keystore.pem", node.chainPem());
+    mount("/bitnami/kafka/config/certs/kafka.truststore.pem", certificates.ca().chainPem());
+    start(
         """
         KAFKA_NODE_ID_COMMAND=echo $((3 + 4))
         KAFKA_CFG_LISTENERS=CLIENT://%s
@@ -107,7 +130,7 @@ class KafkaImagesIT {
         """
             .formatted(address));
 
-    String check = "$ROOT/opt/bitnami/kafka/bin/kafka-broker-api-versions.sh";
+    String check = "/opt/bitnami/kafka/bin/kafka-broker-api-versions.sh";
     assertEquals(
         address + " (id: 7 rack: null)", container.output(check + as("PLAIN", "shop", "pw")));
     assertNotEquals(0, container.exec(check + as("PLAIN", "user", "bitnami")).exitCode());
@@ -116,10 +139,9 @@ class KafkaImagesIT {
   @InLongRuns
   @Test
   void scriptsStartANodeFromAFileAndPrepareIt() throws IOException {
-    Path file = container.mount("/kafka/own.properties", "listeners=PLAINTEXT://" + address);
-    container.mount("/bitnami/kafka/config/.keep", "");
-    container.mount("/docker-entrypoint-initdb.d/rack.sh", "export KAFKA_BROKER_RACK=north");
-    container.start("", "kafka-server-start.sh", file.toString(), "--override", "num.partitions=3");
+    String file = mount("/kafka/own.properties", "listeners=PLAINTEXT://" + address);
+    mount("/docker-entrypoint-initdb.d/rack.sh", "export KAFKA_BROKER_RACK=north");
+    start("", "kafka-server-start.sh", file, "--override", "num.partitions=3");
 
     assertEquals(
         address + " (id: 1 rack: north)",
@@ -149,8 +171,8 @@ class KafkaImagesIT {
   /** A client without permissions learns nothing, but that the node answers. */
   @InLongRuns
   @Test
-  void healthChecksNeedNoPermission() {
-    container.start(
+  void healthChecksNeedNoPermission() throws IOException {
+    start(
         "KAFKA_LISTENERS=PLAINTEXT://"
             + address
             + "\nKAFKA_SUPER_USERS=User:ann"

@@ -1,2 +1,5 @@
-/** The files in docker/, read as Docker reads them, and their containers as processes. */
+/**
+ * The files in docker/. {@link io.gofka.system.docker.ContainerEngine} builds the image, and runs
+ * it with Docker or podman.
+ */
 package io.gofka.system.docker;

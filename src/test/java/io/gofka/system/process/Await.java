@@ -41,7 +41,12 @@ public final class Await {
    * For a condition that takes much processor time, such as a command: it is checked less often.
    */
   public static void slowlyUntil(Supplier<String> what, Callable<Boolean> condition) {
-    poll(what, Hang.LIMIT, SLOW_POLL_NANOS, condition);
+    slowlyUntil(what, Hang.LIMIT, condition);
+  }
+
+  public static void slowlyUntil(
+      Supplier<String> what, Duration limit, Callable<Boolean> condition) {
+    poll(what, limit, SLOW_POLL_NANOS, condition);
   }
 
   private static void poll(

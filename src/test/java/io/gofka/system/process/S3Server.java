@@ -1,6 +1,5 @@
 package io.gofka.system.process;
 
-import static io.gofka.support.Hang.LIMIT;
 
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
@@ -15,9 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** A real server with the API of S3, on loopback, with one empty bucket and static keys. */
 public final class S3Server implements AutoCloseable {
@@ -54,41 +50,6 @@ public final class S3Server implements AutoCloseable {
     command.add("-s3.config=" + folder.resolve("keys.json"));
     command.addAll(server.otherPorts());
     return server.start(command);
-  }
-
-  /**
-   * SeaweedFS as the scripts of a container start it, with other ports, address and folder. Fails
-   * the test if the program is missing.
-   *
-   * @param healthCheck succeeds when the server is ready
-   */
-  public static S3Server ofContainer(
-      String script, String healthCheck, Map<String, String> variables) {
-    Need.SEAWEEDFS.require();
-    S3Server server = new S3Server();
-    List<String> ports = server.otherPorts();
-    String master = "127.0.0.1:" + server.ports.get(1) + "." + server.ports.get(2);
-    UnaryOperator<String> here =
-        text ->
-            text.replace("/data", server.folder.toString())
-                .replace("0.0.0.0", "127.0.0.1")
-                .replace("-s3.port=8333", "-s3.port=" + server.port + " " + String.join(" ", ports))
-                .replace("weed shell", "weed shell -master=" + master);
-    List<String> shell = new ArrayList<>(List.of("env", "-i", "HOME=" + server.folder));
-    shell.add("PATH=" + System.getenv("PATH"));
-    variables.forEach((name, value) -> shell.add(name + "=" + value));
-    Function<String, List<String>> command =
-        text -> Stream.concat(shell.stream(), Stream.of("sh", "-c", here.apply(text))).toList();
-    server.process = ForkedProcess.logging(command.apply(script), Map.of(), server.logFile());
-    try {
-      Await.until(
-          "the S3 server of " + server.folder + " is healthy",
-          () -> ForkedProcess.run(command.apply(healthCheck), LIMIT).exitCode() == 0);
-    } catch (RuntimeException | AssertionError failed) {
-      server.process.killWithChildren();
-      throw failed;
-    }
-    return server;
   }
 
   /** The flags for SeaweedFS's other ports, beginning with the master's two. */

@@ -7,6 +7,7 @@ import static io.gofka.node.config.GivenSettings.PROTOCOLS;
 
 import io.gofka.node.config.AdvertisedOnly;
 import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.ImageListener;
 import io.gofka.node.config.KafkaQuorum;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.NodeKeys;
@@ -25,7 +26,6 @@ final class ContainerDefaults {
   /** Where the image's kafka-storage leaves the cluster's id and the first users. */
   private static final String FORMATTED = "/etc/gofka/storage.properties";
 
-  private static final String OF_IMAGE = "PLAINTEXT://0.0.0.0:9092";
   private static final String CONTROLLER = "CONTROLLER";
 
   private final Environment environment;
@@ -72,15 +72,15 @@ final class ContainerDefaults {
   }
 
   /**
-   * A single advertised listener PLAINTEXT may have the port at which 9092 is published, unless the
-   * node is a broker with Kafka's settings for its controllers.
+   * A single listener PLAINTEXT stays at 9092 and gets a {@link ImageListener#secondPort}, unless
+   * the node is a broker with Kafka's settings for its controllers.
    */
   private void listenAtAdvertisedPorts() {
     Optional<Setting> advertised = given.find(NodeConfigReader.KAFKA + ADVERTISED);
     boolean unset =
         given
             .find(NodeConfigReader.KAFKA + LISTENERS)
-            .filter(it -> it.form() != Setting.Form.YAML || !it.value().equals(OF_IMAGE))
+            .filter(it -> !ImageListener.isDefault(it))
             .isEmpty();
     boolean kafkasBroker =
         given.list(KafkaQuorum.ROLES).equals(List.of("BROKER"))

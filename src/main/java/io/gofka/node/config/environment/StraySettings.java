@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * Names that are common in files for Kafka although its brokers ignore them. They look like
  * settings about security or addresses, which are refused when they are unknown. They are only
- * noted where the settings that do count leave no doubt.
+ * noted where the settings that do count leave no doubt, and where a variable is meant for clients.
  */
 public final class StraySettings {
   private static final class Names {
@@ -35,7 +35,10 @@ public final class StraySettings {
     StraySettings strays = new StraySettings(given);
     for (Setting setting : given.all()) {
       if (setting.form() != Setting.Form.YAML && setting.key().startsWith(NodeConfigReader.KAFKA)) {
-        strays.reason(setting).ifPresent(reason -> strays.drop(setting, reason));
+        strays
+            .reason(setting)
+            .or(() -> securesNothing(setting))
+            .ifPresent(reason -> strays.drop(setting, reason));
       }
     }
   }
@@ -80,6 +83,17 @@ public final class StraySettings {
               (isOfClients(name) && isProtected()) || repeatsProtocol(name, protocol),
               "Kafka's brokers have no such setting");
     };
+  }
+
+  /** Compose files often give a broker the variables of its clients. */
+  private static Optional<String> securesNothing(Setting setting) {
+    return when(
+        setting.form() == Setting.Form.ENVIRONMENT
+            && setting
+                .key()
+                .matches("kafka\\.(security\\.protocol|sasl\\.(mechanisms?|username|password))"),
+        "it is a setting of clients, and secures nothing. A listener has TLS or a login only by"
+            + " its name or by listener.security.protocol.map");
   }
 
   private boolean repeatsProtocol(String name, String protocol) {

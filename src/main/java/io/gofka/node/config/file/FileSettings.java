@@ -79,7 +79,7 @@ public final class FileSettings {
       report(unreadable.getMessage());
       return List.of();
     }
-    return parse(content);
+    return DottedPeers.joined(parse(content));
   }
 
   private List<Setting> parse(byte[] content) {

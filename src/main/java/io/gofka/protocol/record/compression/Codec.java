@@ -57,6 +57,11 @@ public enum Codec {
     return CodecLibrary.missingFor(this);
   }
 
+  /** Why the codec's native library can't be loaded. The first call loads it. */
+  public Optional<String> nativeFailure() {
+    return CodecLibrary.nativeFailureOf(this);
+  }
+
   /**
    * Inflates the bytes between position and limit, which must stay unchanged until the pieces are
    * closed. Takes ownership of the buffer object, whose position and byte order change.

@@ -25,6 +25,34 @@ final class CodecLibrary {
     }
   }
 
+  /** lz4 is left out: its library falls back on Java code. */
+  static Optional<String> nativeFailureOf(Codec codec) {
+    return switch (codec) {
+      case SNAPPY -> Snappy.FAILURE;
+      case ZSTD -> Zstd.FAILURE;
+      case NONE, GZIP, LZ4 -> Optional.empty();
+    };
+  }
+
+  private static final class Snappy {
+    static final Optional<String> FAILURE = load("org.xerial.snappy.Snappy");
+  }
+
+  private static final class Zstd {
+    static final Optional<String> FAILURE = load("com.github.luben.zstd.Zstd");
+  }
+
+  private static Optional<String> load(String itsClass) {
+    try {
+      Class.forName(itsClass, true, CodecLibrary.class.getClassLoader());
+      return Optional.empty();
+    } catch (VirtualMachineError fatal) {
+      throw fatal;
+    } catch (ClassNotFoundException | Error failure) { // Snappy has an Error of its own.
+      return Optional.of(failure.toString().lines().findFirst().orElseThrow());
+    }
+  }
+
   static Optional<String> missingFor(Codec codec) {
     return Optional.ofNullable(MISSING.get(codec));
   }

@@ -3,8 +3,10 @@ package io.gofka.node.config.environment;
 import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
 import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.config.ImageListener;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.platform.config.ListenerConfig;
 import io.gofka.platform.config.SaslConfig;
@@ -171,6 +173,39 @@ class KafkaImagesTest {
     assertEquals("[PLAINTEXT://0.0.0.0:9092]", one.kafka().get(LISTENERS).toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "broker:29092,,29092",
+    "localhost:9092,,",
+    "localhost:8080,,",
+    "localhost:42069,,",
+    "localhost:0,,",
+    "broker:29092,KAFKA_LISTENERS=PLAINTEXT://0.0.0.0:9092,"
+  })
+  void advertisedPortIsOpenedTooUnlessItIsTakenOrListenersAreSet(
+      String address, String variable, Integer port) {
+    String advertised = "KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://" + address;
+    NodeConfig config = image.read(variable == null ? advertised : advertised + "\n" + variable);
+    assertEquals(Optional.ofNullable(port), ImageListener.secondPort(config));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "KAFKA_SECURITY_PROTOCOL=SASL_SSL",
+        "KAFKA_CFG_SECURITY_PROTOCOL=SSL",
+        "KAFKA_SASL_MECHANISM=PLAIN",
+        "KAFKA_SASL_PASSWORD=hunter2"
+      })
+  void variableForClientsSecuresNothingAndTheNodeSaysSo(String variable) {
+    NodeConfig config = image.read(variable);
+    assertEquals("[PLAINTEXT://0.0.0.0:9092]", config.kafka().get(LISTENERS).toString());
+    assertEquals(1, config.notes().size(), config.notes()::toString);
+    assertHas(config.notes(), variable.split("=")[0]);
+    assertHas(config.notes(), "it is a setting of clients, and secures nothing");
+    assertFalse(config.notes().get(0).contains("hunter2"));
+  }
+
   @Test
   void listenersOfConfluentLocalNeedNoProtocols() {
     NodeConfig config =
@@ -198,8 +233,7 @@ class KafkaImagesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "KAFKA_SECURITY_PROTOCOL=SASL_SSL",
-        "KAFKA_SASL_MECHANISM=PLAIN",
+        "KAFKA_SASL_ENABLED=true",
         "KAFKA_PORT=9094",
         "KAFKA_ADVERTISED_HOST_NAME=kafka",
         "KAFKA_CFG_ZOOKEEPER_CONNECT=zookeeper:2181",

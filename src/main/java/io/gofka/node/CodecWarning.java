@@ -34,7 +34,7 @@ public final class CodecWarning {
 
   /** Below a mount with noexec, no file is executable, whatever its permissions are. */
   private static boolean takesPrograms(String folder) {
-    File probe = new File(folder, "gofka-probe-" + System.nanoTime());
+    File probe = new File(folder, "gofka-probe-" + ProcessHandle.current().pid());
     try {
       if (!probe.createNewFile()) {
         return false;

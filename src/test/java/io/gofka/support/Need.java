@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -32,7 +31,7 @@ public enum Need {
   KUBECTL(condaForge("kubernetes-client")),
   LIBRDKAFKA("librdkafka. Run .ci/install --long, or give its folder with -Dgofka.librdkafka"),
   OPENSSL(debian("openssl")),
-  PODMAN("podman with its helpers, mmdebstrap, and a JDK 25. Run .ci/install as root"),
+  PODMAN("podman with its helpers, and mmdebstrap. Run .ci/install as root"),
   PROMETHEUS(debian("prometheus")),
   RCLONE(condaForge("rclone")),
   SCHEMA_CLIENTS("Confluent's clients for Python and Node.js. Run .ci/install"),
@@ -128,8 +127,7 @@ public enum Need {
       case KUBECTL -> isOnPath("kubectl");
       case LIBRDKAFKA -> Files.isDirectory(LIBRDKAFKA_FOLDER.resolve("include/librdkafka"));
       case OPENSSL -> isOnPath("openssl");
-      case PODMAN ->
-          Stream.of("podman", "mmdebstrap").allMatch(Need::isOnPath) && jdkOfImage().isPresent();
+      case PODMAN -> isOnPath("podman") && isOnPath("mmdebstrap");
       case PROMETHEUS -> isOnPath("prometheus") && isOnPath("promtool");
       case RCLONE -> isOnPath("rclone");
       case SCHEMA_CLIENTS -> hasSchemaClients();
@@ -161,15 +159,6 @@ public enum Need {
       case "" -> isOnPath("docker") && Files.isWritable(Path.of("/var/run/docker.sock"));
       default -> throw new AssertionError("gofka.containers is docker or podman, not " + chosen);
     };
-  }
-
-  /** A JDK of the image's version: the machine's Temurin, or the JDK from .ci/install. */
-  public static Optional<Path> jdkOfImage() {
-    String temurin = "/usr/lib/jvm/temurin-25-jdk-";
-    return Stream.of(temurin + "amd64", temurin + "arm64", "target/programs/jdk-25/lib/jvm")
-        .map(folder -> Path.of(folder).toAbsolutePath())
-        .filter(folder -> Files.isExecutable(folder.resolve("bin/jlink")))
-        .findFirst();
   }
 
   private static boolean isOnPath(String program) {

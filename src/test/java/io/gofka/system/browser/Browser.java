@@ -150,7 +150,8 @@ public final class Browser
 
   @Override
   public void afterAll(ExtensionContext context) {
-    try (Closeable unused = network) {
+    Closeable held = network;
+    try (held) {
       if (driver != null) {
         driver.quit();
       }

@@ -14,6 +14,7 @@ import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -105,7 +106,7 @@ class ComposeIT {
     }
   }
 
-  private static TreeSet<Integer> orders(Container consumer) {
+  private static NavigableSet<Integer> orders(Container consumer) {
     TreeSet<Integer> numbers = new TreeSet<>();
     ORDER
         .matcher(consumer.log())

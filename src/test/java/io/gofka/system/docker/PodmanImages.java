@@ -46,11 +46,8 @@ final class PodmanImages {
         name,
         host -> {
           removeUnused(host);
-          requireDebian(host);
-          if (lacks(host, MAVEN)) {
-            String jdk = Need.jdkOfImage().orElseThrow().toString();
-            host.output("bash", STAND_IN, "maven", MAVEN, DEBIAN, jdk);
-          }
+          requireDebian(host, DEBIAN);
+          requireMaven(host);
           var command = new ArrayList<>(List.of("podman", "build", "--format=docker", "--layers"));
           command.addAll(List.of("--pull=never", "--network=host", "--tag", name));
           command.add("--volume=" + mavenRepository() + ":/m2:ro");
@@ -65,7 +62,7 @@ final class PodmanImages {
     once(
         name,
         host -> {
-          requireDebian(host);
+          requireDebian(host, DEBIAN);
           host.output("bash", STAND_IN, "seaweedfs", name, DEBIAN);
         });
   }
@@ -103,14 +100,34 @@ final class PodmanImages {
     return host.call("podman", "image", "exists", image).exitCode() != 0;
   }
 
-  private static void requireDebian(PodmanHost host) throws IOException {
-    if (lacks(host, DEBIAN)) {
-      Path packages = FOLDER.resolve("host/debian.tar");
+  private static void requireDebian(PodmanHost host, String name, String... packages)
+      throws IOException {
+    if (lacks(host, name)) {
+      Path file = FOLDER.resolve("host/debian.tar");
       // The download needs the machine's network.
-      var download = List.of("bash", STAND_IN, "packages", packages.toString());
+      var download =
+          List.of("bash", STAND_IN, "packages", file.toString(), String.join(",", packages));
       ContainerEngine.succeeded(download, ForkedProcess.run(download, LONG_LIMIT));
-      host.output("bash", STAND_IN, "debian", DEBIAN, packages.toString());
-      Files.delete(packages);
+      host.output("bash", STAND_IN, "debian", name, file.toString());
+      Files.delete(file);
+    }
+  }
+
+  /** With the machine's Temurin, which the real image has too, or else with Debian's JDK. */
+  private static void requireMaven(PodmanHost host) throws IOException {
+    if (!lacks(host, MAVEN)) {
+      return;
+    }
+    Optional<String> temurin =
+        Stream.of("amd64", "arm64")
+            .map("/usr/lib/jvm/temurin-25-jdk-"::concat)
+            .filter(folder -> Files.isExecutable(Path.of(folder, "bin/jlink")))
+            .findFirst();
+    if (temurin.isPresent()) {
+      host.output("bash", STAND_IN, "maven", MAVEN, DEBIAN, temurin.get());
+    } else {
+      requireDebian(host, "jdk:25", "openjdk-25-jdk-headless");
+      host.output("bash", STAND_IN, "maven", MAVEN, "jdk:25");
     }
   }
 

@@ -1,6 +1,5 @@
 package io.gofka.system.process;
 
-
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.config.BrokerConfig;

@@ -59,7 +59,8 @@ class DottedPeersTest {
 
   @Test
   void peerThatOccursTwiceIsRefused() {
-    String text = NODE + "server.cluster.peers: {n1: 'localhost:42069'}\nserver.cluster.peers.n1: a:2";
+    String text =
+        NODE + "server.cluster.peers: {n1: 'localhost:42069'}\nserver.cluster.peers.n1: a:2";
     List<String> mistakes = new ConfigFiles(folder).mistakes("node.yaml", text);
     assertEquals(1, mistakes.size(), mistakes::toString);
     assertTrue(mistakes.get(0).contains("n1=localhost:42069,n1=a:2"), mistakes::toString);

@@ -22,7 +22,7 @@ case $1 in
     # shellcheck disable=SC2016 # apt replaces the variable.
     mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
     mmdebstrap --variant=minbase ${3:+"--include=$3"} --dpkgopt=force-unsafe-io \
-      --dpkgopt=path-exclude=/usr/share/{doc,info,locale,man}/* trixie "$2" ${mirror:+"deb $mirror trixie main"}
+      --dpkgopt=path-exclude=/usr/share/{doc,info,locale}/* trixie "$2" ${mirror:+"deb $mirror trixie main"}
     ;;
   debian) podman import --quiet --change "ENV PATH=$path" "$3" "$2" ;;
   maven)

@@ -14,6 +14,7 @@ import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.Settings;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The part of the {@link Planner} for quotas, user groups, users and ACLs. */
@@ -30,6 +32,10 @@ final class AccessPlanner {
   private final ClusterState state;
   private final PlanRules rules;
   private final Steps steps;
+  private final List<Change> joins = new ArrayList<>();
+  private final List<Change> leaves = new ArrayList<>();
+  private final List<Acl> newAcls = new ArrayList<>();
+  private final List<Acl> oldAcls = new ArrayList<>();
 
   AccessPlanner(ClusterFile file, ClusterState state, PlanRules rules, Steps steps) {
     this.file = file;
@@ -43,17 +49,39 @@ final class AccessPlanner {
       file.quotas().forEach(this::quota);
       state.quotas().forEach(this::maybeDeleteQuota);
     }
-    // A new user is in the groups that are denied before it can log in.
     if (state.knows(Kind.USER_GROUPS)) {
       userGroups();
-    }
-    if (state.knows(Kind.USERS)) {
-      file.users().forEach(this::user);
-      state.users().forEach(this::maybeRemovePasswords);
     }
     if (state.knows(Kind.ACLS)) {
       acls();
     }
+    planInSafeOrder();
+  }
+
+  /**
+   * A change of members can give rights and take rights. So new ACLs that deny come before new
+   * members, who come before new passwords. A member leaves after its password and the ACLs that
+   * allow are gone. ACLs on the cluster come last, because they can lock out whoever applies the
+   * plan.
+   */
+  private void planInSafeOrder() {
+    Predicate<Acl> beforeJoins = acl -> !joins.isEmpty() && !acl.allows() && !isOnCluster(acl);
+    Predicate<Acl> beforeLeaves =
+        acl -> steps.deletes() && !leaves.isEmpty() && acl.allows() && !isOnCluster(acl);
+    newAcls.stream().filter(beforeJoins).forEach(this::create);
+    joins.forEach(steps::add);
+    if (state.knows(Kind.USERS)) {
+      file.users().forEach(this::user);
+      state.users().forEach(this::maybeRemovePasswords);
+    }
+    newAcls.stream().filter(beforeJoins.negate()).forEach(this::create);
+    oldAcls.stream().filter(beforeLeaves).forEach(this::delete);
+    leaves.forEach(steps::delete);
+    oldAcls.stream().filter(beforeLeaves.negate()).forEach(this::delete);
+  }
+
+  private static boolean isOnCluster(Acl acl) {
+    return acl.type() == Acl.Type.CLUSTER;
   }
 
   /** The limits of a quota as settings. */
@@ -121,7 +149,7 @@ final class AccessPlanner {
   private void userGroup(String name, ClusterFile.UserGroup wanted, List<String> actual) {
     List<String> added = without(wanted.members(), actual);
     if (!added.isEmpty()) {
-      steps.add(
+      joins.add(
           new Change(
               actual.isEmpty() ? CREATE : ALTER,
               Kind.USER_GROUPS,
@@ -132,7 +160,7 @@ final class AccessPlanner {
     }
     List<String> removed = without(actual, wanted.members());
     if (!removed.isEmpty()) {
-      steps.delete(
+      leaves.add(
           new Change(
               wanted.members().isEmpty() ? DELETE : ALTER,
               Kind.USER_GROUPS,
@@ -211,26 +239,23 @@ final class AccessPlanner {
       return;
     }
     Set<Acl> actual = new HashSet<>(state.acls().get());
-    file.acls()
-        .forEach(
-            (acl, line) -> {
-              if (!actual.contains(acl)) {
-                steps.add(
-                    new Change(
-                        CREATE,
-                        Kind.ACLS,
-                        acl.text(),
-                        line,
-                        new Operation.CreateAcl(acl),
-                        List.of()));
-              }
-            });
+    file.acls().keySet().stream().filter(acl -> !actual.contains(acl)).forEach(newAcls::add);
     for (Acl acl : state.acls().get()) {
       if (!file.acls().containsKey(acl) && file.owns().covers(Kind.ACLS, acl.principal())) {
-        steps.delete(
-            new Change(
-                DELETE, Kind.ACLS, acl.text(), NO_LINE, new Operation.DeleteAcl(acl), List.of()));
+        oldAcls.add(acl);
       }
     }
+  }
+
+  private void create(Acl acl) {
+    int line = file.acls().get(acl);
+    steps.add(
+        new Change(CREATE, Kind.ACLS, acl.text(), line, new Operation.CreateAcl(acl), List.of()));
+  }
+
+  private void delete(Acl acl) {
+    steps.delete(
+        new Change(
+            DELETE, Kind.ACLS, acl.text(), NO_LINE, new Operation.DeleteAcl(acl), List.of()));
   }
 }

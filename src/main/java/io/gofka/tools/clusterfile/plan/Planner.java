@@ -34,7 +34,7 @@ public final class Planner {
     this.steps = steps;
   }
 
-  /** Schemas come before the topics that validate records by them, and ACLs come last. */
+  /** Schemas come before the topics that validate records by them, and access comes last. */
   public static ChangePlan plan(ClusterFile file, ClusterState state, PlanRules rules) {
     Steps steps = new Steps(rules.deletes());
     if (file.concerns(Kind.SCHEMAS) && state.knows(Kind.SCHEMAS)) {

@@ -10,6 +10,7 @@ import io.gofka.common.Scram;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
+import io.gofka.tools.admin.Acl;
 import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.ClusterState.Gap;
 import io.gofka.tools.clusterfile.Kind;
@@ -50,7 +51,7 @@ class PlannerTest {
           new TreeMap<>(),
           new TreeMap<>(),
           Optional.of(new TreeMap<>()),
-          Optional.of(List.of()),
+          Optional.of(new ArrayList<>()),
           new TreeMap<>(),
           new TreeMap<>(),
           new TreeMap<>(),
@@ -224,6 +225,41 @@ class PlannerTest {
             "user group shop-old: removes ann"),
         plan(file, WITH_DELETIONS).changes().stream().map(Change::summary).toList());
     assertEquals(2, plan(file, PlanRules.NO_DELETIONS).changes().size());
+  }
+
+  @Test
+  void planThatStopsHalfwayLetsNoMemberEscapeADenial() throws IOException {
+    state.userGroups().orElseThrow().put("guests", List.of("gone"));
+    state.users().put("gone", Map.of(Scram.values()[0], Scram.MIN_ITERATIONS));
+    for (boolean allows : List.of(false, true)) {
+      state
+          .acls()
+          .orElseThrow()
+          .add(new Acl("User:gone", "*", allows, Acl.Operation.READ, Acl.Type.TOPIC, "a", false));
+    }
+    String file =
+        """
+        user-groups: {staff: {members: [bob]}}
+        acls:
+          - {principal: 'Group:staff', allow: [read], topic: a}
+          - {principal: bob, deny: [read], topic: cards}
+          - {principal: bob, deny: [alter], cluster: true}
+        owns: {user-groups: [guests], users: [gone], acls: [gone]}
+        """;
+
+    assertEquals(
+        List.of(
+            "CREATE User:bob deny read on topic cards",
+            "CREATE staff",
+            "CREATE Group:staff allow read on topic a",
+            "CREATE User:bob deny alter on cluster",
+            "DELETE gone",
+            "DELETE User:gone allow read on topic a",
+            "DELETE guests",
+            "DELETE User:gone deny read on topic a"),
+        plan(file, WITH_DELETIONS).changes().stream()
+            .map(it -> it.action() + " " + it.name())
+            .toList());
   }
 
   @Test

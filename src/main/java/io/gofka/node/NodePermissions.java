@@ -4,6 +4,7 @@ import static io.gofka.platform.config.BrokerAclKeys.ALLOW_EVERYONE_IF_NO_ACL_FO
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
@@ -41,6 +42,7 @@ final class NodePermissions {
   private final EventLoops loops;
   private final BrokerConfig config;
   private final String nodeId;
+  private final long startedMs = Clock.SYSTEM.timestampMs();
   private final Promise<String> broken;
   private final Optional<AclAuthorizer> authorizer;
 
@@ -148,7 +150,8 @@ final class NodePermissions {
   private void publish() {
     authorizer.orElseThrow().use(index.withListedGroups(indexed.groupsByUser()));
     if (groupWarnings == null && index.namesGroups()) {
-      groupWarnings = new UserGroupWarnings(nodeId, BrokerSaslKeys.hasGroupsClaim(config));
+      groupWarnings =
+          new UserGroupWarnings(nodeId, BrokerSaslKeys.hasGroupsClaim(config), startedMs);
     }
     if (groupWarnings != null) {
       groupWarnings.after(index, indexed).forEach(LOG::warn);

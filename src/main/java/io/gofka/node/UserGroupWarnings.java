@@ -1,7 +1,9 @@
 package io.gofka.node;
 
+import io.gofka.common.Principal;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.platform.security.acl.AclIndex;
 import io.gofka.platform.security.group.EmptyGroups;
 import java.util.ArrayList;
@@ -11,19 +13,22 @@ import java.util.TreeSet;
 
 /** Says when an ACL denies a user group something, and a node can't enforce that. */
 final class UserGroupWarnings {
-  private static final int MAX_NAMED_GROUPS = 20;
+  private static final int MAX_NAMES = 20;
 
   private final String nodeId;
   private final boolean hasClaim;
+  private final long startedMs;
   private List<Object> lastInputs = List.of();
   private List<String> told = List.of();
 
   /**
    * @param hasClaim whether this node takes groups from bearer tokens
+   * @param startedMs wall-clock time of this node's start
    */
-  UserGroupWarnings(String nodeId, boolean hasClaim) {
+  UserGroupWarnings(String nodeId, boolean hasClaim, long startedMs) {
     this.nodeId = nodeId;
     this.hasClaim = hasClaim;
+    this.startedMs = startedMs;
   }
 
   /** The warnings that are new with this metadata. */
@@ -48,14 +53,32 @@ final class UserGroupWarnings {
           "The ACLs that deny the user groups %s apply to nobody on this node. Add members with 'gofka user-groups add', or set login.oauth.groups_claim."
               .formatted(first(empty)));
     }
+    Set<String> owners = hasClaim && !denied.isEmpty() ? ownersWithoutGroups(image) : Set.of();
+    if (!owners.isEmpty()) {
+      warnings.add(
+          "The delegation tokens of %s log in without groups, so ACLs that deny a user group don't apply to them. If an owner is a user of the identity provider, expire the tokens, or list the owner's groups with 'gofka user-groups add'."
+              .formatted(first(owners)));
+    }
     List<String> news = new ArrayList<>(warnings);
     news.removeAll(told);
     told = warnings;
     return news;
   }
 
-  private static String first(Set<String> groups) {
-    return groups.stream().limit(MAX_NAMED_GROUPS).toList()
-        + (groups.size() > MAX_NAMED_GROUPS ? " and more" : "");
+  /** A user of the identity provider could create a delegation token before the claim was set. */
+  private Set<String> ownersWithoutGroups(ClusterImage image) {
+    Set<String> owners = new TreeSet<>();
+    for (DelegationTokenImage token : image.delegationTokens().values()) {
+      if (token.issuedMs() <= startedMs
+          && !token.hasExpired(startedMs)
+          && !image.knowsUser(Principal.parse(token.owner()).name())) {
+        owners.add(token.owner());
+      }
+    }
+    return owners;
+  }
+
+  private static String first(Set<String> names) {
+    return names.stream().limit(MAX_NAMES).toList() + (names.size() > MAX_NAMES ? " and more" : "");
   }
 }

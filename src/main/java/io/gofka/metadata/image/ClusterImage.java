@@ -157,6 +157,11 @@ public record ClusterImage(
     return members;
   }
 
+  /** Whether the cluster has a SCRAM password or a user group for the user with this name. */
+  public boolean knowsUser(String name) {
+    return groupsByUser.containsKey(name) || !ScramCredentialImage.of(this, name).isEmpty();
+  }
+
   /** The overrides of a resource, empty when it has none. */
   public Map<String, String> overrides(ConfigResource resource) {
     PMap<String, String> overrides = configs.get(resource);

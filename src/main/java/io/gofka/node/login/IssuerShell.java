@@ -12,6 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 
 /**
@@ -30,6 +31,7 @@ final class IssuerShell {
   private final Clock clock;
   private final TokenRules rules;
   private final KeyDownload download;
+  private final AtomicBoolean warnedOfMissingGroups = new AtomicBoolean();
 
   private final List<Promise<SigningKeys>> waiting = new ArrayList<>();
   private SigningKeys keys = SigningKeys.NONE;
@@ -51,7 +53,8 @@ final class IssuerShell {
             settings.anyAudience(),
             settings.claim(),
             settings.skewMs(),
-            settings.groupsClaim());
+            settings.groupsClaim(),
+            this::warnOfMissingGroups);
     this.download = new KeyDownload(vertx, settings, KeyDownload.TIMEOUT_MS);
     this.pauseMs = settings.backoffMs();
   }
@@ -82,6 +85,13 @@ final class IssuerShell {
       fetchIn(pausedUntilMs - clock.nowMs());
     }
     return fetched.future();
+  }
+
+  /** Runs on the thread that checks a token. */
+  private void warnOfMissingGroups(String warning) {
+    if (!warnedOfMissingGroups.getAndSet(true)) {
+      LOG.warn("{} Further such tokens are not logged.", warning);
+    }
   }
 
   private void fetchIn(long delayMs) {

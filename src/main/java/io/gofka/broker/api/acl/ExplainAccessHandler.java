@@ -7,6 +7,7 @@ import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
+import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.Verdict;
 import io.gofka.platform.security.acl.AccessQuestion;
@@ -40,6 +41,7 @@ final class ExplainAccessHandler implements ApiHandler<ExplainAccessRequest> {
             context.principal(),
             request.principal(),
             request.tokenGroups(),
+            BrokerSaslKeys.hasGroupsClaim(broker.config().get()),
             request.operation(),
             request.resourceType(),
             request.resourceName());

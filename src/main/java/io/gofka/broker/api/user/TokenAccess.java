@@ -8,9 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
-import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.security.sasl.TokenKey;
 import io.gofka.protocol.message.TokenExpiryCommand;
@@ -57,10 +55,8 @@ record TokenAccess(BrokerContext broker, Clock clock) {
    * @throws ApiException DELEGATION_TOKEN_REQUEST_NOT_ALLOWED
    */
   void requireKnownGroups(Principal owner) {
-    ClusterImage image = broker.image().get();
     if (BrokerSaslKeys.hasGroupsClaim(broker.config().get())
-        && !image.groupsByUser().containsKey(owner.name())
-        && ScramCredentialImage.of(image, owner.name()).isEmpty()) {
+        && !broker.image().get().knowsUser(owner.name())) {
       throw new ApiException(
           ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
           ("a delegation token would lack the groups that the identity provider has for %s; first"

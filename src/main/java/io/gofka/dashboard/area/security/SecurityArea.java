@@ -15,6 +15,7 @@ import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.Verdict;
@@ -214,12 +215,13 @@ public final class SecurityArea implements Area {
     return acl.operation() != Acl.Operation.ALL && !acl.operation().name().equals(asked.name());
   }
 
-  private static AccessQuestion question(Arguments asked) {
+  private AccessQuestion question(Arguments asked) {
     try {
       return AccessQuestion.of(
           asked.caller().principal(),
           Rules.principal(asked.text("user")),
           asked.list("tokenGroups").stream().map(String::valueOf).toList(),
+          BrokerSaslKeys.hasGroupsClaim(context.logins().rule().config()),
           Rules.constant(Operation.values(), asked, "operation").code(),
           Rules.constant(ResourceType.values(), asked, "kind").code(),
           asked.text("name"));

@@ -17,12 +17,14 @@ public record AccessQuestion(Principal user, Operation operation, ResourceType t
    * groups. The codes are Kafka's.
    *
    * @param tokenGroups the groups that the user's bearer token would have
+   * @param hasGroupsClaim whether this node takes groups from bearer tokens
    * @throws ApiException INVALID_REQUEST when the fields are no question
    */
   public static AccessQuestion of(
       Principal sender,
       String principal,
       List<String> tokenGroups,
+      boolean hasGroupsClaim,
       byte operation,
       byte type,
       String name) {
@@ -31,6 +33,10 @@ public record AccessQuestion(Principal user, Operation operation, ResourceType t
       if (!user.isGroup() && !user.type().equals(Principal.ANONYMOUS.type())) {
         throw new IllegalArgumentException(
             "ask about User:NAME or Group:NAME, not about %.100s".formatted(principal));
+      }
+      if (!tokenGroups.isEmpty() && !hasGroupsClaim) {
+        throw new IllegalArgumentException(
+            "this node takes no groups from tokens; set login.oauth.groups_claim, or ask without token groups");
       }
       if (!tokenGroups.isEmpty()) {
         user = user.withTokenGroups(groups(tokenGroups));

@@ -3,11 +3,13 @@ package io.gofka.platform.security.group;
 import static io.gofka.common.UserGroupNames.MAX_GROUPS;
 import static io.gofka.common.UserGroupNames.MAX_GROUP_CHARS;
 
+import io.gofka.common.ClientName;
 import io.gofka.common.UserGroupNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,6 +17,8 @@ import java.util.Set;
  * token, because a group that is left out could be the group that an ACL denies.
  */
 public final class GroupsClaim {
+  private static final int MAX_NAMED_CLAIMS = 50;
+
   private GroupsClaim() {}
 
   /**
@@ -51,6 +55,27 @@ public final class GroupsClaim {
       UserGroupNames.addFromToken(name, groups);
     }
     return groups;
+  }
+
+  /**
+   * A warning for the operator if a token lacks the claim. Such a token isn't refused, because
+   * providers leave the claim out for a user without groups.
+   */
+  public static Optional<String> warningIfMissing(JsonObject claims, String claim, String user) {
+    if (find(claims, claim, claim) != null) {
+      return Optional.empty();
+    }
+    List<String> present =
+        claims.fieldNames().stream()
+            .sorted()
+            .limit(MAX_NAMED_CLAIMS)
+            .map(ClientName::shown)
+            .toList();
+    return Optional.of(
+        ("The token of %s has no claim %s, so no ACL allows or denies it anything by the provider's"
+                + " groups. Its claims are %s. If the user has groups, correct"
+                + " login.oauth.groups_claim, or let the provider send the claim.")
+            .formatted(ClientName.shown(user), claim, present));
   }
 
   /** Null if the claim is missing. A name may have dots of its own, as a URL has. */

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param claim the claim with the user's name
  * @param skewMs how far the clocks of issuer and node may differ
  * @param groupsClaim the claim with the user's groups; empty if tokens give no groups
+ * @param onMissingGroups gets a warning for each accepted token that lacks {@code groupsClaim}
  */
 public record TokenRules(
     Optional<String> issuer,
@@ -37,7 +39,8 @@ public record TokenRules(
     boolean anyAudience,
     String claim,
     long skewMs,
-    Optional<String> groupsClaim) {
+    Optional<String> groupsClaim,
+    Consumer<String> onMissingGroups) {
   /** The result for a token whose key isn't known; the issuer may have a new one. */
   public static final LoginResult UNKNOWN_KEY =
       Refused.because("", "the token is not signed with a key of the issuer");
@@ -56,7 +59,7 @@ public record TokenRules(
       boolean anyAudience,
       String claim,
       long skewMs) {
-    this(issuer, audiences, anyAudience, claim, skewMs, Optional.empty());
+    this(issuer, audiences, anyAudience, claim, skewMs, Optional.empty(), warning -> {});
   }
 
   /**
@@ -124,11 +127,13 @@ public record TokenRules(
   }
 
   private LoginResult accept(Principal user, JsonObject claims, long expiresMs) {
+    if (groupsClaim.isEmpty()) {
+      return new Accepted(user, expiresMs, false, "");
+    }
     try {
-      Principal principal =
-          groupsClaim.isEmpty()
-              ? user
-              : user.withTokenGroups(GroupsClaim.read(claims, groupsClaim.get()));
+      Principal principal = user.withTokenGroups(GroupsClaim.read(claims, groupsClaim.get()));
+      GroupsClaim.warningIfMissing(claims, groupsClaim.get(), user.name())
+          .ifPresent(onMissingGroups);
       return new Accepted(principal, expiresMs, false, "");
     } catch (IllegalArgumentException unusableGroups) {
       return Refused.because(user.name(), unusableGroups.getMessage());

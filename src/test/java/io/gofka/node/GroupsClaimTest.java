@@ -1,0 +1,152 @@
+package io.gofka.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.node.login.TestIssuer;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** An operator learns when the groups of the identity provider don't count. */
+@InCi
+class GroupsClaimTest {
+  private static final String CLAIM = "login.oauth.groups_claim";
+
+  private final TestIssuer issuer = new TestIssuer();
+  private final TestNode node = new TestNode().without("kafka.listeners");
+  private final Logger logger = (Logger) LoggerFactory.getLogger("io.gofka");
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void configure() throws IOException {
+    Files.writeString(folder.resolve("password"), "admin-pw");
+    node.with("server.data_dir", folder.resolve("data"))
+        .withYaml(
+            """
+            login:
+              users: {admin: admin-pw}
+              oauth: {issuer: "%s", audience: kafka}
+            kafka:
+              listeners: SASL_PLAINTEXT://127.0.0.1:0
+              authorizer.class.name: StandardAuthorizer
+              super.users: User:admin
+              delegation.token.secret.key: token-secret
+            """
+                .formatted(issuer.url()));
+    log.list = new CopyOnWriteArrayList<>();
+    log.start();
+    logger.addAppender(log);
+  }
+
+  @AfterEach
+  void stop() {
+    logger.detachAppender(log);
+    issuer.close();
+    node.close();
+  }
+
+  private String gofka(int exitCode, String command) {
+    List<String> all = new ArrayList<>(List.of(command.split(" ", -1)));
+    all.addAll(List.of("--bootstrap", node.address(), "--user", "admin"));
+    all.addAll(List.of("--password-file", folder.resolve("password").toString()));
+    CommandLineCalls calls = new CommandLineCalls();
+    assertEquals(exitCode, calls.run(all), () -> calls.out + "\n" + calls.err);
+    return calls.out.toString() + calls.err;
+  }
+
+  private Admin withToken(String user, JsonObject claims) {
+    String module = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
+    return Admin.create(
+        node.client(
+            Map.of(
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "OAUTHBEARER",
+                "sasl.login.callback.handler.class",
+                LoginTest.GivenToken.class,
+                "sasl.jaas.config",
+                "%s required username=\"\" password=\"%s\";"
+                    .formatted(module, issuer.tokenWith(user, claims)))));
+  }
+
+  private void logIn(String user, JsonObject claims) throws Exception {
+    try (Admin client = withToken(user, claims)) {
+      client.listTopics().names().get();
+    }
+  }
+
+  private List<String> loggedWith(String text) {
+    return log.list.stream()
+        .map(ILoggingEvent::getFormattedMessage)
+        .filter(line -> line.contains(text))
+        .toList();
+  }
+
+  @Test
+  void firstTokenWithoutTheClaimIsWarnedOfWithTheClaimsThatItHas() throws Exception {
+    node.with(CLAIM, "grups").start();
+
+    logIn("ann", JsonObject.of("grups", JsonArray.of()));
+    logIn("bob", JsonObject.of("groups", JsonArray.of("guests")));
+    logIn("cem", JsonObject.of("groups", JsonArray.of("guests")));
+
+    assertEquals(
+        List.of(
+            "The token of bob has no claim grups, so no ACL allows or denies it anything by the"
+                + " provider's groups. Its claims are [aud, exp, groups, iss, sub]. If the user has"
+                + " groups, correct login.oauth.groups_claim, or let the provider send the claim."
+                + " Further such tokens are not logged."),
+        loggedWith("has no claim"));
+  }
+
+  @Test
+  void delegationTokenFromBeforeTheClaimIsWarnedOf() throws Exception {
+    node.start();
+    gofka(0, "acls deny Group:guests all --topic cards");
+    gofka(0, "user-groups add guests listed");
+    for (String user : List.of("dora", "listed")) {
+      try (Admin client = withToken(user, JsonObject.of("groups", JsonArray.of("guests")))) {
+        client.createDelegationToken().delegationToken().get();
+      }
+    }
+    assertEquals(List.of(), loggedWith("The delegation tokens of"));
+
+    node.with(CLAIM, "groups").restart();
+
+    List<String> warnings = loggedWith("The delegation tokens of");
+    assertEquals(1, warnings.size(), warnings::toString);
+    assertTrue(warnings.get(0).contains("[User:dora]"), warnings::toString);
+  }
+
+  @Test
+  void nodeWithoutTheClaimAnswersNoQuestionAboutTheGroupsOfAToken() {
+    node.start();
+    gofka(0, "acls deny Group:guests all --topic cards");
+
+    String refusal = gofka(1, "acls check dora read --topic cards --token-group guests");
+
+    assertTrue(refusal.contains(CLAIM), refusal);
+  }
+}

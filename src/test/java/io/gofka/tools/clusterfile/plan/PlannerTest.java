@@ -230,7 +230,7 @@ class PlannerTest {
   @Test
   void planThatStopsHalfwayLetsNoMemberEscapeADenial() throws IOException {
     state.userGroups().orElseThrow().put("guests", List.of("gone"));
-    state.users().put("gone", Map.of(Scram.values()[0], Scram.MIN_ITERATIONS));
+    state.users().put("gone", Map.of(Scram.SHA_256, Scram.MIN_ITERATIONS));
     for (boolean allows : List.of(false, true)) {
       state
           .acls()

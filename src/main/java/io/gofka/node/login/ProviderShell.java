@@ -48,6 +48,7 @@ public final class ProviderShell implements Provider {
   private static final String ACCESS_TOKEN = "access_token";
   private static final String ID_TOKEN = "id_token";
   private static final String REFRESH_TOKEN = "refresh_token";
+  private static final List<String> TOKENS = List.of(ID_TOKEN, ACCESS_TOKEN, REFRESH_TOKEN);
 
   private record Client(OAuth2Auth oauth, ProviderEndpoints endpoints, long discoveredMs) {}
 
@@ -219,7 +220,7 @@ public final class ProviderShell implements Provider {
 
   private Future<Accepted> check(User tokens, String field, Rules rules) {
     Optional<String> tooLong =
-        Stream.of(ID_TOKEN, ACCESS_TOKEN, REFRESH_TOKEN)
+        TOKENS.stream()
             .filter(name -> token(tokens, name).orElse("").length() > listener.maxReceiveBytes())
             .findFirst();
     if (tooLong.isPresent()) {
@@ -268,9 +269,15 @@ public final class ProviderShell implements Provider {
     boolean isDue =
         client.map(last -> clock.nowMs() - last.discoveredMs >= settings.refreshMs()).orElse(true);
     if (isDue && discovery.isComplete()) {
-      discovery = discover().onSuccess(found -> client = Optional.of(found));
+      discovery = discover().onSuccess(this::replaceClient);
     }
     return client.map(Future::succeededFuture).orElse(discovery);
+  }
+
+  /** Requests of the earlier client go on. */
+  private void replaceClient(Client found) {
+    client.ifPresent(earlier -> earlier.oauth.close());
+    client = Optional.of(found);
   }
 
   private Future<Client> discover() {
@@ -284,14 +291,14 @@ public final class ProviderShell implements Provider {
   private Client create(ProviderEndpoints endpoints) {
     HttpClientOptions http =
         IssuerTls.clientOptions(tls)
-            .setKeepAlive(false)
             .setConnectTimeout((int) KeyDownload.TIMEOUT_MS)
             .setIdleTimeout((int) KeyDownload.TIMEOUT_MS)
             .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
     JWTOptions skew = new JWTOptions().setLeeway((int) (settings.skewMs() / 1_000));
+    long maxBytes = KeyDownload.MAX_BYTES + (long) TOKENS.size() * listener.maxReceiveBytes();
     OAuth2Auth oauth =
         OAuth2Auth.create(
-            vertx,
+            new BoundedHttp(vertx, maxBytes, KeyDownload.TIMEOUT_MS),
             endpoints.options(clientId, secret).setHttpClientOptions(http).setJWTOptions(skew));
     return new Client(oauth, endpoints, clock.nowMs());
   }

@@ -19,7 +19,7 @@ public final class Sessions {
   static final int MAX_PER_USER = 20;
 
   static final long IDLE_MS = 60 * 60_000;
-  static final long LIFETIME_MS = 12 * 60 * 60_000;
+  public static final long LIFETIME_MS = 12 * 60 * 60_000;
 
   private final Map<String, Session> byKey = new HashMap<>();
   private final Function<String, List<ScramCredentialImage>> credentials;

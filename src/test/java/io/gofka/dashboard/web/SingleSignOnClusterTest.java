@@ -213,6 +213,20 @@ class SingleSignOnClusterTest {
   }
 
   @Test
+  void newLoginAtAnotherNodeClosesThePagesOfTheEarlierSession() {
+    Visitor browser = logIn("bo", broker);
+    TestBrowser earlier = socket(browser, broker);
+    assertShows(earlier, "payments");
+    String refreshToken = provider.issuedTokens().get(provider.issuedTokens().size() - 2);
+
+    browser.follow(browser.get(page(visualizer) + "/login/start?page=" + page(visualizer)));
+
+    awaitClose(earlier);
+    assertEquals("bo", session(browser, broker).getString("user"));
+    assertFalse(provider.hasRevoked(refreshToken));
+  }
+
+  @Test
   void renewalsBringNewGroupsToAllNodesAndARefusalEndsTheSession() {
     provider.setTokenSeconds(2);
     Visitor browser = logIn("cy", broker);

@@ -222,6 +222,27 @@ class SingleSignOnTest {
   }
 
   @Test
+  void newLoginEndsTheEarlierSessionOfTheBrowser() {
+    begin("/");
+    browser.get(callback());
+    Map<String, String> earlier = Map.copyOf(browser.cookies);
+
+    begin("/");
+    browser.get(callback());
+
+    assertEquals("alice", session().getString("user"));
+    browser.cookies.putAll(earlier);
+    assertNull(session().getString("user"));
+  }
+
+  @Test
+  void hugeAnswerOfTheTokenEndpointIsRefused() {
+    begin("/");
+    provider.answer = new JsonObject(provider.answer).put("padding", "x".repeat(3 << 20)).encode();
+    assertRefused(callback(), "it answers with more than 2621440 bytes");
+  }
+
+  @Test
   void forgedTokensAreRefused() {
     TestKey stranger = TestKey.create(provider.key.id(), "EC", 256);
     begin("/");

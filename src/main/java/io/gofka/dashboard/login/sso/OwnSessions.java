@@ -36,6 +36,7 @@ final class OwnSessions {
     long renewAtMs;
     long validUntilMs;
     boolean renewing;
+    boolean isReplaced;
 
     Login(Session session, PageAddress page, InetAddress host) {
       this.session = session;
@@ -91,11 +92,18 @@ final class OwnSessions {
         .map(found -> new SessionFacts(found.principal(), found.csrfToken(), byKey.get(key).page));
   }
 
-  void end(String key) {
+  void end(String key, Ending ending) {
     Login login = byKey.remove(key);
     if (login != null) {
       sessions.end(login.session);
-      login.refreshToken.ifPresent(provider::revoke);
+      login.isReplaced = ending == Ending.NEW_LOGIN;
+      revoke(login, login.refreshToken);
+    }
+  }
+
+  private void revoke(Login login, Optional<String> refreshToken) {
+    if (!login.isReplaced) {
+      refreshToken.ifPresent(provider::revoke);
     }
   }
 
@@ -130,7 +138,7 @@ final class OwnSessions {
   private void onRenewed(Login login, Grant grant) {
     lastFailure = "";
     if (!byKey.containsKey(login.session.key())) {
-      grant.refreshToken().ifPresent(provider::revoke);
+      revoke(login, grant.refreshToken());
     } else if (grant.principal().name().equals(login.session.principal().name())) {
       accept(login, grant);
     } else {

@@ -8,5 +8,5 @@ interface Owners {
   /** Empty if the session or its owner has ended. Asking counts as use of the session. */
   Future<Optional<SessionFacts>> ask(String owner, String key);
 
-  Future<?> end(String owner, String key);
+  Future<?> end(String owner, String key, Ending ending);
 }

@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 final class OwnersShell implements Owners {
   private static final String ASK = PassedCall.SESSION + "ask";
   private static final String END = PassedCall.SESSION + "end";
+  private static final String REPLACE = PassedCall.SESSION + "replace";
   private static final long TIMEOUT_MS = 10_000;
 
   private final Bus bus;
@@ -47,8 +48,8 @@ final class OwnersShell implements Owners {
   }
 
   @Override
-  public Future<?> end(String owner, String key) {
-    return callOwner(owner, END, key);
+  public Future<?> end(String owner, String key, Ending ending) {
+    return callOwner(owner, ending == Ending.LOGOUT ? END : REPLACE, key);
   }
 
   /** A node that is unknown or doesn't run has no sessions, and so gives an empty answer. */
@@ -118,8 +119,8 @@ final class OwnersShell implements Owners {
     String key = call.request().toString();
     return switch (call.name()) {
       case ASK -> Future.succeededFuture(SessionFacts.write(own.facts(key)));
-      case END -> {
-        own.end(key);
+      case END, REPLACE -> {
+        own.end(key, call.name().equals(END) ? Ending.LOGOUT : Ending.NEW_LOGIN);
         yield Future.succeededFuture(Buffer.buffer());
       }
       default ->

@@ -6,7 +6,9 @@ import io.gofka.dashboard.login.Sessions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +20,7 @@ import java.util.Set;
 final class SessionCopies {
   static final long ASK_INTERVAL_MS = 1_000;
   static final long LEASE_MS = 30_000;
+  static final long RETRY_MS = 5_000;
 
   /** Anybody can send cookies, and each unknown cookie causes a call. */
   static final int MAX_OPEN_QUESTIONS = 200;
@@ -37,6 +40,22 @@ final class SessionCopies {
     }
   }
 
+  /** The end of a session that its owner has not confirmed yet. */
+  private static final class End {
+    final String owner;
+    final String key;
+    final Ending ending;
+    final long begunMs;
+    long retryAtMs;
+
+    End(String owner, String key, Ending ending, long begunMs) {
+      this.owner = owner;
+      this.key = key;
+      this.ending = ending;
+      this.begunMs = begunMs;
+    }
+  }
+
   private final Owners owners;
   private final Clock clock;
   private final Sessions sessions = Sessions.withoutPasswords();
@@ -45,6 +64,9 @@ final class SessionCopies {
 
   /** The keys whose last question got no answer, oldest first. Their requests don't wait again. */
   private final Set<String> unanswered = new LinkedHashSet<>();
+
+  /** By key, oldest first. */
+  private final Map<String, End> ends = new LinkedHashMap<>();
 
   SessionCopies(Owners owners, Clock clock) {
     this.owners = owners;
@@ -58,6 +80,9 @@ final class SessionCopies {
   }
 
   private Future<Void> ask(String owner, String key) {
+    if (ends.containsKey(key)) {
+      return Future.succeededFuture();
+    }
     if (questions.containsKey(key)) {
       return questions.get(key);
     }
@@ -127,10 +152,34 @@ final class SessionCopies {
     return Optional.ofNullable(byKey.get(key)).map(copy -> copy.page);
   }
 
-  /** Ends the session here at once. Fails if the owner doesn't confirm the end. */
-  Future<?> end(String owner, String key) {
+  /** Ends the session here at once. Fails if the owner doesn't confirm the first call. */
+  Future<?> end(String owner, String key, Ending ending) {
     questions.remove(key);
     drop(key);
-    return owners.end(owner, key);
+    End end = new End(owner, key, ending, clock.nowMs());
+    ends.put(key, end);
+    if (ends.size() > MAX_UNANSWERED) {
+      ends.remove(ends.keySet().iterator().next());
+    }
+    return tellOwner(end);
+  }
+
+  /** Repeats unconfirmed ends, because an open page at the owner would keep its session alive. */
+  void onTick() {
+    long nowMs = clock.nowMs();
+    ends.values().removeIf(end -> nowMs - end.begunMs >= Sessions.LIFETIME_MS);
+    for (End end : List.copyOf(ends.values())) {
+      if (nowMs >= end.retryAtMs) {
+        var unused = tellOwner(end);
+      }
+    }
+  }
+
+  private Future<?> tellOwner(End end) {
+    end.retryAtMs = Long.MAX_VALUE;
+    return owners
+        .end(end.owner, end.key, end.ending)
+        .onSuccess(confirmed -> ends.remove(end.key, end))
+        .onFailure(cause -> end.retryAtMs = clock.nowMs() + RETRY_MS);
   }
 }

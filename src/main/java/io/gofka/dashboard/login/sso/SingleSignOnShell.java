@@ -61,9 +61,12 @@ public final class SingleSignOnShell {
   }
 
   public Future<?> open() {
-    return provider
-        .open()
-        .onSuccess(opened -> ticks = vertx.setPeriodic(TICK_MS, id -> own.onTick()));
+    return provider.open().onSuccess(opened -> ticks = vertx.setPeriodic(TICK_MS, id -> onTick()));
+  }
+
+  private void onTick() {
+    own.onTick();
+    copies.onTick();
   }
 
   public Future<Void> close() {
@@ -102,6 +105,7 @@ public final class SingleSignOnShell {
     return redeem(request, attempt)
         .map(
             grant -> {
+              cookies(request).session().ifPresent(this::endReplaced);
               SessionCookie cookie = new SessionCookie(selfNodeId, Secrets.create());
               own.begin(cookie.key(), grant, attempt.page(), LoginsShell.host(request));
               cookies(request).setSession(cookie, attempt.page());
@@ -113,6 +117,11 @@ public final class SingleSignOnShell {
               cookies(request).setFailure(cause.getMessage(), attempt.page());
             })
         .otherwiseEmpty();
+  }
+
+  /** Otherwise a page that is open with the earlier session would outlast the next logout. */
+  private void endReplaced(SessionCookie earlier) {
+    var unused = end(earlier, Ending.NEW_LOGIN);
   }
 
   private Future<Grant> redeem(HttpServerRequest request, LoginAttempt attempt) {
@@ -176,20 +185,19 @@ public final class SingleSignOnShell {
       return Future.succeededFuture(Optional.empty());
     }
     cookies(request).removeSession(page.get());
-    // If the owner doesn't answer, its session ends unused: the browser no longer has the cookie.
-    return end(cookie.get()).transform(ended -> provider.logoutUrl(page.get()));
+    return end(cookie.get(), Ending.LOGOUT).transform(ended -> provider.logoutUrl(page.get()));
   }
 
   private Optional<PageAddress> pageOf(String key) {
     return own.facts(key).map(SessionFacts::page).or(() -> copies.pageOf(key));
   }
 
-  private Future<?> end(SessionCookie cookie) {
+  private Future<?> end(SessionCookie cookie, Ending ending) {
     if (isOwn(cookie)) {
-      own.end(cookie.key());
+      own.end(cookie.key(), ending);
       return Future.succeededFuture();
     }
-    return copies.end(cookie.owner(), cookie.key());
+    return copies.end(cookie.owner(), cookie.key(), ending);
   }
 
   /** Answers another node's call whose name begins with {@link PassedCall#SESSION}. */

@@ -177,10 +177,20 @@ class OwnSessionsTest {
   void logoutDuringARenewalRevokesBothTokens() {
     begin(grant(ALICE, "first"));
     at(LIFETIME_MS / 2);
-    sessions.end("key");
+    sessions.end("key", Ending.LOGOUT);
     renewal.complete(grant(ALICE, "second"));
     assertFalse(lasts());
     assertEquals(List.of("first", "second"), revoked);
+  }
+
+  @Test
+  void newLoginDuringARenewalRevokesNoToken() {
+    begin(grant(ALICE, "first"));
+    at(LIFETIME_MS / 2);
+    sessions.end("key", Ending.NEW_LOGIN);
+    renewal.complete(grant(ALICE, "second"));
+    assertFalse(lasts());
+    assertEquals(List.of(), revoked);
   }
 
   @Test

@@ -20,6 +20,8 @@ class SessionCopiesTest {
 
   private final TestClock clock = new TestClock();
   private final List<Promise<Optional<SessionFacts>>> questions = new ArrayList<>();
+  private final List<Ending> ends = new ArrayList<>();
+  private Future<?> endAnswer = Future.succeededFuture();
 
   private final SessionCopies copies =
       new SessionCopies(
@@ -31,8 +33,9 @@ class SessionCopiesTest {
             }
 
             @Override
-            public Future<?> end(String owner, String key) {
-              return Future.succeededFuture();
+            public Future<?> end(String owner, String key, Ending ending) {
+              ends.add(ending);
+              return endAnswer;
             }
           },
           clock);
@@ -103,8 +106,37 @@ class SessionCopiesTest {
   void lateAnswerDoesNotUndoALogout() {
     known();
     request();
-    copies.end("owner", "key");
+    copies.end("owner", "key", Ending.LOGOUT);
     confirm(ALICE);
+    assertEquals(Optional.empty(), copies.use("key"));
+  }
+
+  private void logOutWhileTheOwnerIsSilent() {
+    known();
+    endAnswer = Future.failedFuture("timeout");
+    assertTrue(copies.end("owner", "key", Ending.LOGOUT).failed());
+  }
+
+  @Test
+  void logoutIsRepeatedUntilTheOwnerConfirmsIt() {
+    logOutWhileTheOwnerIsSilent();
+    copies.onTick();
+    assertEquals(1, ends.size());
+
+    endAnswer = Future.succeededFuture();
+    for (int tick = 0; tick < 3; tick++) {
+      clock.nowMs += SessionCopies.RETRY_MS;
+      copies.onTick();
+    }
+    assertEquals(List.of(Ending.LOGOUT, Ending.LOGOUT), ends);
+  }
+
+  @Test
+  void ownerThatHasMissedTheLogoutIsNotAskedForTheSession() {
+    logOutWhileTheOwnerIsSilent();
+    questions.clear();
+    assertTrue(request().succeeded());
+    assertEquals(List.of(), questions);
     assertEquals(Optional.empty(), copies.use("key"));
   }
 

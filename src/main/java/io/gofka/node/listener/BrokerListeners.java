@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
@@ -169,6 +170,12 @@ public final class BrokerListeners {
     Listener first = configured.get(LISTENERS).get(0);
     return listeners
         .openAlsoAt(first, port)
+        .onSuccess(
+            opened -> {
+              if (listeners.secondPort().isPresent()) {
+                LOG.info("The listener {} is open at its advertised port {} too", first, port);
+              }
+            })
         .otherwise(
             cause -> {
               LOG.warn(
@@ -303,7 +310,10 @@ public final class BrokerListeners {
 
   /** A port of a listener that is open now will be free when the listener is replaced. */
   private Void checkPorts(BrokerConfig config) {
-    Set<Integer> ours = listeners.actual().stream().map(Listener::port).collect(Collectors.toSet());
+    Set<Integer> ours =
+        Stream.concat(
+                listeners.actual().stream().map(Listener::port), listeners.secondPort().stream())
+            .collect(Collectors.toSet());
     for (Listener listener : wanted(config)) {
       if (!listeners.configured().contains(listener)) {
         ListenerTls.check(config, List.of(listener));

@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * Open listeners of a node that have the same handlers and connection limits, each on all data
@@ -32,6 +34,9 @@ import java.util.function.IntFunction;
 public final class KafkaListeners {
   /** An open listener with its verticle on each data loop. */
   private record Open(KafkaListener listener, List<EventLoops.Deployed> verticles) {}
+
+  /** A further port of an open listener, with its verticle on each data loop. */
+  private record SecondPort(Listener of, int port, List<EventLoops.Deployed> verticles) {}
 
   private final BrokerConfig config;
   private final EventLoops loops;
@@ -44,6 +49,12 @@ public final class KafkaListeners {
 
   /** By configured listener; replaced as a whole, so that all threads can read it. */
   private volatile Map<Listener, Open> open = Map.of();
+
+  /**
+   * Never the port of a listener: Vert.x would share the port, and clients of a secured listener
+   * would reach the other listener.
+   */
+  private volatile Optional<SecondPort> second = Optional.empty();
 
   private KafkaListeners(
       BrokerConfig config,
@@ -121,12 +132,15 @@ public final class KafkaListeners {
         closing.stream()
             .filter(old -> opening.stream().anyMatch(next -> next.port() == portOf(old)))
             .toList();
-    return close(inTheWay)
+    Optional<SecondPort> secondBefore = second;
+    return closeSecondIf(it -> opening.stream().anyMatch(next -> next.port() == it.port()))
+        .compose(closed -> close(inTheWay))
         .compose(closed -> open(opening, any -> altered))
         .recover(
             cause ->
                 close(opening)
                     .compose(closed -> open(inTheWay, old -> before.get(old).listener().config()))
+                    .compose(opened -> restore(secondBefore))
                     .transform(restored -> Future.failedFuture(cause)))
         .compose(opened -> close(without(closing, inTheWay)));
   }
@@ -164,24 +178,41 @@ public final class KafkaListeners {
   }
 
   /**
-   * Lets a listener accept connections at a further port until the listener is closed. Does nothing
-   * if the listener isn't open.
+   * Lets a listener accept connections at a second port, until the listener is closed or another
+   * listener gets that port. Does nothing if the listener isn't open, or a listener has the port.
    */
   Future<Void> openAlsoAt(Listener configured, int port) {
     Open first = open.get(configured);
-    if (first == null) {
+    if (first == null || actual().stream().anyMatch(listener -> listener.port() == port)) {
       return Future.succeededFuture();
     }
-    KafkaListener second = first.listener().at(port);
-    return startVerticles(second, configured.name())
-        .recover(cause -> Future.failedFuture(second.asStartException(cause)))
+    KafkaListener further = first.listener().at(port);
+    return startVerticles(further, configured.name())
+        .recover(cause -> Future.failedFuture(further.asStartException(cause)))
         .map(
             verticles -> {
-              List<EventLoops.Deployed> all = new ArrayList<>(first.verticles());
-              all.addAll(verticles);
-              replace(configured, new Open(first.listener(), List.copyOf(all)));
+              second = Optional.of(new SecondPort(configured, port, verticles));
               return null;
             });
+  }
+
+  Optional<Integer> secondPort() {
+    return second.map(SecondPort::port);
+  }
+
+  private Future<Void> closeSecondIf(Predicate<SecondPort> condition) {
+    Optional<SecondPort> closing = second.filter(condition);
+    if (closing.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    second = Optional.empty();
+    return stop(closing.get().verticles());
+  }
+
+  private Future<Void> restore(Optional<SecondPort> former) {
+    return former.isPresent() && second.isEmpty()
+        ? openAlsoAt(former.get().of(), former.get().port())
+        : Future.succeededFuture();
   }
 
   private Future<Void> deploy(KafkaListener listener, Listener configured) {
@@ -226,6 +257,7 @@ public final class KafkaListeners {
         replace(listener, null);
         former.listener().close();
         closed.add(stop(former.verticles()));
+        closed.add(closeSecondIf(it -> it.of().equals(listener)));
       }
     }
     return Future.join(closed).mapEmpty();

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.network.LoopTraffic;
 import io.gofka.common.Role;
+import io.gofka.metadata.command.Alteration;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
@@ -40,11 +42,15 @@ import org.junit.jupiter.api.Test;
 /** Listeners of a broker whose metadata the test tells. */
 class BrokerListenersTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+  private static final Listener FIRST = new Listener("PLAINTEXT", "127.0.0.1", 0);
 
   private final Vertx vertx = Vertx.vertx(EventLoops.options(1));
   private final Bus bus = new Bus(vertx);
   private final BrokerConfig config =
-      BrokerConfig.of(Map.of("listeners", "PLAINTEXT://127.0.0.1:0"));
+      BrokerConfig.of(
+          Map.of(
+              "listeners", "PLAINTEXT://127.0.0.1:0",
+              "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,OTHER:PLAINTEXT"));
   private final EventLoops loops = EventLoops.of(vertx, 1);
   private KafkaListeners listeners;
 
@@ -118,6 +124,44 @@ class BrokerListenersTest {
 
     TestLoop.await(loops.callOnControlLoop(() -> listeners.change(List.of())));
     assertThrows(ConnectException.class, () -> new Socket(LOOPBACK, port).close());
+  }
+
+  private void change(Listener... wanted) throws Exception {
+    TestLoop.await(loops.callOnControlLoop(() -> listeners.change(List.of(wanted))));
+  }
+
+  /** Two listeners at the same port would take turns with its connections. */
+  private void assertOnlyOtherListenerHas(int port) throws Exception {
+    new Socket(LOOPBACK, port).close();
+    change(FIRST);
+    assertThrows(ConnectException.class, () -> new Socket(LOOPBACK, port).close());
+  }
+
+  @Test
+  void portOfAnotherListenerIsNoSecondPort() throws Exception {
+    int port = Ports.free();
+    change(FIRST, new Listener("OTHER", "127.0.0.1", port));
+    TestLoop.await(loops.callOnControlLoop(() -> listeners.openAlsoAt(FIRST, port)));
+    assertOnlyOtherListenerHas(port);
+  }
+
+  @Test
+  void addedListenerTakesTheSecondPortOver() throws Exception {
+    int port = Ports.free();
+    openWithSecondPort(port);
+    change(FIRST, new Listener("OTHER", "127.0.0.1", port));
+    assertOnlyOtherListenerHas(port);
+  }
+
+  @Test
+  void alterationMayGiveAListenerTheSecondPort() throws Exception {
+    int port = Ports.free();
+    openWithSecondPort(port);
+    var alteration =
+        new Alteration.Replacement(
+            ConfigResource.broker(1), Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port));
+    TestLoop.await(
+        loops.callOnControlLoop(() -> bus.request(CommandAddresses.CHECK_ALTERATION, alteration)));
   }
 
   @Test

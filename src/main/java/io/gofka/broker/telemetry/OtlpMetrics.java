@@ -59,9 +59,10 @@ public final class OtlpMetrics {
     this.requested = requested;
   }
 
-  /** Whether this process has the library of a codec. */
+  /** Whether this process can load the library of a codec. */
   public static boolean canInflate(Codec codec) {
-    return codec == Codec.NONE || codec.missingLibrary().isEmpty();
+    return codec == Codec.NONE
+        || (codec.missingLibrary().isEmpty() && codec.nativeFailure().isEmpty());
   }
 
   /**

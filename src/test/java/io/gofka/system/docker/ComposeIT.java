@@ -138,6 +138,9 @@ class ComposeIT {
           LONG_LIMIT,
           () -> engine.outputOnHost(list + keys + emptyBody).contains(".manifest"));
       assertTrue(engine.outputOnHost(list).contains("AccessDenied"));
+      String otherKeys = keys.replace("demo-secret", "other-secret");
+      String status = " --output /dev/null --write-out '%{http_code}'";
+      assertEquals("403", engine.outputOnHost(list + otherKeys + emptyBody + status));
 
       compose.container("gofka-broker1").output("nc -z bucket 8333");
       assertNotEquals(0, compose.container("gofka-consumer").exec("nc -z bucket 18333").exitCode());

@@ -38,8 +38,8 @@ public abstract sealed class ContainerEngine implements AutoCloseable
     return Need.usesDocker() ? new DockerEngine() : new PodmanEngine();
   }
 
-  /** "docker" or "podman". */
-  abstract String program();
+  /** The beginning of a command line of {@code docker} or {@code podman}. */
+  abstract List<String> program();
 
   /** The command line that runs a command on the engine's host, in the project's folder. */
   public abstract List<String> onHost(List<String> command);
@@ -116,10 +116,10 @@ public abstract sealed class ContainerEngine implements AutoCloseable
     return new Container(this, name);
   }
 
-  /** Runs a command of {@code docker}, such as {@code ps}, to its end. */
+  /** Runs a command of {@code docker}, such as {@code ps}, to its end. Paths must be absolute. */
   public ForkedProcess.Result call(String... words) {
     return ForkedProcess.run(
-        onHost(Stream.concat(Stream.of(program()), Stream.of(words)).toList()), LONG_LIMIT);
+        onHost(Stream.concat(program().stream(), Stream.of(words)).toList()), LONG_LIMIT);
   }
 
   /** The output of a command of {@code docker} that must succeed. */

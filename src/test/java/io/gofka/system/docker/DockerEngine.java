@@ -14,8 +14,8 @@ final class DockerEngine extends ContainerEngine {
   private final Closeable network = MachineNetwork.change();
 
   @Override
-  String program() {
-    return "docker";
+  List<String> program() {
+    return List.of("docker");
   }
 
   @Override

@@ -37,9 +37,12 @@ final class PodmanEngine extends ContainerEngine {
             folder.resolve("host"), folder.resolve("store"), Optional.of(PodmanImages.STORE));
   }
 
+  /**
+   * Podman leaves a file named oom in its working directory when a container runs out of memory.
+   */
   @Override
-  String program() {
-    return "podman";
+  List<String> program() {
+    return List.of("env", "--chdir=" + folder, "podman");
   }
 
   @Override
@@ -65,7 +68,8 @@ final class PodmanEngine extends ContainerEngine {
   @Override
   public Map<String, String> api() {
     if (services.isEmpty()) {
-      var service = List.of("podman", "system", "service", "--time=0", "unix://" + SOCKET);
+      var service = new ArrayList<>(program());
+      service.addAll(List.of("system", "service", "--time=0", "unix://" + SOCKET));
       services.add(startOnHost(service, Map.of(), null));
       services.add(startOnHost(List.of("sh", "-c", HEALTH_TIMER), Map.of(), null));
       Await.slowlyUntil(

@@ -11,6 +11,7 @@ import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.shard.SimulatedShard.Standing;
+import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -251,6 +252,10 @@ final class CompactionWorkload extends ReplicationWorkload {
       throw new Violation(
           "a replica that can be elected has all committed records",
           "%s in %s has %s of %d".formatted(broker.name(), state, standing, committedEnd));
+    }
+    if (state.leaderRecoveryState() == LeaderRecoveryState.RECOVERING
+        && standing.leadsInEpoch() != state.leaderEpoch()) {
+      return; // Until it learns of its unclean election, a replica follows the previous leader.
     }
     Place place = new Place(uncleanElections ? state.leaderEpoch() : 0, standing.logEndOffset());
     if (standing.highWatermark() == standing.logEndOffset()

@@ -16,6 +16,7 @@ import io.gofka.cli.consume.ConsumeCommand;
 import io.gofka.cli.demo.DemoCommand;
 import io.gofka.cli.doctor.DoctorCommand;
 import io.gofka.cli.group.GroupsCommand;
+import io.gofka.cli.kubernetes.KubernetesCommand;
 import io.gofka.cli.metadata.MetadataCommand;
 import io.gofka.cli.mirror.MirrorCommand;
 import io.gofka.cli.perf.PerfCommand;
@@ -65,6 +66,7 @@ enum CommandList {
   DOCTOR(DoctorCommand.class, DoctorCommand.SUMMARY),
   METADATA(MetadataCommand.class, MetadataCommand.SUMMARY),
   CERTS(CertsCommand.class, CertsCommand.SUMMARY),
+  KUBERNETES(KubernetesCommand.class, KubernetesCommand.SUMMARY),
   DEMO(DemoCommand.class, DemoCommand.SUMMARY),
   CHAOS(ChaosCommand.class, ChaosCommand.SUMMARY),
   VERSION(GofkaCommand.VersionCommand.class, GofkaCommand.VersionCommand.SUMMARY),

@@ -158,7 +158,7 @@ final class NodeHttp {
     MetricsVerticle server =
         new MetricsVerticle(
             bus,
-            allowsCommands()
+            allowsCommands() || takesSchemas()
                 ? new HttpSettings(http.address(), port, DashboardSettings.MAX_MESSAGE_BYTES)
                 : new HttpSettings(http.address(), port));
     server.useTls(this::withTls);
@@ -213,7 +213,7 @@ final class NodeHttp {
             shards,
             settings(),
             security(),
-            new RegistrySettings(registry, RegistryKeys.other(config)),
+            new RegistrySettings(registry, RegistryKeys.other(config), takesSchemas()),
             () -> new ChaosExtension(config.get(NodeKeys.CHAOS_ENABLED), processes));
     return stages
         .page(new DashboardVerticle(bus, dashboard, otherNodes))
@@ -296,6 +296,10 @@ final class NodeHttp {
   /** With a login, each user's permissions decide, unless the setting says no. */
   private boolean allowsCommands() {
     return http.allowsCommands() || (http.commands().isEmpty() && needsLogin());
+  }
+
+  private boolean takesSchemas() {
+    return config.find(RegistryKeys.CHANGES).orElseGet(this::allowsCommands);
   }
 
   private PageSecurity security() {

@@ -21,10 +21,11 @@ public final class Registries {
   private final Registry own;
   private final Optional<RemoteRegistry> other;
   private final boolean commands;
+  private final boolean changes;
   private final AuditLog audit;
 
   /**
-   * @param commands whether this node carries out commands that come over HTTP
+   * @param commands whether the page carries out commands
    */
   public Registries(
       Vertx vertx,
@@ -36,12 +37,13 @@ public final class Registries {
     this.own = settings.own().orElseGet(() -> new RemoteRegistry(new BrokerTransport(cluster)));
     this.other = settings.other().map(address -> new RemoteRegistry(vertx, address));
     this.commands = commands;
+    this.changes = settings.changes();
     this.audit = audit;
   }
 
   /** The cluster's own. */
   public Registry forRestApi(Caller caller) {
-    return new PermittedRegistry(loop, own, new SubjectRights(caller, commands), audit);
+    return new PermittedRegistry(loop, own, new SubjectRights(caller, changes), audit);
   }
 
   /** The one that a setting names, or else the cluster's own. */

@@ -9,5 +9,6 @@ import java.util.Optional;
  *
  * @param own that of this broker; empty on other nodes, which ask a broker
  * @param other somebody else's, which the page then uses instead
+ * @param changes whether the REST API takes changes
  */
-public record RegistrySettings(Optional<Registry> own, Optional<RegistryAddress> other) {}
+public record RegistrySettings(Optional<Registry> own, Optional<RegistryAddress> other, boolean changes) {}

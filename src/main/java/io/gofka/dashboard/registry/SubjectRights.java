@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * shared: who sees any topic may read it, and changes need the right on a topic with the subject's
  * own name. Refusals are a {@link RegistryException}.
  *
- * @param commands whether this node carries out commands that come over HTTP
+ * @param commands whether this node takes changes on the way by which the caller comes
  */
 public record SubjectRights(Caller caller, boolean commands) {
   /** TOPIC-key, TOPIC-value, or TOPIC- and a record's full name, which has no dash. */
@@ -23,9 +23,10 @@ public record SubjectRights(Caller caller, boolean commands) {
 
   private static final String NO_COMMANDS =
       "This node takes no changes of schemas: http.address is open to other machines, or"
-          + " http.commands is false. To allow them, and the dashboard's commands, to everybody who"
-          + " can connect, set http.commands: true (HTTP_COMMANDS=true) and restart the node. With a"
-          + " login, each user's ACLs decide (docs/schemas.md).";
+          + " http.commands or http.registry_changes is false. To take them by the REST API from"
+          + " everybody who can connect, set http.registry_changes: true (HTTP_REGISTRY_CHANGES=true)"
+          + " and restart the node. To allow all of the dashboard's commands, set http.commands: true."
+          + " With a login, each user's ACLs decide (docs/schemas.md).";
 
   public static Optional<String> topicOf(String subject) {
     Matcher parts = OF_TOPIC.matcher(subject);

@@ -230,8 +230,9 @@ public final class NodeKeys {
       HTTP_KEYS.add(
           ofSwitch("http.commands", null),
           "Whether the dashboard and its HTTP API show the content of records and carry out"
-              + " commands, such as deleting a topic, and the schema registry takes changes; if not,"
-              + " they only show figures and schemas. Default: true"
+              + " commands, such as deleting a topic; if not,"
+              + " they only show figures and schemas. The schema registry follows it, unless"
+              + " http.registry_changes is set. Default: true"
               + " if http.address is an address that only this machine can reach or the page"
               + " needs a login, otherwise"
               + " false.");

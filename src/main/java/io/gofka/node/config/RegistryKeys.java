@@ -1,6 +1,7 @@
 package io.gofka.node.config;
 
 import static io.gofka.node.config.NodeKeyForms.ofPort;
+import static io.gofka.node.config.NodeKeyForms.ofSwitch;
 import static io.gofka.platform.config.KeyBuilder.ofForm;
 
 import io.gofka.platform.config.ConfigKey;
@@ -22,6 +23,13 @@ public final class RegistryKeys {
           "A port at whose root the node serves the schema registry, 8081 by custom; 0 takes any free"
               + " port. Address, TLS and login are those of http.port. Default: the registry is only"
               + " at /registry of http.port.");
+
+  public static final ConfigKey<Boolean> CHANGES =
+      KEYS.add(
+          ofSwitch("http.registry_changes", null),
+          "Whether the registry's REST API takes changes, such as new schemas. Without a login, it"
+              + " takes them from everybody who can connect. Default: as http.commands, which always"
+              + " decides for the dashboard.");
 
   static final ConfigKey<RegistryAddress> URL =
       KEYS.add(

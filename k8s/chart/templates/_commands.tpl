@@ -1,0 +1,41 @@
+{{/*
+Variables with which the command line logs in as admin.
+The password is optional, because Argo CD runs the hook for upgrades also before the first install.
+*/}}
+{{- define "gofka.login" -}}
+{{ if include "gofka.tlsSecret" . }}
+- {name: GOFKA_TLS_CA, value: /etc/gofka/tls/ca.crt}
+{{- end }}
+{{- if .Values.logins.enabled }}
+- {name: GOFKA_USER, value: admin}
+- {name: GOFKA_PASSWORD, valueFrom: {secretKeyRef: {name: {{ include "gofka.secret" . | quote }}, key: admin-password, optional: true}}}
+- {name: GOFKA_REGISTRY_LOGIN, value: "true"}
+{{- end }}
+{{- end -}}
+
+{{/* A container that runs the command line, up to its list of mounts. */}}
+{{- define "gofka.commandContainer" -}}
+{{ include "gofka.container" . }}
+env:
+  - {name: GOFKA_BOOTSTRAP, value: "{{ include "gofka.host" . }}:9092"}
+  {{- include "gofka.login" . | indent 2 }}
+resources:
+  requests: {cpu: 100m, memory: 384Mi}
+  limits: {memory: 384Mi}
+volumeMounts:
+  - {name: tmp, mountPath: /tmp}
+  {{- if include "gofka.tlsSecret" . }}
+  - {name: ca, mountPath: /etc/gofka/tls, readOnly: true}
+  {{- end }}
+{{- end -}}
+
+{{/* The pod of such a container, up to its list of volumes. It gets the CA, but not the nodes' key. */}}
+{{- define "gofka.commandPod" -}}
+{{ include "gofka.pod" (list . .Values.brokers) }}
+restartPolicy: Never
+volumes:
+  - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
+  {{- with include "gofka.tlsSecret" . }}
+  - {name: ca, secret: {secretName: {{ quote . }}, optional: true, items: [{key: ca.crt, path: ca.crt}]}}
+  {{- end }}
+{{- end -}}

@@ -1,0 +1,108 @@
+{{/*
+The settings that follow from the values, by their full names. Takes the root and "brokers" or "controllers".
+They become variables, which can use $(POD_NAME). None depends on the number of brokers, so a new count restarts no pod.
+*/}}
+{{- define "gofka.ownSettings" -}}
+{{- $root := index . 0 -}}
+{{- $isBroker := eq (index . 1) "brokers" -}}
+{{- $v := $root.Values -}}
+{{- $name := include "gofka.name" $root -}}
+{{- $protocol := include "gofka.protocol" $root -}}
+{{- $domain := printf "%s.svc" $root.Release.Namespace -}}
+{{- $host := printf "$(POD_NAME).%s-%s.%s" $name (ternary "nodes" "controllers" $isBroker) $domain -}}
+{{- $peers := list -}}
+{{- range until (int $v.controllers.count) -}}
+  {{- $pod := printf "%s%s-%d" $name (ternary "-controller" "" $v.controllers.separate) . -}}
+  {{- $service := printf "%s-%s" $name (ternary "controllers" "nodes" $v.controllers.separate) -}}
+  {{- $peers = append $peers (printf "%s=%s.%s.%s:42069" $pod $pod $service $domain) -}}
+{{- end -}}
+server.node_id: $(POD_NAME)
+server.address: {{ $host }}
+server.data_dir: /var/lib/gofka
+server.cluster.peers: {{ join "," $peers }}
+http.address: 0.0.0.0
+http.port: "8080"
+{{- with $v.ingress.host }}
+http.hosts: {{ quote . }}
+{{- end }}
+
+{{- if not $isBroker }}
+server.roles: controller
+server.id: 900$(POD_INDEX)
+kafka.controller.listener.names: CONTROLLER
+kafka.listener.security.protocol.map: CONTROLLER:{{ $protocol }},{{ $protocol }}:{{ $protocol }}
+kafka.listeners: CONTROLLER://0.0.0.0:9092
+kafka.advertised.listeners: CONTROLLER://{{ $host }}:9092
+{{- else }}
+server.id: $(POD_INDEX)
+{{- if $v.controllers.separate }}
+server.roles: broker
+{{- end }}
+{{- if $v.external.type }}
+{{- $port := ternary "${directory:/run/gofka:node-port}" "9094" (eq $v.external.type "NodePort") }}
+kafka.listener.security.protocol.map: {{ $protocol }}:{{ $protocol }},EXTERNAL:{{ $protocol }}
+kafka.listeners: {{ $protocol }}://0.0.0.0:9092,EXTERNAL://0.0.0.0:9094
+kafka.advertised.listeners: {{ $protocol }}://{{ $host }}:9092,EXTERNAL://$(POD_NAME).{{ $v.external.domain }}:{{ $port }}
+{{- else }}
+kafka.listeners: {{ $protocol }}://0.0.0.0:9092
+kafka.advertised.listeners: {{ $protocol }}://{{ $host }}:9092
+{{- end }}
+{{- if $v.racks.nodeLabel }}
+kafka.broker.rack: ${directory:/run/gofka:rack}
+{{- end }}
+{{- if $v.bucket.name }}
+kafka.remote.log.storage.system.enable: "true"
+kafka.gofka.remote.bucket: {{ quote $v.bucket.name }}
+kafka.gofka.remote.credentials: {{ ternary "aws" "environment" (empty $v.bucket.secret) }}
+{{- range $key, $value := pick $v.bucket "region" "endpoint" "prefix" }}
+{{- if $value }}
+kafka.gofka.remote.{{ $key }}: {{ quote $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- with $v.singleSignOn.clientId }}
+login.oauth.page.client_id: {{ quote . }}
+{{- end }}
+{{- end }}
+
+{{- if include "gofka.tlsSecret" $root }}
+server.cluster.tls.keystore: /etc/gofka/tls/tls.key,/etc/gofka/tls/tls.crt
+server.cluster.tls.truststore: /etc/gofka/tls/ca.crt
+kafka.ssl.keystore.location: /etc/gofka/tls/tls.key,/etc/gofka/tls/tls.crt
+http.tls: "true"
+{{- end }}
+
+{{- if $v.logins.enabled }}
+kafka.authorizer.class.name: StandardAuthorizer
+kafka.super.users: {{ prepend $v.logins.superUsers "admin" | join ";User:" | printf "User:%s" | quote }}
+{{- range $key, $value := $v.logins.oauth }}
+{{- if $value }}
+login.oauth.{{ $key }}: {{ quote $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{/* The nodes' file. JSON is YAML, and keeps large numbers whole. */}}
+{{- define "gofka.settingsFile" -}}
+{{- $replicas := get .Values.settings "kafka.default.replication.factor" | default (min 3 .Values.brokers.count) | int -}}
+{{- $file := dict "kafka.default.replication.factor" $replicas "kafka.min.insync.replicas" (ternary 2 1 (ge $replicas 3)) -}}
+{{- range $name, $value := .Values.settings -}}
+  {{- if not (kindIs "invalid" $value) }}{{ $_ := set $file $name $value }}{{ end -}}
+{{- end -}}
+{{- toPrettyJson $file -}}
+{{- end -}}
+
+{{/* Empty if the values declare nothing. Each user's Secret is mounted in a folder with the user's position as its name. */}}
+{{- define "gofka.clusterFile" -}}
+{{- $file := dict -}}
+{{- range $section, $content := pick .Values "topics" "groups" "acls" "quotas" "schemas" "owns" -}}
+  {{- if $content }}{{ $_ := set $file $section $content }}{{ end -}}
+{{- end -}}
+{{- $users := dict -}}
+{{- range $i, $user := keys .Values.users | sortAlpha -}}
+  {{- $_ := set $users $user (dict "password" (printf "${directory:/etc/gofka/users/%d:password}" $i)) -}}
+  {{- $_ := set $file "users" $users -}}
+{{- end -}}
+{{- if $file }}{{ toPrettyJson $file }}{{ end -}}
+{{- end -}}

@@ -1,0 +1,57 @@
+{{- /* What the schema can't say: rules between values. This file makes no object. */ -}}
+{{- $v := .Values -}}
+{{- $name := include "gofka.name" . -}}
+{{- $brokers := int $v.brokers.count -}}
+
+{{- if not (regexMatch "^[a-z][a-z0-9-]{0,39}$" $name) -}}
+  {{- fail (printf "The name %s doesn't fit into the names of pods and Services. Choose a release name without dots that begins with a letter, so that this name has at most 40 characters." $name) -}}
+{{- end -}}
+{{- if and (not $v.controllers.separate) (lt $brokers (int $v.controllers.count)) -}}
+  {{- fail (printf "brokers.count is %d, but the first %d brokers are the controllers. Keep that many brokers. For a new cluster, lower controllers.count." $brokers (int $v.controllers.count)) -}}
+{{- end -}}
+{{- $replicas := get $v.settings "kafka.default.replication.factor" | int -}}
+{{- if gt $replicas $brokers -}}
+  {{- fail (printf "kafka.default.replication.factor is %d, but brokers.count is only %d." $replicas $brokers) -}}
+{{- end -}}
+
+{{- $own := include "gofka.ownSettings" (list . "brokers") | fromYaml -}}
+{{- range $setting, $_ := $v.settings -}}
+  {{- if or (hasKey $own $setting) (has $setting (list "server.roles" "server.port" "server.cluster.secret" "login.users.admin" "http.metrics_login" "http.tls" "kafka.log.dirs")) -}}
+    {{- fail (printf "settings has %s, which the chart decides. Remove it, and see values.yaml for the value that sets it." $setting) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- if and $v.tls.secret $v.tls.certManager.issuer -}}
+  {{- fail "Set either tls.secret or tls.certManager.issuer." -}}
+{{- end -}}
+{{- if and $v.logins.enabled (not (include "gofka.tlsSecret" .)) -}}
+  {{- fail "logins.enabled needs TLS, which protects the passwords. Set tls.secret or tls.certManager.issuer." -}}
+{{- end -}}
+{{- range $value, $given := dict "users" $v.users "acls" $v.acls "ingress.host" $v.ingress.host "external.type" $v.external.type "logins.superUsers" $v.logins.superUsers "logins.oauth.issuer" $v.logins.oauth.issuer -}}
+  {{- if and $given (not $v.logins.enabled) -}}
+    {{- fail (printf "%s needs logins.enabled: true. Without logins, everybody who can connect may do everything." $value) -}}
+  {{- end -}}
+{{- end -}}
+{{- if hasKey $v.users "admin" -}}
+  {{- fail "users has admin, which is the chart's own user. Its password is admin-password in existingSecret." -}}
+{{- end -}}
+
+{{- /* Each row is a value, its name, the value that it needs, and that value's name. */ -}}
+{{- range list
+    (list $v.logins.oauth.issuer "logins.oauth.issuer" $v.logins.oauth.audience "logins.oauth.audience")
+    (list (or $v.logins.oauth.audience $v.logins.oauth.claim) "logins.oauth" $v.logins.oauth.issuer "logins.oauth.issuer")
+    (list $v.singleSignOn.clientId "singleSignOn.clientId" $v.logins.oauth.issuer "logins.oauth.issuer")
+    (list $v.singleSignOn.secret "singleSignOn.secret" $v.singleSignOn.clientId "singleSignOn.clientId")
+    (list (or $v.ingress.className $v.ingress.tlsSecret) "ingress" $v.ingress.host "ingress.host")
+    (list $v.external.type "external.type" $v.external.domain "external.domain")
+    (list $v.external.domain "external.domain" $v.external.type "external.type")
+    (list $v.external.firstNodePort "external.firstNodePort" (eq $v.external.type "NodePort") "external.type: NodePort")
+    (list (or $v.bucket.region $v.bucket.endpoint $v.bucket.prefix $v.bucket.secret) "bucket" $v.bucket.name "bucket.name") -}}
+  {{- if and (index . 0) (not (index . 2)) -}}
+    {{- fail (printf "%s needs %s." (index . 1) (index . 3)) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- if and $v.networkPolicy.enabled $v.monitoring.podMonitor (not $v.logins.enabled) (not $v.networkPolicy.clients) -}}
+  {{- fail "Without logins, the network policy keeps other namespaces out. For monitoring.podMonitor, add the pods of Prometheus to networkPolicy.clients." -}}
+{{- end -}}

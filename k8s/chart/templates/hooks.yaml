@@ -1,0 +1,118 @@
+{{- $name := include "gofka.name" . }}
+{{- $count := int .Values.brokers.count }}
+{{- $file := include "gofka.clusterFile" . }}
+{{- $before := "pre-upgrade,pre-rollback" }}
+{{- $after := "post-install,post-upgrade,post-rollback" }}
+{{- /* The hooks bring their own account, because Argo CD runs the first Job also before the first install. */}}
+{{- $account := dict "helm.sh/hook" (print $before "," $after) "helm.sh/hook-weight" "-1" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "gofka.metadata" (list . "-hooks") | nindent 2 }}
+  annotations: {{ toJson $account }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  {{- include "gofka.metadata" (list . "-hooks") | nindent 2 }}
+  annotations: {{ toJson $account }}
+rules:
+  - {apiGroups: [apps], resources: [statefulsets], resourceNames: [{{ $name }}], verbs: [get, patch]}
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, delete]
+    resourceNames:
+      {{- range until $count }}
+      - {{ $name }}-{{ . }}
+      {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  {{- include "gofka.metadata" (list . "-hooks") | nindent 2 }}
+  annotations: {{ toJson $account }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-hooks}
+subjects:
+  - {kind: ServiceAccount, name: {{ $name }}-hooks, namespace: {{ quote .Release.Namespace }}}
+---
+# Removes the brokers whose pods are about to go. Its name is fixed, so the next change ends a removal that still runs.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "gofka.metadata" (list . "-before-change") | nindent 2 }}
+  annotations:
+    helm.sh/hook: {{ $before }}
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+spec:
+  # A refusal ends the upgrade at once.
+  backoffLimit: 0
+  template:
+    metadata:
+      labels:
+        {{- include "gofka.labels" (list . "-hooks") | nindent 8 }}
+    spec:
+      serviceAccountName: {{ $name }}-hooks
+      containers:
+        - name: before-change
+          args: [kubernetes, before-change, {{ $name }}, "{{ $count }}", {{ include "gofka.layout" . | quote }}]
+          {{- include "gofka.commandContainer" . | nindent 10 }}
+      {{- include "gofka.commandPod" . | nindent 6 }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "gofka.metadata" (list . "-after-change") | nindent 2 }}
+  annotations:
+    helm.sh/hook: {{ $after }}
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+spec:
+  backoffLimit: 2
+  template:
+    metadata:
+      labels:
+        {{- include "gofka.labels" (list . "-hooks") | nindent 8 }}
+    spec:
+      serviceAccountName: {{ $name }}-hooks
+      # The next container starts when the cluster runs, and so gets the generated password and the CA.
+      initContainers:
+        - name: wait
+          args: [kubernetes, wait, {{ $name }}, "{{ $count }}"]
+          {{- include "gofka.commandContainer" . | nindent 10 }}
+      containers:
+        - name: after-change
+          args:
+            - bash
+            - -ec
+            - |
+              gofka kubernetes after-change {{ $name }} {{ $count }}
+              {{- if $file }}
+              gofka apply /etc/gofka/declared/cluster.yaml --yes --set-passwords{{ if .Values.owns }} --delete{{ end }}
+              {{- end }}
+          {{- include "gofka.commandContainer" . | nindent 10 }}
+            {{- if $file }}
+            - {name: declared, mountPath: /etc/gofka/declared, readOnly: true}
+            {{- end }}
+            {{- range $i, $_ := keys .Values.users }}
+            - {name: user-{{ $i }}, mountPath: /etc/gofka/users/{{ $i }}, readOnly: true}
+            {{- end }}
+      {{- include "gofka.commandPod" . | nindent 6 }}
+        {{- if $file }}
+        - {name: declared, configMap: {name: {{ $name }}-cluster-file}}
+        {{- end }}
+        {{- range $i, $user := keys .Values.users | sortAlpha }}
+        {{- with get $.Values.users $user }}
+        - {name: user-{{ $i }}, secret: {secretName: {{ quote .secret }}, items: [{key: {{ .key | default "password" | quote }}, path: password}]}}
+        {{- end }}
+        {{- end }}
+{{- if $file }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "gofka.metadata" (list . "-cluster-file") | nindent 2 }}
+data:
+  cluster.yaml: |
+    {{- $file | nindent 4 }}
+{{- end }}

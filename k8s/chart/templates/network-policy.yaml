@@ -1,0 +1,31 @@
+{{- if .Values.networkPolicy.enabled }}
+{{- $name := include "gofka.name" . -}}
+# Takes effect if the cluster's network has policies.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "gofka.metadata" (list . "") | nindent 2 }}
+spec:
+  podSelector:
+    matchExpressions:
+      - {key: app.kubernetes.io/name, operator: In, values: [{{ $name }}, {{ $name }}-controller]}
+  policyTypes: [Ingress]
+  ingress:
+    # Only nodes reach port 42069.
+    - from:
+        - podSelector:
+            matchExpressions:
+              - {key: app.kubernetes.io/name, operator: In, values: [{{ $name }}, {{ $name }}-controller]}
+    - ports:
+        - port: 9092
+        - port: 8080
+        {{- if .Values.external.type }}
+        - port: 9094
+        {{- end }}
+        {{- with get .Values.settings "http.registry_port" }}
+        - port: {{ int . }}
+        {{- end }}
+      {{- if not .Values.logins.enabled }}
+      from: {{ prepend .Values.networkPolicy.clients (dict "podSelector" dict) | toJson }}
+      {{- end }}
+{{- end }}

@@ -1,0 +1,11 @@
+# Where clients begin: any broker that is ready. It tells them the addresses of all brokers.
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "gofka.metadata" (list . "") | nindent 2 }}
+spec:
+  selector:
+    app.kubernetes.io/name: {{ include "gofka.name" . }}
+  ports:
+    - {name: kafka, port: 9092, targetPort: kafka}
+    - {name: http, port: 8080, targetPort: http}

@@ -1,0 +1,31 @@
+package io.gofka.cli.kubernetes;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** The brokers' StatefulSet, in which a pod's number is its broker's id. */
+interface BrokerPods {
+  /**
+   * @param generation grows with each change of the StatefulSet's spec
+   * @param rolledOut whether exactly {@code replicas} pods exist, all up to date and ready
+   * @param layout what can't change while the cluster runs
+   * @param members the number of brokers that are neither joining nor leaving; empty before the
+   *     first change has ended
+   */
+  record State(
+      long generation, int replicas, boolean rolledOut, String layout, OptionalInt members) {}
+
+  String name();
+
+  /** Empty if there is no StatefulSet. */
+  Optional<State> read();
+
+  /** Also takes back what {@link #allowReplicas} has allowed. */
+  void setMembers(int count);
+
+  /** Lets the chart's admission policy accept fewer replicas, in this generation only. */
+  void allowReplicas(int count, long generation);
+
+  /** Returns whether there was such a pod. */
+  boolean restartIfNotReady(int id);
+}

@@ -1,0 +1,119 @@
+package io.gofka.cli.kubernetes;
+
+import io.gofka.cli.kubernetes.BrokerPods.State;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Gives a cluster a number of brokers without losing a replica: {@link #before} runs before the
+ * StatefulSet changes, and {@link #after} when it has changed.
+ *
+ * <p>Either step may be killed or refused at any point, and the next change may have any count. So
+ * the number of members is lowered before a broker is touched, and raised only when the brokers
+ * below it can take replicas. Cordons below that number are an operator's, and stay.
+ */
+record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String> log) {
+  private static final int NAMED_TOPICS = 5;
+
+  /** Asks the cluster only if brokers leave: the same upgrade may be meant to repair it. */
+  void before(String layout) {
+    Optional<State> found = pods.read();
+    if (found.isEmpty()) {
+      log.accept("The cluster is new.");
+      return;
+    }
+    State set = found.get();
+    if (!set.layout().equals(layout)) {
+      throw new StepFailed(
+          "The cluster runs with \"%s\", and can't change to \"%s\". Keep these values. For TLS, see docs/kubernetes.md."
+              .formatted(set.layout(), layout));
+    }
+    int members = set.members().orElse(set.replicas());
+    int present = Math.max(members, set.replicas());
+    if (count < present) {
+      requireRoomForReplicas();
+    }
+    pods.setMembers(Math.min(members, count));
+    // After an abandoned change, removed brokers still run. They register again only at a start.
+    for (int id = members; id < Math.min(count, set.replicas()); id++) {
+      if (pods.restartIfNotReady(id)) {
+        log.accept("The pod of broker " + id + " is restarted, so that the broker joins again.");
+      }
+    }
+    if (count < present) {
+      removeDownTo(present);
+      pods.allowReplicas(count, set.generation());
+    }
+    log.accept("The StatefulSet may have " + count + " replicas.");
+  }
+
+  /** Otherwise some brokers would be removed before another broker's removal is refused. */
+  private void requireRoomForReplicas() {
+    List<String> topics =
+        brokers.replicationFactors().entrySet().stream()
+            .filter(topic -> topic.getValue() > count)
+            .map(Map.Entry::getKey)
+            .limit(NAMED_TOPICS)
+            .toList();
+    if (!topics.isEmpty()) {
+      throw new StepFailed(
+          "Nothing is changed: topics such as %s have more than %s replicas. Keep more brokers, or run 'gofka topics set-replicas' first."
+              .formatted(topics, count));
+    }
+  }
+
+  private void removeDownTo(int present) {
+    // With all cordons first, no replica moves to a broker that leaves next.
+    brokers
+        .cordons()
+        .forEach(
+            (id, cordoned) -> {
+              if (id >= count && id < present && !cordoned) {
+                brokers.cordon(id);
+              }
+            });
+    for (int id = present - 1; id >= count; id--) {
+      brokers.remove(id);
+    }
+  }
+
+  boolean isRolledOut() {
+    State set = existing();
+    return set.replicas() == count && set.rolledOut();
+  }
+
+  void after() {
+    if (existing().replicas() != count) {
+      throw new StepFailed("The StatefulSet doesn't have " + count + " replicas. Upgrade the release again.");
+    }
+    Map<Integer, Boolean> cordons = brokers.cordons();
+    for (int id = existing().members().orElse(0); id < count; id++) {
+      if (!cordons.containsKey(id)) {
+        throw new StepFailed("Broker " + id + " doesn't answer. See the log of its pod.");
+      }
+      if (cordons.get(id)) {
+        brokers.liftCordon(id);
+      }
+    }
+    pods.setMembers(count);
+    // A removed broker may have restarted before its pod was deleted, or the release was installed
+    // again with fewer brokers.
+    brokers
+        .registered()
+        .tailMap(count)
+        .forEach(
+            (id, name) -> {
+              if (name.equals(pods.name() + "-" + id)) {
+                brokers.remove(id);
+              }
+            });
+    log.accept("The cluster has the brokers 0 to " + (count - 1) + ".");
+  }
+
+  private State existing() {
+    return pods.read()
+        .orElseThrow(() -> new StepFailed("The StatefulSet " + pods.name() + " doesn't exist."));
+  }
+}

@@ -49,11 +49,14 @@ public final class KafkaClients {
   }
 
   static Admin admin(String bootstrap) {
-    return Admin.create(
-        Map.of(
-            "bootstrap.servers", bootstrap,
-            "request.timeout.ms", "" + REQUEST_LIMIT.toMillis(),
-            "default.api.timeout.ms", "" + LIMIT.toMillis() / 2));
+    return adminWith(Map.of("bootstrap.servers", bootstrap));
+  }
+
+  static Admin adminWith(Map<String, String> connection) {
+    Map<String, Object> all = new HashMap<>(connection);
+    all.put("request.timeout.ms", "" + REQUEST_LIMIT.toMillis());
+    all.put("default.api.timeout.ms", "" + LIMIT.toMillis() / 2);
+    return Admin.create(all);
   }
 
   public static Producer<String, String> producer(String bootstrap, Map<String, String> settings) {

@@ -47,7 +47,7 @@ final class ReplicatedLoad implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private final String bootstrap;
+  private final Map<String, String> connection;
   private final String topic;
   private final List<String> codecs;
   private final History history = new History();
@@ -61,7 +61,14 @@ final class ReplicatedLoad implements AutoCloseable {
    * @param codecs one producer for each
    */
   ReplicatedLoad(String bootstrap, String topic, List<String> codecs) {
-    this.bootstrap = bootstrap;
+    this(Map.of("bootstrap.servers", bootstrap), topic, codecs);
+  }
+
+  /**
+   * @param connection the bootstrap servers, and the settings for TLS and a login
+   */
+  ReplicatedLoad(Map<String, String> connection, String topic, List<String> codecs) {
+    this.connection = Map.copyOf(connection);
     this.topic = topic;
     this.codecs = List.copyOf(codecs);
   }
@@ -314,7 +321,7 @@ final class ReplicatedLoad implements AutoCloseable {
   }
 
   private Admin admin() {
-    return KafkaClients.admin(bootstrap);
+    return KafkaClients.adminWith(connection);
   }
 
   private Consumer<String, String> consumer(Map<String, Object> settings) {
@@ -324,7 +331,7 @@ final class ReplicatedLoad implements AutoCloseable {
 
   private Map<String, Object> settings(Map<String, Object> settings) {
     var all = new HashMap<>(settings);
-    all.put("bootstrap.servers", bootstrap);
+    all.putAll(connection);
     return all;
   }
 

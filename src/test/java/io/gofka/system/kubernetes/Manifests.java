@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What {@code kubectl apply -k} would send: typed, without any field that its type lacks. */
+/** What kustomize or Helm would send: typed, without any field that its type lacks. */
 public final class Manifests {
   /** Folder of all kustomizations. */
   public static final Path FOLDER = Path.of("k8s").toAbsolutePath();
@@ -65,53 +65,75 @@ public final class Manifests {
   }
 
   /** Renders the kustomization in a folder. */
-  public static Manifests of(Path folder) {
+  static Manifests of(Path folder) {
     var result =
         ForkedProcess.run(List.of("kubectl", "kustomize", folder.toAbsolutePath() + ""), LIMIT);
     assertEquals(0, result.exitCode(), result::all);
+    return typed(documents(result.out()));
+  }
+
+  /** Renders the chart, and keeps the kinds that the kustomize files have too. */
+  static Manifests ofChart(String release, String values) {
+    List<JsonNode> documents = Chart.render(release, values);
+    return typed(documents.stream().filter(each -> TYPES.containsKey(type(each))).toList());
+  }
+
+  static List<JsonNode> documents(String yaml) {
     try (var documents =
-        STRICT
-            .readerFor(JsonNode.class)
-            .<JsonNode>readValues(new YAMLFactory().createParser(result.out()))) {
-      List<HasMetadata> all = new ArrayList<>();
-      while (documents.hasNextValue()) {
-        all.add(typed(documents.nextValue()));
-      }
-      return new Manifests(all);
+        STRICT.readerFor(JsonNode.class).<JsonNode>readValues(new YAMLFactory().createParser(yaml))) {
+      return documents.readAll().stream().filter(JsonNode::isObject).toList();
     } catch (IOException mistake) {
-      throw new UncheckedIOException(folder + ": " + mistake.getMessage(), mistake);
+      throw new UncheckedIOException(mistake);
     }
   }
 
   /** The base with one component, as a user combines them. */
-  public static Manifests with(String component) {
+  static Manifests with(String component) {
     return with("base", component);
   }
 
   static Manifests with(String base, String component) {
+    return of(overlay(base, component));
+  }
+
+  /** A folder with a kustomization as a user writes it. */
+  public static Path overlay(String base, String... components) {
     Path folder = TestFolders.create("kustomize");
     String yaml =
         """
         resources: [%s]
-        components: [%s]
+        components: %s
         """
             .formatted(
                 folder.relativize(FOLDER.resolve(base)),
-                folder.relativize(FOLDER.resolve("components").resolve(component)));
+                Stream.of(components)
+                    .map(name -> folder.relativize(FOLDER.resolve("components").resolve(name)))
+                    .toList());
     try {
       Files.writeString(folder.resolve("kustomization.yaml"), yaml);
     } catch (IOException cause) {
       throw new UncheckedIOException(cause);
     }
-    return of(folder);
+    return folder;
   }
 
-  private static HasMetadata typed(JsonNode document) throws IOException {
-    String type = document.path("apiVersion").asText() + "/" + document.path("kind").asText();
-    if (!TYPES.containsKey(type)) {
-      throw new IOException("no type is known for " + type);
+  private static String type(JsonNode document) {
+    return document.path("apiVersion").asText() + "/" + document.path("kind").asText();
+  }
+
+  private static Manifests typed(List<JsonNode> documents) {
+    List<HasMetadata> all = new ArrayList<>();
+    for (JsonNode document : documents) {
+      if (!TYPES.containsKey(type(document))) {
+        throw new AssertionError("no type is known for " + type(document));
+      }
+      try {
+        all.add(STRICT.treeToValue(document, TYPES.get(type(document))));
+      } catch (IOException mistake) {
+        throw new UncheckedIOException(mistake.getMessage(), mistake);
+      }
     }
-    return STRICT.treeToValue(document, TYPES.get(type));
+    return new Manifests(all);
   }
 
   <T extends HasMetadata> List<T> all(Class<T> type) {
@@ -119,7 +141,7 @@ public final class Manifests {
   }
 
   /** The pods of all StatefulSets. */
-  public List<Pod> pods() {
+  List<Pod> pods() {
     return all(StatefulSet.class).stream()
         .flatMap(
             set ->

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManifestsTest {
   private static final Path IMAGE_DEFAULTS = Path.of("docker/gofka.yaml");
 
-  private static NodeConfig config(Pod pod) {
+  static NodeConfig config(Pod pod) {
     return NodeConfigReader.read(Optional.of(IMAGE_DEFAULTS), pod.environment());
   }
 
@@ -157,7 +157,7 @@ class ManifestsTest {
 
   @Test
   void exampleInTheManualWorks() throws IOException {
-    String page = Files.readString(Path.of("docs/deploy.md"));
+    String page = Files.readString(Path.of("docs/kubernetes.md"));
     String example = page.substring(page.indexOf("apiVersion: kustomize"));
     Path folder = TestFolders.create("kustomize");
     Files.writeString(
@@ -229,7 +229,7 @@ class ManifestsTest {
     }
   }
 
-  private static boolean selects(Service service, Pod pod) {
+  static boolean selects(Service service, Pod pod) {
     return pod.labels().entrySet().containsAll(service.getSpec().getSelector().entrySet());
   }
 
@@ -240,7 +240,7 @@ class ManifestsTest {
         .orElseThrow(() -> new AssertionError(pod.name() + " has no port " + name));
   }
 
-  private static String version() {
+  static String version() {
     try {
       return Files.readString(Path.of("pom.xml")).split("<version>", 2)[1].split("<", 2)[0];
     } catch (IOException cause) {

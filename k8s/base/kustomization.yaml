@@ -1,4 +1,4 @@
-# Three nodes, each controller and broker. See docs/deploy.md.
+# Three nodes, each controller and broker. See docs/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

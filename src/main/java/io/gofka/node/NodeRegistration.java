@@ -92,7 +92,7 @@ final class NodeRegistration {
             Optional.empty(),
             endpoints(listeners),
             Optional.empty(),
-            config.kafka().find(BROKER_RACK),
+            rack(),
             List.of(),
             OptionalLong.empty(),
             brokerFeatures());
@@ -152,7 +152,7 @@ final class NodeRegistration {
             Optional.of(incarnationId),
             endpoints(listeners),
             Optional.of(config.server().hostPort()),
-            config.kafka().find(BROKER_RACK),
+            rack(),
             logDirs,
             cleanEpoch,
             security(listeners, config.kafka()).addedTo(brokerFeatures()));
@@ -328,5 +328,10 @@ final class NodeRegistration {
     boolean hasName = !listener.anyInterface() && !listener.host().contains("%");
     return new Endpoint(
         listener.name(), Optional.of(listener.host()).filter(host -> hasName), listener.port());
+  }
+
+  /** The file that names the rack is empty if the broker's machine is in no zone. */
+  private Optional<String> rack() {
+    return config.kafka().find(BROKER_RACK).filter(name -> !name.isEmpty());
   }
 }

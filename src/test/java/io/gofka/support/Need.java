@@ -26,10 +26,12 @@ public enum Need {
   GCC(debian("gcc and libc6-dev")),
   GIT(debian("git")),
   GPG(debian("gpg and gpg-agent")),
+  HELM(condaForge("kubernetes-helm")),
   IPROUTE(debian("iproute2")),
   JQ(debian("jq")),
   KCAT(debian("kcat")),
   KUBECTL(condaForge("kubernetes-client")),
+  KUBERNETES(condaForge("kubernetes-server, kubernetes-client and etcd")),
   LIBRDKAFKA("librdkafka. Run .ci/install --long, or give its folder with -Dgofka.librdkafka"),
   OPENSSL(debian("openssl")),
   PODMAN("podman with its helpers, mmdebstrap, and a JDK 25. Run .ci/install as root"),
@@ -122,10 +124,14 @@ public enum Need {
       case GCC -> isOnPath("gcc");
       case GIT -> isOnPath("git");
       case GPG -> isOnPath("gpg") && isOnPath("gpgconf") && isOnPath("gpg-agent");
+      case HELM -> isOnPath("helm");
       case IPROUTE -> isOnPath("ip");
       case JQ -> isOnPath("jq");
       case KCAT -> isOnPath("kcat");
       case KUBECTL -> isOnPath("kubectl");
+      case KUBERNETES ->
+          Stream.of("kube-apiserver", "kube-controller-manager", "kubectl", "etcd")
+              .allMatch(Need::isOnPath);
       case LIBRDKAFKA -> Files.isDirectory(LIBRDKAFKA_FOLDER.resolve("include/librdkafka"));
       case OPENSSL -> isOnPath("openssl");
       case PODMAN ->

@@ -85,6 +85,31 @@ class PageProtectionTest {
   }
 
   @Test
+  void registryTakesSchemasWhileThePageTakesNoCommands() {
+    String settings = "http.commands: false\nhttp.registry_changes: true\n";
+    try (SecuredNode node = new SecuredNode(folder, OPEN + settings)) {
+      // More than a request for figures may have.
+      String schema = "{'schema':'[]" + " ".repeat(200_000) + "'}";
+
+      assertEquals(200, node.send("POST", "/registry/subjects/s/versions", schema).statusCode());
+      assertEquals(403, node.send("DELETE", "/api/v1/topics/_schemas", "").statusCode());
+      assertEquals("[\"s\"]", node.send("GET", "/registry/subjects", "").body());
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void registryCanBeClosedWhileThePageTakesCommands() {
+    try (SecuredNode node = new SecuredNode(folder, OPEN + "http.registry_changes: false\n")) {
+      HttpResponse<String> refused =
+          node.send("POST", "/registry/subjects/s/versions", "{'schema':'[]'}");
+
+      assertEquals(403, refused.statusCode());
+      assertTrue(refused.body().contains("set http.registry_changes: true"), refused.body());
+    }
+  }
+
+  @Test
   void tlsWithoutAKeyStopsTheStart() {
     CompletionException stopped =
         assertThrows(

@@ -38,6 +38,12 @@ public abstract sealed class ContainerEngine implements AutoCloseable
     return Need.usesDocker() ? new DockerEngine() : new PodmanEngine();
   }
 
+  /** For a test that needs a host of its own, and podman's options. It needs root. */
+  public static ContainerEngine startPodman() throws IOException {
+    Need.NETWORK_NAMESPACES.require();
+    return new PodmanEngine();
+  }
+
   /** "docker" or "podman". */
   abstract String program();
 

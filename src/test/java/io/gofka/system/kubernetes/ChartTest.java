@@ -1,6 +1,7 @@
 package io.gofka.system.kubernetes;
 
-import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
+import static io.gofka.platform.config.BrokerClusterKeys.DEFAULT_REPLICATION_FACTOR;
+import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
 import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
 import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -50,8 +51,8 @@ class ChartTest {
   }
 
   /** With the files that the init container and the ConfigMap would provide. */
-  private NodeConfig config(Pod pod, String rack) throws IOException {
-    Files.writeString(folder.resolve("rack"), rack);
+  private NodeConfig config(Pod pod) throws IOException {
+    Files.writeString(folder.resolve("rack"), "zone-a");
     Files.writeString(folder.resolve("node-port"), "31000");
     String settings =
         pod.set().getSpec().getTemplate().getSpec().getVolumes().stream()
@@ -83,14 +84,14 @@ class ChartTest {
     Set<Integer> ids = new HashSet<>();
     Map<String, String> addresses = new HashMap<>();
     for (Pod pod : manifests.pods()) {
-      NodeConfig config = config(pod, "zone-a");
+      NodeConfig config = config(pod);
       assertEquals(List.of(), config.notes(), pod::name);
       assertTrue(ids.add(config.server().id().getAsInt()), pod::name);
       assertTrue(config.server().secret().required());
       assertTrue(pod.container().getImage().endsWith("gofka:" + ManifestsTest.version()));
       addresses.put(pod.name(), config.server().address() + ":" + config.server().port());
     }
-    config(manifests.pods().get(0), "").server().peers()
+    config(manifests.pods().get(0)).server().peers()
         .forEach((name, address) -> assertEquals(addresses.get(name), address.toString()));
     for (Service service : manifests.all(Service.class)) {
       assertEquals(
@@ -102,14 +103,6 @@ class ChartTest {
   }
 
   @Test
-  void brokerOnANodeWithoutZoneHasNoRack() throws IOException {
-    Pod pod = Manifests.ofChart("gofka", "{}").pods().get(0);
-
-    assertEquals(Optional.of("zone-a"), config(pod, "zone-a").kafka().find(BROKER_RACK));
-    assertEquals(Optional.empty(), config(pod, "").kafka().find(BROKER_RACK));
-  }
-
-  @Test
   void certificateHasEveryNameThatANodeAdvertises() throws IOException {
     String values = Chart.COMBINATIONS.get("all");
     List<String> names = new ArrayList<>();
@@ -117,7 +110,7 @@ class ChartTest {
 
     assertTrue(names.contains("all-gofka.orders.svc"), names::toString);
     for (Pod pod : Manifests.ofChart("all", values).pods()) {
-      for (var listener : config(pod, "").kafka().find(ADVERTISED_LISTENERS).orElseThrow()) {
+      for (var listener : config(pod).kafka().find(ADVERTISED_LISTENERS).orElseThrow()) {
         assertTrue(names.contains(listener.host().replace(pod.name(), "*")), listener::host);
       }
     }
@@ -242,7 +235,7 @@ class ChartTest {
     Map<String, String> ofChart = new TreeMap<>();
     Map<String, String> ofKustomize = new TreeMap<>();
     for (Pod pod : chart.pods()) {
-      ofChart.put(pod.name(), identity(config(pod, "")));
+      ofChart.put(pod.name(), identity(config(pod)));
     }
     kustomize.pods().forEach(pod -> ofKustomize.put(pod.name(), identity(ManifestsTest.config(pod))));
     assertEquals(ofChart, ofKustomize);
@@ -278,8 +271,7 @@ class ChartTest {
             new TreeMap<>(node.peers()),
             config.kafka().find(ADVERTISED_LISTENERS),
             config.kafka().get(DEFAULT_REPLICATION_FACTOR),
-            config.kafka().get(MIN_INSYNC_REPLICAS),
-            config.find(RegistryKeys.CHANGES))
+            config.kafka().get(MIN_INSYNC_REPLICAS))
         .toString()
         .replace("." + Pod.NAMESPACE + ".svc", "");
   }

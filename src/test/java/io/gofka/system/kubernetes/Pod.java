@@ -22,8 +22,7 @@ record Pod(StatefulSet set, int ordinal, List<ConfigMap> configMaps) implements 
 
   @Override
   public Map<String, String> labels() {
-    @Override
-  public Map<String, String> labels =
+    Map<String, String> labels =
         new HashMap<>(set.getSpec().getTemplate().getMetadata().getLabels());
     labels.put("statefulset.kubernetes.io/pod-name", name());
     labels.put("apps.kubernetes.io/pod-index", "" + ordinal);

@@ -1,5 +1,6 @@
 package io.gofka.system.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -7,7 +8,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
-import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -103,7 +104,7 @@ record PodFiles(AdminClient api, Path folder, Pod pod, String node) implements V
     String answer =
         api.send("POST", OBJECTS + "serviceaccounts/" + account + "/token", "{'spec':{}}")
             .orElseThrow(() -> new Missing("the service account " + account));
-    return AdminClient.parse(answer, TokenRequest.class).getStatus().getToken();
+    return AdminClient.parse(answer, JsonNode.class).at("/status/token").asText();
   }
 
   private Map<String, String> secretData(String name) {

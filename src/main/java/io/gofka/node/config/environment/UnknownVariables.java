@@ -26,7 +26,7 @@ final class UnknownVariables {
           "(KAFKA|GOFKA)_(.+_)?(OPTS|HOME|MODE|DEBUG|VERSION|CONFIG_PATH|LOG4J_.*)"
               + "|KAFKA_(DAEMON_)?(USER|GROUP)|KAFKA_(URL|DIR|BOOTSTRAP)"
               + "|GOFKA_(.+_)?(USER|GROUP|URL|DIR|BOOTSTRAP)"
-              + "|GOFKA_(PASSWORD(_FILE)?|SASL_MECHANISM|TLS(_CA|_CERT|_KEY)?|COMMAND_CONFIG)");
+              + "|GOFKA_(PASSWORD(_FILE)?|SASL_MECHANISM|TLS(_CA|_CERT|_KEY)?|COMMAND_CONFIG|REGISTRY_LOGIN)");
 
   private static final Pattern OURS_ALONE = Pattern.compile("(KRAFT|VISUALIZER|KAFKA|GOFKA)_.+");
 

@@ -1,0 +1,202 @@
+package io.gofka.cli.kubernetes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CountChangeTest {
+  private static final String LAYOUT = "3 combined controllers";
+
+  /** Pods and brokers as the real ones behave, with the rule of the chart's admission policy. */
+  private static final class Cluster implements BrokerPods, Brokers {
+    final SortedSet<Integer> registered = new TreeSet<>();
+    final Set<Integer> cordoned = new TreeSet<>();
+    int replicas;
+    long generation;
+    OptionalInt members = OptionalInt.empty();
+    String allowed = "";
+    int factor = 3;
+    int stepsUntilKill = Integer.MAX_VALUE;
+
+    Cluster(int count) {
+      change(count);
+    }
+
+    void change(int count) {
+      CountChange change = new CountChange(this, this, count, line -> {});
+      change.before(LAYOUT);
+      step();
+      scale(count);
+      change.after();
+    }
+
+    void scale(int count) {
+      if (count < replicas) {
+        assertEquals(count + "@" + generation, allowed);
+        assertEquals(Set.of(), registered.tailSet(count), "brokers whose pods go");
+      }
+      IntStream.range(replicas, count).forEach(registered::add);
+      generation += count == replicas ? 0 : 1;
+      replicas = count;
+    }
+
+    /** Returns whether the change has ended before the kill. */
+    boolean changeUntilKilled(int count, int steps) {
+      stepsUntilKill = steps;
+      try {
+        change(count);
+        return true;
+      } catch (StepFailed killed) {
+        assertEquals("killed", killed.getMessage());
+        return false;
+      } finally {
+        stepsUntilKill = Integer.MAX_VALUE;
+      }
+    }
+
+    private void step() {
+      if (stepsUntilKill-- == 0) {
+        throw new StepFailed("killed");
+      }
+    }
+
+    @Override
+    public String name() {
+      return "gofka";
+    }
+
+    @Override
+    public Optional<State> read() {
+      return generation == 0
+          ? Optional.empty()
+          : Optional.of(new State(generation, replicas, true, LAYOUT, members));
+    }
+
+    @Override
+    public void setMembers(int count) {
+      step();
+      members = OptionalInt.of(count);
+      allowed = "";
+    }
+
+    @Override
+    public void allowReplicas(int count, long generation) {
+      step();
+      allowed = count + "@" + generation;
+    }
+
+    @Override
+    public boolean restartIfNotReady(int id) {
+      step();
+      return registered.add(id);
+    }
+
+    @Override
+    public SortedMap<Integer, String> registered() {
+      SortedMap<Integer, String> names = new TreeMap<>();
+      registered.forEach(id -> names.put(id, id < 100 ? "gofka-" + id : "elsewhere"));
+      return names;
+    }
+
+    @Override
+    public SortedMap<String, Integer> replicationFactors() {
+      return new TreeMap<>(Map.of("orders", factor));
+    }
+
+    @Override
+    public Map<Integer, Boolean> cordons() {
+      Map<Integer, Boolean> cordons = new HashMap<>();
+      registered.forEach(id -> cordons.put(id, cordoned.contains(id)));
+      return cordons;
+    }
+
+    @Override
+    public void cordon(int id) {
+      step();
+      cordoned.add(id);
+    }
+
+    @Override
+    public void liftCordon(int id) {
+      step();
+      cordoned.remove(id);
+    }
+
+    @Override
+    public void remove(int id) {
+      step();
+      registered.remove(id);
+    }
+
+    List<Integer> takingReplicas() {
+      return registered.stream().filter(id -> !cordoned.contains(id)).toList();
+    }
+  }
+
+  @Test
+  void afterTwoChangesThatAreKilledAnywhereTheNextChangeGivesItsCount() {
+    List<Integer> counts = List.of(3, 4, 5, 6);
+    for (int first : counts) {
+      for (int second : counts) {
+        for (int last : counts) {
+          for (int kills = 0; kills < 15 * 15; kills++) {
+            Cluster cluster = new Cluster(5);
+            cluster.cordoned.add(0); // By an operator.
+            cluster.changeUntilKilled(first, kills / 15);
+            cluster.changeUntilKilled(second, kills % 15);
+            assertTrue(cluster.changeUntilKilled(last, 14));
+
+            assertEquals(
+                IntStream.range(1, last).boxed().toList(),
+                cluster.takingReplicas(),
+                List.of(first, second, last, kills)::toString);
+            assertEquals(last, cluster.registered.size());
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void topicWithMoreReplicasThanBrokersRefusesTheChangeBeforeItsFirstStep() {
+    Cluster cluster = new Cluster(5);
+    cluster.factor = 4;
+
+    var refused = assertThrows(StepFailed.class, () -> cluster.change(3));
+
+    assertTrue(refused.getMessage().contains("[orders] have more than 3"), refused::getMessage);
+    assertEquals(List.of(0, 1, 2, 3, 4), cluster.takingReplicas());
+    assertEquals(OptionalInt.of(5), cluster.members);
+  }
+
+  @Test
+  void otherControllersAreRefused() {
+    Cluster cluster = new Cluster(5);
+    CountChange change = new CountChange(cluster, cluster, 5, line -> {});
+
+    assertThrows(StepFailed.class, () -> change.before("5 combined controllers"));
+  }
+
+  @Test
+  void brokerWithoutAPodIsRemovedUnlessItIsNotOfThisRelease() {
+    Cluster cluster = new Cluster(3);
+    cluster.registered.addAll(List.of(3, 100));
+
+    cluster.change(3);
+
+    assertEquals(Set.of(0, 1, 2, 100), cluster.registered);
+  }
+}

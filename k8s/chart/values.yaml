@@ -125,7 +125,7 @@ bucket:
 
 networkPolicy:
   enabled: true
-  # Without logins, only pods of this namespace and these peers reach the ports for clients. With logins, everybody does.
+  # Only pods of this namespace and these peers reach the ports for clients. With logins and no peers, all pods do.
   clients: []
 
 monitoring:

@@ -19,13 +19,14 @@ spec:
     - ports:
         - port: 9092
         - port: 8080
-        {{- if .Values.external.type }}
-        - port: 9094
-        {{- end }}
         {{- with get .Values.settings "http.registry_port" }}
         - port: {{ int . }}
         {{- end }}
-      {{- if not .Values.logins.enabled }}
+      {{- if or .Values.networkPolicy.clients (not .Values.logins.enabled) }}
       from: {{ prepend .Values.networkPolicy.clients (dict "podSelector" dict) | toJson }}
       {{- end }}
+    {{- if .Values.external.type }}
+    - ports:
+        - port: 9094
+    {{- end }}
 {{- end }}

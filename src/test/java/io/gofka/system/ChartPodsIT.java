@@ -102,7 +102,7 @@ class ChartPodsIT {
     assertEquals("[zone-0, zone-1, zone-2, null]", brokers("gofka-0").stream().map(Broker::rack).toList().toString());
     assertContains("6048000000", kubernetes.exec("gofka-1", "gofka configs topic payroll --json"));
     String shop = "GOFKA_USER=shop GOFKA_PASSWORD=shop-secret ";
-    assertRefused("AUTHORIZATION_FAILED", kubernetes.tryExec("gofka-1", shop + "gofka topics create other"));
+    assertRefused("Authorization failed", kubernetes.tryExec("gofka-1", shop + "gofka topics create other"));
     String secrets = secrets();
     try (var load =
         new PodLoad(
@@ -171,8 +171,7 @@ class ChartPodsIT {
       assertContains("can't change to \"5 combined controllers", kubernetes.log("gofka-before-change"));
 
       // The hook removes broker 4, but the guard stops an upgrade that goes further without hooks.
-      api.apply(Chart.text("gofka", count(4), "--show-only=templates/hooks.yaml").replace("gofka-after-change", "unused").replace("gofka-before-change", "abandoned").replace("backoffLimit: 2", "suspend: true").replace("gofka-hooks", "abandoned"));
-      api.kubectl("wait", "job/abandoned", "--for=condition=Complete", "--timeout=110s");
+      runFirstHookAlone(count(4));
       assertEquals("[0, 1, 2, 3]", members());
       kubernetes.awaitEvent("gofka-4 is not ready", 1);
       assertRefused("are not removed yet", kubernetes.tryHelm("upgrade", "gofka", Chart.FOLDER, "-f", Chart.file(count(3)), "--no-hooks"));
@@ -185,36 +184,39 @@ class ChartPodsIT {
     }
   }
 
+  /** Under names that Helm doesn't use, and with the second Job suspended. */
+  private void runFirstHookAlone(String values) {
+    api.apply(
+        Chart.text("gofka", values, "--show-only=templates/hooks.yaml")
+            .replaceAll("gofka-(hooks|before-change|after-change)", "alone-$1")
+            .replace("backoffLimit: 2", "suspend: true"));
+    kubernetes.awaitJob("alone-before-change");
+  }
+
   /** Applies the chart as a user without Helm's hooks does. */
   private ForkedProcess.Result applyTemplate(String values) {
     api.kubectl("delete", "job", "--selector=app.kubernetes.io/instance=gofka");
     return api.tryApply(Chart.text("gofka", values, "--skip-tests"));
   }
 
-  private void awaitJob(String name) {
-    api.kubectl("wait", "job/" + name, "--for=condition=Complete", "--timeout=110s");
-  }
-
   @Test
   @InLongRuns
   void renderedChartKeepsItsSecretsAndShrinksOnlyAfterTheRemoval() throws IOException {
     // Argo CD runs the hook for upgrades also before anything is installed.
-    String hooks = Chart.text("gofka", Chart.SECURED, "--show-only=templates/hooks.yaml");
-    api.apply(hooks.replace("backoffLimit: 2", "suspend: true"));
-    awaitJob("gofka-before-change");
-    assertContains("The cluster is new.", kubernetes.log("gofka-before-change"));
+    runFirstHookAlone(Chart.SECURED);
+    assertContains("The cluster is new.", kubernetes.log("alone-before-change"));
 
     assertEquals(0, applyTemplate(count(4)).exitCode());
     kubernetes.awaitRollout("gofka", 4);
-    awaitJob("gofka-after-change");
+    kubernetes.awaitJob("gofka-after-change");
     String secrets = secrets();
     try (var load = new PodLoad(kubernetes, PLAIN)) {
       load.awaitProgress();
       assertRefused("are not removed yet", applyTemplate(count(3)));
-      awaitJob("gofka-before-change");
+      kubernetes.awaitJob("gofka-before-change");
       assertEquals(List.of(), stops());
       assertEquals(0, applyTemplate(count(3)).exitCode());
-      awaitJob("gofka-after-change");
+      kubernetes.awaitJob("gofka-after-change");
       load.endAndCheck();
     }
     assertEquals("[0, 1, 2]", members());

@@ -26,6 +26,6 @@ interface BrokerPods {
   /** Lets the chart's admission policy accept fewer replicas, in this generation only. */
   void allowReplicas(int count, long generation);
 
-  /** Returns whether there was such a pod. */
-  boolean restartIfNotReady(int id);
+  /** Deletes a pod, if it exists. Its broker stops when no partition needs it. */
+  void restart(int id);
 }

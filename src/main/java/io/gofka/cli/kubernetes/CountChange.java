@@ -37,10 +37,10 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
     }
     pods.setMembers(Math.min(members, count));
     // After an abandoned change, removed brokers still run. They register again only at a start.
+    // Their pods can't be told by readiness, which Kubernetes notices seconds later.
     for (int id = members; id < Math.min(count, set.replicas()); id++) {
-      if (pods.restartIfNotReady(id)) {
-        log.accept("The pod of broker " + id + " is restarted, so that the broker joins again.");
-      }
+      pods.restart(id);
+      log.accept("Broker " + id + " restarts, because an unfinished change may have removed it.");
     }
     if (count < present) {
       removeDownTo(present);

@@ -1,6 +1,5 @@
 package io.gofka.cli.kubernetes;
 
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -67,18 +66,7 @@ record StatefulSetPods(ApiServer api, String name) implements BrokerPods {
   }
 
   @Override
-  public boolean restartIfNotReady(int id) {
-    String pod = api.path("api/v1", "pods", name + "-" + id);
-    boolean restarts = api.get(pod).filter(found -> !isReady(found)).isPresent();
-    if (restarts) {
-      api.delete(pod);
-    }
-    return restarts;
-  }
-
-  private static boolean isReady(JsonObject pod) {
-    return pod.getJsonObject("status").getJsonArray("conditions", JsonArray.of()).stream()
-        .map(JsonObject.class::cast)
-        .anyMatch(is -> "Ready".equals(is.getString("type")) && "True".equals(is.getString("status")));
+  public void restart(int id) {
+    api.delete(api.path("api/v1", "pods", name + "-" + id));
   }
 }

@@ -99,9 +99,9 @@ class CountChangeTest {
     }
 
     @Override
-    public boolean restartIfNotReady(int id) {
+    public void restart(int id) {
       step();
-      return registered.add(id);
+      registered.add(id);
     }
 
     @Override

@@ -117,6 +117,16 @@ class ChartTest {
   }
 
   @Test
+  void brokersGetSingleSignOnAndTheKeysOfTheBucket() throws IOException {
+    for (Pod pod : Manifests.ofChart("all", Chart.COMBINATIONS.get("all")).pods()) {
+      NodeConfig config = config(pod);
+      boolean isBroker = config.server().isBroker();
+      SSO
+      assertEquals(isBroker, pod.environment().containsKey("AWS_SECRET_ACCESS_KEY"));
+    }
+  }
+
+  @Test
   void eachBrokerHasItsOwnNodePort() {
     List<Integer> ports =
         Manifests.ofChart("ports", Chart.COMBINATIONS.get("ports")).all(Service.class).stream()
@@ -136,6 +146,8 @@ class ChartTest {
         "{\"ports\":[{\"port\":9092},{\"port\":8080}],\"from\":[{\"podSelector\":{}}]}",
         only("NetworkPolicy", Chart.render("gofka", "{}")).at(clients).toString());
     assertFalse(only("NetworkPolicy", Chart.render("gofka", Chart.SECURED)).at(clients).has("from"));
+    String limited = Chart.SECURED + "networkPolicy: {clients: [{ipBlock: {cidr: 10.0.0.0/8}}]}";
+    assertEquals(2, only("NetworkPolicy", Chart.render("gofka", limited)).at(clients + "/from").size());
   }
 
   @Test

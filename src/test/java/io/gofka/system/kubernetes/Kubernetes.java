@@ -130,6 +130,16 @@ public final class Kubernetes implements AutoCloseable {
         });
   }
 
+  public void awaitJob(String name) {
+    Await.until(
+        this::state,
+        ROLLOUT,
+        () -> {
+          Kubelet.pause();
+          return isHealthy() && api.field("job/" + name, ".status.succeeded").equals("1");
+        });
+  }
+
   /** Waits until the events have this line so many times. */
   public void awaitEvent(String line, int times) {
     Await.until(

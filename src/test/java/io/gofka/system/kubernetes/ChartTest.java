@@ -121,7 +121,7 @@ class ChartTest {
     for (Pod pod : Manifests.ofChart("all", Chart.COMBINATIONS.get("all")).pods()) {
       NodeConfig config = config(pod);
       boolean isBroker = config.server().isBroker();
-      SSO
+      assertEquals(isBroker, pod.environment().containsKey("LOGIN_OAUTH_PAGE_CLIENT_SECRET"));
       assertEquals(isBroker, pod.environment().containsKey("AWS_SECRET_ACCESS_KEY"));
     }
   }

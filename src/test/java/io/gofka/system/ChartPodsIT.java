@@ -49,15 +49,25 @@ class ChartPodsIT {
   }
 
   private List<Broker> brokers(String pod) {
-    return new JsonObject(kubernetes.exec(pod, "gofka brokers --json")).getJsonArray("brokers").stream()
-        .map(JsonObject.class::cast)
-        .map(it -> new Broker(it.getInteger("id"), it.getString("rack"), Boolean.TRUE.equals(it.getBoolean("cordoned")), it.getInteger("replicas")))
-        .toList();
+    return new JsonObject(kubernetes.exec(pod, "gofka brokers --json"))
+        .getJsonArray("brokers").stream()
+            .map(JsonObject.class::cast)
+            .map(
+                it ->
+                    new Broker(
+                        it.getInteger("id"),
+                        it.getString("rack"),
+                        Boolean.TRUE.equals(it.getBoolean("cordoned")),
+                        it.getInteger("replicas")))
+            .toList();
   }
 
   /** The ids of the registered brokers; a cordoned broker has a ! behind its id. */
   private String members() {
-    return brokers("gofka-0").stream().map(it -> it.id + (it.cordoned ? "!" : "")).toList().toString();
+    return brokers("gofka-0").stream()
+        .map(it -> it.id + (it.cordoned ? "!" : ""))
+        .toList()
+        .toString();
   }
 
   private void awaitReplicasOnAllBrokers() {
@@ -80,13 +90,17 @@ class ChartPodsIT {
   }
 
   private List<String> stops() {
-    return kubernetes.events().stream().filter(line -> line.matches("gofka-\\d+ has stopped.*")).sorted().toList();
+    return kubernetes.events().stream()
+        .filter(line -> line.matches("gofka-\\d+ has stopped.*"))
+        .sorted()
+        .toList();
   }
 
   @Test
   void securedClusterLosesNoRecordWhenAPodIsKilledAndABrokerLeaves() throws IOException {
     String ca =
-        kubernetes.createCertificate("gofka.orders.svc", "*.gofka-nodes.orders.svc", "*.kafka.example.com");
+        kubernetes.createCertificate(
+            "gofka.orders.svc", "*.gofka-nodes.orders.svc", "*.kafka.example.com");
     api.kubectl("create", "secret", "generic", "shop-login", "--from-literal=password=shop-secret");
     String values =
         Chart.SECURED
@@ -99,10 +113,13 @@ class ChartPodsIT {
             """;
     kubernetes.helm(upgrade("gofka", values + count(4)));
 
-    assertEquals("[zone-0, zone-1, zone-2, null]", brokers("gofka-0").stream().map(Broker::rack).toList().toString());
+    assertEquals(
+        "[zone-0, zone-1, zone-2, null]",
+        brokers("gofka-0").stream().map(Broker::rack).toList().toString());
     assertContains("6048000000", kubernetes.exec("gofka-1", "gofka configs topic payroll --json"));
     String shop = "GOFKA_USER=shop GOFKA_PASSWORD=shop-secret ";
-    assertRefused("Authorization failed", kubernetes.tryExec("gofka-1", shop + "gofka topics create other"));
+    assertRefused(
+        "Authorization failed", kubernetes.tryExec("gofka-1", shop + "gofka topics create other"));
     String secrets = secrets();
     try (var load =
         new PodLoad(
@@ -125,7 +142,8 @@ class ChartPodsIT {
       load.endAndCheck();
     }
     assertEquals("[0, 1, 2]", members());
-    assertEquals(List.of("gofka-1 has stopped with code 137", "gofka-3 has stopped with code 143"), stops());
+    assertEquals(
+        List.of("gofka-1 has stopped with code 137", "gofka-3 has stopped with code 143"), stops());
     assertEquals(secrets, secrets());
     kubernetes.helm("test", "gofka");
     assertContains("The record came back.", kubernetes.log("gofka-test"));
@@ -167,14 +185,20 @@ class ChartPodsIT {
       assertEquals("[0, 1, 2, 3, 4]", members());
       kubernetes.exec("gofka-0", "gofka topics delete wide --yes");
 
-      assertRefused("gofka-before-change", kubernetes.tryHelm(upgrade("gofka", count(5) + "controllers: {count: 5}")));
-      assertContains("can't change to \"5 combined controllers", kubernetes.log("gofka-before-change"));
+      assertRefused(
+          "gofka-before-change",
+          kubernetes.tryHelm(upgrade("gofka", count(5) + "controllers: {count: 5}")));
+      assertContains(
+          "can't change to \"5 combined controllers", kubernetes.log("gofka-before-change"));
 
       // The hook removes broker 4, but the guard stops an upgrade that goes further without hooks.
       runFirstHookAlone(count(4));
       assertEquals("[0, 1, 2, 3]", members());
       kubernetes.awaitEvent("gofka-4 is not ready", 1);
-      assertRefused("are not removed yet", kubernetes.tryHelm("upgrade", "gofka", Chart.FOLDER, "-f", Chart.file(count(3)), "--no-hooks"));
+      assertRefused(
+          "are not removed yet",
+          kubernetes.tryHelm(
+              "upgrade", "gofka", Chart.FOLDER, "-f", Chart.file(count(3)), "--no-hooks"));
       assertEquals(List.of(), stops());
 
       kubernetes.helm("rollback", "gofka", "1");
@@ -230,20 +254,28 @@ class ChartPodsIT {
     kubernetes.helm(upgrade("gofka", separate));
     kubernetes.exec("gofka-0", "gofka topics create orders; echo kept | gofka produce orders");
     String secrets = secrets();
-    kubernetes.createCertificate("gofka.orders.svc", "*.gofka-nodes.orders.svc", "*.gofka-controllers.orders.svc");
-    String secured = separate + Chart.SECURED + "external: {type: NodePort, domain: kafka.example.com}";
+    kubernetes.createCertificate(
+        "gofka.orders.svc", "*.gofka-nodes.orders.svc", "*.gofka-controllers.orders.svc");
+    String secured =
+        separate + Chart.SECURED + "external: {type: NodePort, domain: kafka.example.com}";
     assertRefused("gofka-before-change", kubernetes.tryHelm(upgrade("gofka", secured)));
 
     kubernetes.helm("uninstall", "gofka");
-    Await.slowlyUntil(() -> "the pods have gone", () -> api.kubectl("get", "pods", "--selector=apps.kubernetes.io/pod-index", "-o=name").isEmpty());
+    Await.slowlyUntil(
+        () -> "the pods have gone",
+        () ->
+            api.kubectl("get", "pods", "--selector=apps.kubernetes.io/pod-index", "-o=name")
+                .isEmpty());
     kubernetes.helm(upgrade("gofka", secured));
 
     assertEquals("kept", kubernetes.exec("gofka-2", "gofka consume orders"));
     assertEquals(secrets, secrets());
     assertContains(
-        "EXTERNAL://gofka-1.kafka.example.com:" + api.field("service/gofka-1", ".spec.ports[0].nodePort"),
+        "EXTERNAL://gofka-1.kafka.example.com:"
+            + api.field("service/gofka-1", ".spec.ports[0].nodePort"),
         kubernetes.exec("gofka-1", "gofka configs broker 1 --all --json"));
-    assertRefused("login", kubernetes.tryExec("gofka-1", "unset GOFKA_USER GOFKA_PASSWORD; gofka topics"));
+    assertRefused(
+        "login", kubernetes.tryExec("gofka-1", "unset GOFKA_USER GOFKA_PASSWORD; gofka topics"));
   }
 
   @Test

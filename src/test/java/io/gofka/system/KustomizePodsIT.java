@@ -28,8 +28,10 @@ class KustomizePodsIT {
     try (Kubernetes kubernetes = new Kubernetes()) {
       kubernetes.start();
       var api = kubernetes.api();
-      api.kubectl("create", "secret", "generic", "gofka-cluster", "--from-literal=secret=0123456789abcdef");
-      api.kubectl("apply", "--validate=strict", "--kustomize=" + Manifests.overlay(base, component));
+      api.kubectl(
+          "create", "secret", "generic", "gofka-cluster", "--from-literal=secret=0123456789abcdef");
+      api.kubectl(
+          "apply", "--validate=strict", "--kustomize=" + Manifests.overlay(base, component));
       kubernetes.awaitRollout("gofka", 3);
       try (var load = new PodLoad(kubernetes, "bootstrap.servers=gofka.orders.svc:9092")) {
         for (String set : sets.split(" ", -1)) {

@@ -77,7 +77,9 @@ final class ApiServer {
     return context;
   }
 
-  /** The path of an object in this pod's namespace, such as {@code path("api/v1", "pods", name)}. */
+  /**
+   * The path of an object in this pod's namespace, such as {@code path("api/v1", "pods", name)}.
+   */
   String path(String api, String resource, String name) {
     return "/%s/namespaces/%s/%s/%s".formatted(api, namespace, resource, name);
   }

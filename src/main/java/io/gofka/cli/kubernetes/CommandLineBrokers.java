@@ -2,8 +2,8 @@ package io.gofka.cli.kubernetes;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.cluster.ClusterCommand;
-import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.cli.config.ConfigsCommand;
+import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -66,20 +66,37 @@ record CommandLineBrokers(CommandLine caller) implements Brokers {
 
   @Override
   public void cordon(int id) {
-    run(new ConfigsCommand(), "Broker " + id + " is not cordoned.", "set", "broker", "" + id, CORDON + "=*");
+    run(
+        new ConfigsCommand(),
+        "Broker " + id + " is not cordoned.",
+        "set",
+        "broker",
+        "" + id,
+        CORDON + "=*");
   }
 
   @Override
   public void liftCordon(int id) {
-    run(new ConfigsCommand(), "Broker " + id + " keeps its cordon.", "unset", "broker", "" + id, CORDON);
+    run(
+        new ConfigsCommand(),
+        "Broker " + id + " keeps its cordon.",
+        "unset",
+        "broker",
+        "" + id,
+        CORDON);
   }
 
   @Override
   public void remove(int id) {
     run(
         new ClusterCommand(),
-        "Broker " + id + " is not removed. Correct the cause and upgrade again, or go back to the former number of brokers.",
-        "remove", "" + id, "--yes", "--if-exists");
+        "Broker "
+            + id
+            + " is not removed. Correct the cause and upgrade again, or go back to the former number of brokers.",
+        "remove",
+        "" + id,
+        "--yes",
+        "--if-exists");
   }
 
   private <T> T ask(Function<Tools, Uni<T>> question) {

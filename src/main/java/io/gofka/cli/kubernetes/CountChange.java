@@ -86,7 +86,8 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
 
   void after() {
     if (existing().replicas() != count) {
-      throw new StepFailed("The StatefulSet doesn't have " + count + " replicas. Upgrade the release again.");
+      throw new StepFailed(
+          "The StatefulSet doesn't have " + count + " replicas. Upgrade the release again.");
     }
     Map<Integer, Boolean> cordons = brokers.cordons();
     for (int id = existing().members().orElse(0); id < count; id++) {

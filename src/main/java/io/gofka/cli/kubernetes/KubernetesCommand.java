@@ -31,7 +31,8 @@ public final class KubernetesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    throw new ParameterException(spec.commandLine(), "Name a command: prepare, before-change, wait or after-change.");
+    throw new ParameterException(
+        spec.commandLine(), "Name a command: prepare, before-change, wait or after-change.");
   }
 
   private abstract static class Step implements Callable<Integer> {
@@ -98,7 +99,8 @@ public final class KubernetesCommand implements Callable<Integer> {
         write("rack", rack.orElse(""));
         tell(
             rack.map(name -> "The rack is " + name + ".")
-                .orElse("The broker has no rack: the Node " + node + " has no label " + label + "."));
+                .orElse(
+                    "The broker has no rack: the Node " + node + " has no label " + label + "."));
       }
       if (service != null) {
         int port = preparation.nodePort(service);
@@ -117,7 +119,10 @@ public final class KubernetesCommand implements Callable<Integer> {
   }
 
   private abstract static class ChangeStep extends Step {
-    @Parameters(index = "0", paramLabel = "STATEFULSET", description = "Name of the brokers' StatefulSet.")
+    @Parameters(
+        index = "0",
+        paramLabel = "STATEFULSET",
+        description = "Name of the brokers' StatefulSet.")
     private String name;
 
     @Parameters(index = "1", paramLabel = "COUNT", description = "The wanted number of brokers.")

@@ -11,4 +11,5 @@ import java.util.Optional;
  * @param other somebody else's, which the page then uses instead
  * @param changes whether the REST API takes changes
  */
-public record RegistrySettings(Optional<Registry> own, Optional<RegistryAddress> other, boolean changes) {}
+public record RegistrySettings(
+    Optional<Registry> own, Optional<RegistryAddress> other, boolean changes) {}

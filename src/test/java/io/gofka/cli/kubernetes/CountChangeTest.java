@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ class CountChangeTest {
 
   /** Pods and brokers as the real ones behave, with the rule of the chart's admission policy. */
   private static final class Cluster implements BrokerPods, Brokers {
-    final SortedSet<Integer> registered = new TreeSet<>();
+    final NavigableSet<Integer> registered = new TreeSet<>();
     final Set<Integer> cordoned = new TreeSet<>();
     int replicas;
     long generation;

@@ -65,7 +65,9 @@ class ChartInstallIT {
   }
 
   private static String[] upgrade(String release, String values) {
-    return new String[] {"upgrade", "--install", release, Chart.FOLDER, "--no-hooks", "-f", Chart.file(values)};
+    return new String[] {
+      "upgrade", "--install", release, Chart.FOLDER, "--no-hooks", "-f", Chart.file(values)
+    };
   }
 
   static Set<String> releases() {
@@ -86,9 +88,18 @@ class ChartInstallIT {
 
     api.helm(upgrade(release, values));
 
-    List<String> pods = Manifests.ofChart(release, values).pods().stream().map(pod -> "pod/" + pod.name()).sorted().toList();
+    List<String> pods =
+        Manifests.ofChart(release, values).pods().stream()
+            .map(pod -> "pod/" + pod.name())
+            .sorted()
+            .toList();
     Supplier<List<String>> made =
-        () -> api.kubectl("get", "pods", "-o=name", "--selector=app.kubernetes.io/instance=" + release).lines().sorted().toList();
+        () ->
+            api.kubectl(
+                    "get", "pods", "-o=name", "--selector=app.kubernetes.io/instance=" + release)
+                .lines()
+                .sorted()
+                .toList();
     Await.slowlyUntil(() -> pods + " are made, not " + made.get(), () -> made.get().equals(pods));
   }
 
@@ -99,7 +110,8 @@ class ChartInstallIT {
     api.helm(upgrade("green", values));
 
     String port = ".spec.ports[0].nodePort";
-    assertNotEquals(api.field("service/blue-gofka-0", port), api.field("service/green-gofka-0", port));
+    assertNotEquals(
+        api.field("service/blue-gofka-0", port), api.field("service/green-gofka-0", port));
   }
 
   private static void assertRefused(String reason, ForkedProcess.Result result) {
@@ -132,7 +144,8 @@ class ChartInstallIT {
     api.kubectl("patch", set, "--dry-run=server", "--patch={\"spec\":{\"replicas\":4}}");
     assertEquals("5", api.field(set, ".spec.replicas"));
 
-    api.kubectl("annotate", set, "gofka.io/allowed-replicas=4@" + api.field(set, ".metadata.generation"));
+    api.kubectl(
+        "annotate", set, "gofka.io/allowed-replicas=4@" + api.field(set, ".metadata.generation"));
     assertRefused("are not removed yet", apply("brokers: {count: 3}"));
     assertEquals(0, apply("brokers: {count: 4}").exitCode());
     assertEquals(0, apply("brokers: {count: 5}").exitCode());

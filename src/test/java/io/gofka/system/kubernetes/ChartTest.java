@@ -61,14 +61,16 @@ class ChartTest {
             .orElseThrow()
             .getConfigMap()
             .getName();
-    Path file = Files.writeString(folder.resolve("gofka.yaml"), pod.configMap(settings).get("gofka.yaml"));
+    Path file =
+        Files.writeString(folder.resolve("gofka.yaml"), pod.configMap(settings).get("gofka.yaml"));
     Map<String, String> environment = new HashMap<>(pod.environment());
     environment.replaceAll((name, value) -> value.replace("/run/gofka", folder.toString()));
     return NodeConfigReader.read(Optional.of(file), environment);
   }
 
   private static JsonNode only(String kind, List<JsonNode> documents) {
-    List<JsonNode> found = documents.stream().filter(it -> it.path("kind").asText().equals(kind)).toList();
+    List<JsonNode> found =
+        documents.stream().filter(it -> it.path("kind").asText().equals(kind)).toList();
     assertEquals(1, found.size(), kind);
     return found.get(0);
   }
@@ -77,7 +79,8 @@ class ChartTest {
   @MethodSource("releases")
   void lintPassesAndNodesAcceptTheirSettings(String release) throws IOException {
     String values = Chart.COMBINATIONS.get(release);
-    ForkedProcess.Result lint = Chart.offline("lint", "--strict", Chart.FOLDER, "-f", Chart.file(values));
+    ForkedProcess.Result lint =
+        Chart.offline("lint", "--strict", Chart.FOLDER, "-f", Chart.file(values));
     assertEquals(0, lint.exitCode(), lint::all);
 
     Manifests manifests = Manifests.ofChart(release, values);
@@ -91,7 +94,9 @@ class ChartTest {
       assertTrue(pod.container().getImage().endsWith("gofka:" + ManifestsTest.version()));
       addresses.put(pod.name(), config.server().address() + ":" + config.server().port());
     }
-    config(manifests.pods().get(0)).server().peers()
+    config(manifests.pods().get(0))
+        .server()
+        .peers()
         .forEach((name, address) -> assertEquals(addresses.get(name), address.toString()));
     for (Service service : manifests.all(Service.class)) {
       assertEquals(
@@ -106,7 +111,9 @@ class ChartTest {
   void certificateHasEveryNameThatANodeAdvertises() throws IOException {
     String values = Chart.COMBINATIONS.get("all");
     List<String> names = new ArrayList<>();
-    only("Certificate", Chart.render("all", values)).at("/spec/dnsNames").forEach(name -> names.add(name.asText()));
+    only("Certificate", Chart.render("all", values))
+        .at("/spec/dnsNames")
+        .forEach(name -> names.add(name.asText()));
 
     assertTrue(names.contains("all-gofka.orders.svc"), names::toString);
     for (Pod pod : Manifests.ofChart("all", values).pods()) {
@@ -145,9 +152,11 @@ class ChartTest {
     assertEquals(
         "{\"ports\":[{\"port\":9092},{\"port\":8080}],\"from\":[{\"podSelector\":{}}]}",
         only("NetworkPolicy", Chart.render("gofka", "{}")).at(clients).toString());
-    assertFalse(only("NetworkPolicy", Chart.render("gofka", Chart.SECURED)).at(clients).has("from"));
+    assertFalse(
+        only("NetworkPolicy", Chart.render("gofka", Chart.SECURED)).at(clients).has("from"));
     String limited = Chart.SECURED + "networkPolicy: {clients: [{ipBlock: {cidr: 10.0.0.0/8}}]}";
-    assertEquals(2, only("NetworkPolicy", Chart.render("gofka", limited)).at(clients + "/from").size());
+    assertEquals(
+        2, only("NetworkPolicy", Chart.render("gofka", limited)).at(clients + "/from").size());
   }
 
   @Test
@@ -168,15 +177,22 @@ class ChartTest {
   void rulesAreValidAndKnowThePodMonitorsJob() throws IOException {
     List<JsonNode> documents = Chart.render("all", Chart.COMBINATIONS.get("all"));
     String rules = only("PrometheusRule", documents).get("spec").toString();
-    ForkedProcess.Result check = ForkedProcess.run(List.of("promtool", "check", "rules", Chart.file(rules)), LIMIT);
+    ForkedProcess.Result check =
+        ForkedProcess.run(List.of("promtool", "check", "rules", Chart.file(rules)), LIMIT);
     assertEquals(0, check.exitCode(), check::all);
 
-    String job = only("PodMonitor", documents).at("/spec/podMetricsEndpoints/0/relabelings/0/replacement").asText();
+    String job =
+        only("PodMonitor", documents)
+            .at("/spec/podMetricsEndpoints/0/relabelings/0/replacement")
+            .asText();
     String first = JSON.readTree(rules).at("/groups/0/rules/0/expr").asText();
     assertTrue(job.matches(first.split("\"", -1)[1]), job + " in " + first);
     assertEquals(
         List.of(Files.readString(Path.of("conf/grafana-dashboard.json"))),
-        documents.stream().filter(it -> it.path("data").has("gofka.json")).map(it -> it.at("/data/gofka.json").asText()).toList());
+        documents.stream()
+            .filter(it -> it.path("data").has("gofka.json"))
+            .map(it -> it.at("/data/gofka.json").asText())
+            .toList());
   }
 
   @ParameterizedTest
@@ -227,7 +243,9 @@ class ChartTest {
     }
   }
 
-  /** The chart is the source. The kustomize files have released names, so they are only compared. */
+  /**
+   * The chart is the source. The kustomize files have released names, so they are only compared.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -249,7 +267,9 @@ class ChartTest {
     for (Pod pod : chart.pods()) {
       ofChart.put(pod.name(), identity(config(pod)));
     }
-    kustomize.pods().forEach(pod -> ofKustomize.put(pod.name(), identity(ManifestsTest.config(pod))));
+    kustomize
+        .pods()
+        .forEach(pod -> ofKustomize.put(pod.name(), identity(ManifestsTest.config(pod))));
     assertEquals(ofChart, ofKustomize);
   }
 
@@ -260,10 +280,15 @@ class ChartTest {
       JsonNode spec = JSON.valueToTree(object).get("spec");
       if (spec.has("template")) {
         ((ObjectNode) spec.get("template")).remove("metadata");
-        ((ObjectNode) spec.at("/template/spec")).remove(List.of("initContainers", "serviceAccountName", "volumes"));
+        ((ObjectNode) spec.at("/template/spec"))
+            .remove(List.of("initContainers", "serviceAccountName", "volumes"));
         ((ObjectNode) spec.at("/template/spec/containers/0"))
             .remove(List.of("env", "envFrom", "volumeMounts", "terminationMessagePolicy"));
-        spec.findParents("httpGet").forEach(probe -> ((ObjectNode) probe.get("httpGet")).putIfAbsent("scheme", JSON.valueToTree("HTTP")));
+        spec.findParents("httpGet")
+            .forEach(
+                probe ->
+                    ((ObjectNode) probe.get("httpGet"))
+                        .putIfAbsent("scheme", JSON.valueToTree("HTTP")));
       }
       specs.put(object.getMetadata().getName(), spec);
     }

@@ -54,7 +54,8 @@ final class Kubelet {
           Runtime.getRuntime().halt(1);
         });
     var kubelet =
-        new Kubelet(new AdminClient(URI.create(args[0]), Path.of(args[1])), Path.of(args[2]), args[3]);
+        new Kubelet(
+            new AdminClient(URI.create(args[0]), Path.of(args[1])), Path.of(args[2]), args[3]);
     kubelet.writeNames();
     new Thread(kubelet::serveNames).start();
     while (true) {

@@ -119,7 +119,8 @@ public final class Kubernetes implements AutoCloseable {
 
   /** Waits until a StatefulSet has exactly this many pods, all up to date and ready. */
   public void awaitRollout(String set, int pods) {
-    String fields = ".metadata.generation} {.status.observedGeneration} {.status.replicas} {.status.updatedReplicas} {.status.readyReplicas";
+    String fields =
+        ".metadata.generation} {.status.observedGeneration} {.status.replicas} {.status.updatedReplicas} {.status.readyReplicas";
     Await.until(
         this::state,
         ROLLOUT,

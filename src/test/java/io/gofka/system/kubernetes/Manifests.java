@@ -80,7 +80,9 @@ public final class Manifests {
 
   static List<JsonNode> documents(String yaml) {
     try (var documents =
-        STRICT.readerFor(JsonNode.class).<JsonNode>readValues(new YAMLFactory().createParser(yaml))) {
+        STRICT
+            .readerFor(JsonNode.class)
+            .<JsonNode>readValues(new YAMLFactory().createParser(yaml))) {
       return documents.readAll().stream().filter(JsonNode::isObject).toList();
     } catch (IOException mistake) {
       throw new UncheckedIOException(mistake);

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +35,10 @@ record PodFiles(AdminClient api, Path folder, Pod pod, String node) implements V
   /** Fills the folder of a volume, and returns it. A claim's folder outlives the pod. */
   Path mount(String name) throws IOException {
     Volume volume =
-        pod.getSpec().getVolumes().stream().filter(it -> it.getName().equals(name)).findAny().orElseThrow();
+        pod.getSpec().getVolumes().stream()
+            .filter(it -> it.getName().equals(name))
+            .findAny()
+            .orElseThrow();
     if (volume.getPersistentVolumeClaim() != null) {
       Path claim = folder.resolve("claims/" + volume.getPersistentVolumeClaim().getClaimName());
       // A new file system has this folder, which only root may read.
@@ -45,7 +47,8 @@ record PodFiles(AdminClient api, Path folder, Pod pod, String node) implements V
           PosixFilePermissions.fromString("rwx------"));
       return forGroup(claim);
     }
-    Path own = Files.createDirectories(folder.resolve("pods/" + pod.getMetadata().getUid() + "/" + name));
+    Path own =
+        Files.createDirectories(folder.resolve("pods/" + pod.getMetadata().getUid() + "/" + name));
     for (Map.Entry<String, String> file : content(volume).entrySet()) {
       Files.writeString(own.resolve(file.getKey()), file.getValue());
     }
@@ -53,7 +56,8 @@ record PodFiles(AdminClient api, Path folder, Pod pod, String node) implements V
   }
 
   private Path forGroup(Path volume) throws IOException {
-    Files.setAttribute(volume, "unix:gid", pod.getSpec().getSecurityContext().getFsGroup().intValue());
+    Files.setAttribute(
+        volume, "unix:gid", pod.getSpec().getSecurityContext().getFsGroup().intValue());
     return Files.setPosixFilePermissions(volume, PosixFilePermissions.fromString("rwxrwxr-x"));
   }
 
@@ -77,7 +81,8 @@ record PodFiles(AdminClient api, Path folder, Pod pod, String node) implements V
       if (source.getServiceAccountToken() != null) {
         files.put(source.getServiceAccountToken().getPath(), token());
       } else if (source.getConfigMap() != null) {
-        files.putAll(select(configMap(source.getConfigMap().getName()), source.getConfigMap().getItems()));
+        files.putAll(
+            select(configMap(source.getConfigMap().getName()), source.getConfigMap().getItems()));
       } else {
         source
             .getDownwardAPI()
@@ -109,8 +114,10 @@ record PodFiles(AdminClient api, Path folder, Pod pod, String node) implements V
 
   private Map<String, String> secretData(String name) {
     Map<String, String> data = new HashMap<>();
-    api.get(OBJECTS + "secrets/" + name, Secret.class).ifPresent(found -> data.putAll(found.getData()));
-    data.replaceAll((key, text) -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
+    api.get(OBJECTS + "secrets/" + name, Secret.class)
+        .ifPresent(found -> data.putAll(found.getData()));
+    data.replaceAll(
+        (key, text) -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     return data;
   }
 

@@ -56,7 +56,9 @@ final class Probes {
     try {
       var request =
           (HttpURLConnection)
-              URI.create(scheme + "://" + address + ":" + port + action.getPath()).toURL().openConnection();
+              URI.create(scheme + "://" + address + ":" + port + action.getPath())
+                  .toURL()
+                  .openConnection();
       if (request instanceof HttpsURLConnection secure) {
         secure.setSSLSocketFactory(ANY_SERVER);
         secure.setHostnameVerifier((host, session) -> true);

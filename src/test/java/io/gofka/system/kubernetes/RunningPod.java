@@ -79,11 +79,13 @@ final class RunningPod {
     return thread.isAlive()
         && !selector.isEmpty()
         && files.labels().entrySet().containsAll(selector.entrySet())
-        && ((ready && !deleted) || Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses()));
+        && ((ready && !deleted)
+            || Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses()));
   }
 
   private void live() {
-    String identity = "'metadata':{'name':'%s','uid':'%s'}".formatted(name, pod.getMetadata().getUid());
+    String identity =
+        "'metadata':{'name':'%s','uid':'%s'}".formatted(name, pod.getMetadata().getUid());
     try {
       send("POST", "/binding", "{%s,'target':{'name':'%s'}}".formatted(identity, files.node()));
       boolean succeeded = true;
@@ -141,12 +143,14 @@ final class RunningPod {
   /** No time limit applies, but a pod whose liveness probe fails never counts as ready. */
   private boolean isReady(Container container) {
     return Probes.status(address, container, container.getReadinessProbe().getHttpGet()) == OK
-        && (ready || Probes.status(address, container, container.getLivenessProbe().getHttpGet()) == OK);
+        && (ready
+            || Probes.status(address, container, container.getLivenessProbe().getHttpGet()) == OK);
   }
 
   private void stop(Container container, Process process) throws IOException, InterruptedException {
     if (!vanished && container.getLifecycle() != null) {
-      int status = Probes.status(address, container, container.getLifecycle().getPreStop().getHttpGet());
+      int status =
+          Probes.status(address, container, container.getLifecycle().getPreStop().getHttpGet());
       event("has preStop " + status);
     }
     // Podman refuses a signal for a container that is still being created.
@@ -183,8 +187,13 @@ final class RunningPod {
     if (!container.getImage().startsWith("gofka:") || !container.getCommand().isEmpty()) {
       throw new AssertionError(name + " needs another image or entry point");
     }
-    List<String> words = new ArrayList<>(List.of("run", "--rm", "--name=" + name, "--hostname=" + name));
-    words.addAll(List.of("--network=pods", "--ip=" + address, "--mac-address=02:00:00:00:00:%02x".formatted(number)));
+    List<String> words =
+        new ArrayList<>(List.of("run", "--rm", "--name=" + name, "--hostname=" + name));
+    words.addAll(
+        List.of(
+            "--network=pods",
+            "--ip=" + address,
+            "--mac-address=02:00:00:00:00:%02x".formatted(number)));
     words.addAll(List.of("--dns=" + Kubelet.NAME_SERVER, "--dns-option=ndots:5"));
     for (String domain : List.of("orders.svc.", "svc.", "")) {
       words.add("--dns-search=" + domain + "cluster.local");
@@ -194,11 +203,15 @@ final class RunningPod {
     words.add("--read-only=" + security.getReadOnlyRootFilesystem());
     words.add("--security-opt=no-new-privileges=" + !security.getAllowPrivilegeEscalation());
     security.getCapabilities().getDrop().forEach(dropped -> words.add("--cap-drop=" + dropped));
-    words.add("--memory=" + Quantity.getAmountInBytes(container.getResources().getLimits().get("memory")).longValue());
+    words.add(
+        "--memory="
+            + Quantity.getAmountInBytes(container.getResources().getLimits().get("memory"))
+                .longValue());
     words.addAll(List.of("--read-only-tmpfs=false", "--no-healthcheck", "--image-volume=ignore"));
     for (VolumeMount mount : container.getVolumeMounts()) {
       String mode = Boolean.TRUE.equals(mount.getReadOnly()) ? "ro" : "rw";
-      words.add("--volume=" + files.mount(mount.getName()) + ":" + mount.getMountPath() + ":" + mode);
+      words.add(
+          "--volume=" + files.mount(mount.getName()) + ":" + mount.getMountPath() + ":" + mode);
     }
     Map<String, String> variables = new HashMap<>(files.of(container));
     variables.put("KUBERNETES_SERVICE_HOST", api.url.getHost());
@@ -218,7 +231,8 @@ final class RunningPod {
     String log = files.labels().getOrDefault("job-name", name) + ".log";
     return new ProcessBuilder(command)
         .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("logs").resolve(log).toFile()))
+        .redirectOutput(
+            ProcessBuilder.Redirect.appendTo(folder.resolve("logs").resolve(log).toFile()))
         .start();
   }
 

@@ -14,6 +14,6 @@
  * their registry. {@code metadata} exports and recovers the metadata. {@code clusterfile} has
  * export, diff and apply. {@code login} reads addresses, TLS, logins and profiles, and {@code text}
  * writes amounts and times. {@code launch} makes the class-data archive for the scripts {@code
- * gofka} and {@code gofka.cmd}.
+ * gofka} and {@code gofka.cmd}. {@code kubernetes} has the steps of the Helm chart.
  */
 package io.gofka.cli;

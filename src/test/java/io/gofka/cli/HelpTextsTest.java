@@ -62,7 +62,9 @@ public class HelpTextsTest {
       boolean aboutProfiles = command.getCommandSpec().qualifiedName().startsWith("gofka profiles");
       boolean isOffline =
           command.getCommandSpec().qualifiedName().matches("gofka metadata (inspect|plan|recover)");
+      boolean isForPods = command.getCommandSpec().qualifiedName().startsWith("gofka kubernetes");
       if (!LOCAL.contains(command.getCommandName())
+          && !isForPods
           && !aboutProfiles
           && !isOffline
           && !options.containsAll(wanted)) {

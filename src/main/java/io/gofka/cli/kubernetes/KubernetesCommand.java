@@ -79,7 +79,7 @@ public final class KubernetesCommand implements Callable<Integer> {
         names = "--label",
         paramLabel = "NAME",
         defaultValue = "topology.kubernetes.io/zone",
-        description = "That label. Default: topology.kubernetes.io/zone.")
+        description = "That label. Default: Kubernetes' label for the zone.")
     private String label;
 
     @Option(
@@ -150,7 +150,7 @@ public final class KubernetesCommand implements Callable<Integer> {
     @Parameters(
         index = "2",
         paramLabel = "LAYOUT",
-        description = "The values that can't change, as in the annotation gofka.io/layout.")
+        description = "The values that can't change, as the StatefulSet's annotation has them.")
     private String layout;
 
     @Override

@@ -2,6 +2,7 @@ package io.gofka.cli;
 
 import io.gofka.cli.access.AclsCommand;
 import io.gofka.cli.access.QuotasCommand;
+import io.gofka.cli.access.UserGroupsCommand;
 import io.gofka.cli.access.UsersCommand;
 import io.gofka.cli.certs.CertsCommand;
 import io.gofka.cli.chaos.ChaosCommand;
@@ -20,6 +21,8 @@ import io.gofka.cli.kubernetes.KubernetesCommand;
 import io.gofka.cli.metadata.MetadataCommand;
 import io.gofka.cli.mirror.MirrorCommand;
 import io.gofka.cli.perf.PerfCommand;
+import io.gofka.cli.profile.LoginCommand;
+import io.gofka.cli.profile.LogoutCommand;
 import io.gofka.cli.profile.ProfilesCommand;
 import io.gofka.cli.record.ProduceCommand;
 import io.gofka.cli.schema.SchemasCommand;
@@ -53,6 +56,7 @@ enum CommandList {
   TIERED(TieredCommand.class, TieredCommand.SUMMARY),
   CONFIGS(ConfigsCommand.class, ConfigsCommand.SUMMARY),
   USERS(UsersCommand.class, UsersCommand.SUMMARY),
+  USER_GROUPS(UserGroupsCommand.class, UserGroupsCommand.SUMMARY),
   ACLS(AclsCommand.class, AclsCommand.SUMMARY),
   QUOTAS(QuotasCommand.class, QuotasCommand.SUMMARY),
   EXPORT(ExportCommand.class, ExportCommand.SUMMARY),
@@ -60,6 +64,8 @@ enum CommandList {
   APPLY(ApplyCommand.class, ApplyCommand.SUMMARY),
   PERF(PerfCommand.class, PerfCommand.SUMMARY),
   PROFILES(ProfilesCommand.class, ProfilesCommand.SUMMARY),
+  LOGIN(LoginCommand.class, LoginCommand.SUMMARY),
+  LOGOUT(LogoutCommand.class, LogoutCommand.SUMMARY),
   COMPLETION(CompletionCommand.class, CompletionCommand.SUMMARY),
   CLUSTER(ClusterCommand.class, ClusterCommand.SUMMARY),
   BROKERS(BrokersCommand.class, BrokersCommand.SUMMARY),
@@ -81,7 +87,7 @@ enum CommandList {
   }
 
   private String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   static List<String> names() {

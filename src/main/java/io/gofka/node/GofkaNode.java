@@ -110,7 +110,8 @@ public final class GofkaNode implements RunningNode {
             bus,
             stages,
             new LogShards(run.processors()),
-            new NodePermissions(vertx, bus, loops, config.kafka(), broken),
+            new NodePermissions(
+                vertx, bus, loops, config.kafka(), config.server().nodeId(), broken),
             new AuditLog((delayMs, action) -> vertx.setTimer(delayMs, id -> action.run())),
             broken);
     this.traffic = new NodeTraffic(bus, loops);
@@ -241,7 +242,11 @@ public final class GofkaNode implements RunningNode {
         .compose(next -> server.isController() ? startController() : followMetadata())
         .compose(next -> context.permissions().load())
         .compose(
-            next -> stages.data(1, only -> new LoginVerticle(bus, config.kafka(), context.clock())))
+            next ->
+                stages.data(
+                    1,
+                    only ->
+                        new LoginVerticle(bus, config.kafka(), config.login(), context.clock())))
         .compose(next -> httpOpen)
         .compose(next -> startRole())
         .onSuccess(started -> warnOfRestrictions())

@@ -22,8 +22,10 @@ import io.gofka.log.message.LogShards;
 import io.gofka.node.config.HttpEndpoint;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.PageClientKeys;
 import io.gofka.node.config.RegistryKeys;
 import io.gofka.node.description.DescriptionVerticle;
+import io.gofka.node.login.ProviderShell;
 import io.gofka.node.metrics.HttpSettings;
 import io.gofka.node.metrics.InitialSync;
 import io.gofka.node.metrics.MetricsVerticle;
@@ -212,7 +214,7 @@ final class NodeHttp {
             bus,
             shards,
             settings(),
-            security(),
+            security(clock),
             new RegistrySettings(registry, RegistryKeys.other(config), takesSchemas()),
             () -> new ChaosExtension(config.get(NodeKeys.CHAOS_ENABLED), processes));
     return stages
@@ -268,8 +270,12 @@ final class NodeHttp {
         : Future.succeededFuture();
   }
 
+  private boolean hasSingleSignOn() {
+    return config.find(PageClientKeys.ID).isPresent();
+  }
+
   private Optional<Boolean> loginSetting() {
-    return config.get(NodeKeys.HTTP_METRICS_LOGIN)
+    return config.get(NodeKeys.HTTP_METRICS_LOGIN) || hasSingleSignOn()
         ? Optional.of(true)
         : config.find(NodeKeys.HTTP_LOGIN);
   }
@@ -302,7 +308,7 @@ final class NodeHttp {
     return config.find(RegistryKeys.CHANGES).orElseGet(this::allowsCommands);
   }
 
-  private PageSecurity security() {
+  private PageSecurity security(Clock clock) {
     Set<Principal> chaosUsers = new HashSet<>(config.kafka().get(SUPER_USERS));
     config
         .find(NodeKeys.CHAOS_USERS)
@@ -315,7 +321,10 @@ final class NodeHttp {
         config.get(NodeKeys.HTTP_BEHIND_PROXY),
         chaosUsers,
         authorizer,
-        audit);
+        audit,
+        hasSingleSignOn() && opened.isPresent() && config.get(NodeKeys.VISUALIZER_ENABLED)
+            ? Optional.of(ProviderShell.of(vertx, config, clock))
+            : Optional.empty());
   }
 
   private DashboardSettings settings() {

@@ -26,6 +26,7 @@ public enum Need {
   GIT(debian("git")),
   GPG(debian("gpg and gpg-agent")),
   HELM(condaForge("kubernetes-helm")),
+  IDENTITY_PROVIDER("Node.js and npm's oidc-provider. Run .ci/install"),
   IPROUTE(debian("iproute2")),
   JQ(debian("jq")),
   KCAT(debian("kcat")),
@@ -72,6 +73,8 @@ public enum Need {
   public static final Path COMPOSE_PROGRAM =
       Path.of(System.getProperty("gofka.compose", "target/programs/compose/bin/docker-compose"))
           .toAbsolutePath();
+  public static final Path IDENTITY_PROVIDER_MODULES =
+      Path.of("target/programs/identity-provider/node_modules").toAbsolutePath();
   public static final Path LIBRDKAFKA_FOLDER =
       Path.of(System.getProperty("gofka.librdkafka", "target/programs/librdkafka"));
   public static final Path SCHEMA_CLIENT_MODULES =
@@ -124,6 +127,8 @@ public enum Need {
       case GIT -> isOnPath("git");
       case GPG -> isOnPath("gpg") && isOnPath("gpgconf") && isOnPath("gpg-agent");
       case HELM -> isOnPath("helm");
+      case IDENTITY_PROVIDER ->
+          isOnPath("node") && Files.isDirectory(IDENTITY_PROVIDER_MODULES.resolve("oidc-provider"));
       case IPROUTE -> isOnPath("ip");
       case JQ -> isOnPath("jq");
       case KCAT -> isOnPath("kcat");

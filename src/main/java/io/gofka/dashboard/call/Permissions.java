@@ -4,7 +4,10 @@ import io.gofka.common.Principal;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.PrincipalText;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.platform.security.Verdict;
+import io.gofka.platform.security.acl.AccessQuestion;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.URLDecoder;
@@ -52,11 +55,21 @@ public final class Permissions {
       throw new IllegalArgumentException("the caller has no address");
     }
     String principal = URLDecoder.decode(id.substring(space + 1), StandardCharsets.UTF_8);
-    return new Caller(Principal.parse(principal), host, this);
+    return new Caller(PrincipalText.read(principal), host, this);
   }
 
   boolean may(Caller caller, Operation operation, ResourceType type, String name) {
     return authorizer.may(caller.principal(), caller.host(), operation, type, name);
+  }
+
+  /** Whether a user at this address may do something, and why. */
+  public Verdict explain(AccessQuestion asked, InetAddress host) {
+    return authorizer.explain(asked.user(), host, asked.operation(), asked.type(), asked.name());
+  }
+
+  /** The user groups that count for a user. */
+  public Set<String> groupsOf(Principal user) {
+    return authorizer.groupsOf(user);
   }
 
   boolean maySomewhere(Caller caller, Operation operation, ResourceType type) {
@@ -80,6 +93,10 @@ public final class Permissions {
   }
 
   boolean mayCauseFaults(Caller caller) {
-    return !caller.isLoggedIn() || chaosUsers.contains(caller.principal());
+    return !caller.isLoggedIn()
+        || chaosUsers.contains(caller.principal().withoutGroups())
+        || groupsOf(caller.principal()).stream()
+            .map(Principal::ofGroup)
+            .anyMatch(chaosUsers::contains);
   }
 }

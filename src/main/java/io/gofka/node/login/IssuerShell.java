@@ -4,14 +4,18 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
+import io.gofka.common.tls.FileTls;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.gofka.platform.security.oauth.TokenRules;
+import io.gofka.platform.security.sasl.LoginResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**
@@ -20,7 +24,7 @@ import org.slf4j.Logger;
  * nothing new, so that clients can't make the node flood the issuer. After a failure the previous
  * keys stay in use.
  *
- * <p>Confined to the event loop of {@link LoginVerticle}.
+ * <p>Confined to the event loop that has opened it.
  */
 final class IssuerShell {
   private static final Logger LOG = Loggers.of(IssuerShell.class);
@@ -40,7 +44,7 @@ final class IssuerShell {
   private long pauseMs;
   private long pausedUntilMs;
 
-  private IssuerShell(Vertx vertx, SaslConfig.Bearer settings, Clock clock) {
+  private IssuerShell(Vertx vertx, SaslConfig.Bearer settings, Optional<FileTls> tls, Clock clock) {
     this.vertx = vertx;
     this.settings = settings;
     this.clock = clock;
@@ -50,14 +54,16 @@ final class IssuerShell {
             settings.audiences(),
             settings.anyAudience(),
             settings.claim(),
-            settings.skewMs());
-    this.download = new KeyDownload(vertx, settings, KeyDownload.TIMEOUT_MS);
+            settings.skewMs(),
+            settings.groupsClaim());
+    this.download = new KeyDownload(vertx, settings, tls, KeyDownload.TIMEOUT_MS);
     this.pauseMs = settings.backoffMs();
   }
 
   /** Begins the first fetch. */
-  static IssuerShell open(Vertx vertx, SaslConfig.Bearer settings, Clock clock) {
-    IssuerShell issuer = new IssuerShell(vertx, settings, clock);
+  static IssuerShell open(
+      Vertx vertx, SaslConfig.Bearer settings, Optional<FileTls> tls, Clock clock) {
+    IssuerShell issuer = new IssuerShell(vertx, settings, tls, clock);
     issuer.fetch();
     return issuer;
   }
@@ -68,6 +74,17 @@ final class IssuerShell {
 
   SigningKeys keys() {
     return keys;
+  }
+
+  /** Checks a token with the known keys, and again after a fetch if its key is unknown. */
+  Future<LoginResult> check(Function<SigningKeys, Future<LoginResult>> check) {
+    return check
+        .apply(keys)
+        .compose(
+            result ->
+                result.equals(TokenRules.UNKNOWN_KEY)
+                    ? fetchAgain().compose(check)
+                    : Future.succeededFuture(result));
   }
 
   /** The keys after the next fetch; NETWORK_EXCEPTION when that fails. */

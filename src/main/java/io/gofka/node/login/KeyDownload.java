@@ -1,6 +1,8 @@
 package io.gofka.node.login;
 
 import io.gofka.common.ClientName;
+import io.gofka.common.TlsFailure;
+import io.gofka.common.tls.FileTls;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.vertx.core.Future;
@@ -8,7 +10,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.DecodeException;
@@ -19,11 +20,11 @@ import java.io.InputStream;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Reads an issuer's keys from the configured URL, or from the one that the issuer names (OpenID
- * Connect Discovery). Time and size are bounded, and redirects are not followed. Servers are
- * trusted by the JVM's trust store.
+ * Connect Discovery). Time and size are bounded, and redirects are not followed.
  */
 final class KeyDownload {
   static final long TIMEOUT_MS = 10_000;
@@ -34,11 +35,13 @@ final class KeyDownload {
 
   private final Vertx vertx;
   private final SaslConfig.Bearer settings;
+  private final Optional<FileTls> tls;
   private final long timeoutMs;
 
-  KeyDownload(Vertx vertx, SaslConfig.Bearer settings, long timeoutMs) {
+  KeyDownload(Vertx vertx, SaslConfig.Bearer settings, Optional<FileTls> tls, long timeoutMs) {
     this.vertx = vertx;
     this.settings = settings;
+    this.tls = tls;
     this.timeoutMs = timeoutMs;
   }
 
@@ -48,35 +51,68 @@ final class KeyDownload {
     if (file.isPresent()) {
       return vertx.executeBlocking(() -> SigningKeys.of(json(read(file.get()))), false);
     }
-    // A client of its own: closing it ends all that a slow server keeps open.
-    HttpClient client = vertx.createHttpClient(new HttpClientOptions().setKeepAlive(false));
-    return Future.succeededFuture(settings.keysUrl())
-        .compose(url -> url.map(Future::succeededFuture).orElseGet(() -> discover(client)))
-        .compose(url -> get(client, url))
-        .timeout(timeoutMs, TimeUnit.MILLISECONDS)
-        .andThen(done -> client.close())
+    return download(this::keySet)
         .compose(keySet -> vertx.executeBlocking(() -> SigningKeys.of(json(keySet)), false));
   }
 
-  private Future<String> discover(HttpClient client) {
+  /** The issuer's description of itself. Fails with a message that says what is wrong. */
+  Future<JsonObject> description() {
+    return download(this::description);
+  }
+
+  static Throwable explained(Throwable failure) {
+    return TlsFailure.refusal(failure)
+        .map(why -> why.contains("trusted here") ? why + "; set login.oauth.truststore" : why)
+        .<Throwable>map(why -> new IOException(why, failure))
+        .orElse(failure);
+  }
+
+  private <T> Future<T> download(Function<HttpClient, Future<T>> requests) {
+    return vertx
+        .executeBlocking(() -> IssuerTls.clientOptions(tls), false)
+        .compose(
+            options -> {
+              // A client of its own: closing it ends all that a slow server keeps open.
+              HttpClient client = vertx.createHttpClient(options.setKeepAlive(false));
+              return Future.succeededFuture(client)
+                  .compose(requests)
+                  .timeout(timeoutMs, TimeUnit.MILLISECONDS)
+                  .andThen(done -> client.close());
+            })
+        .recover(failure -> Future.failedFuture(explained(failure)));
+  }
+
+  private Future<Buffer> keySet(HttpClient client) {
+    return settings
+        .keysUrl()
+        .map(Future::succeededFuture)
+        .orElseGet(
+            () -> description(client).map(found -> keysUrl(settings.issuer().orElseThrow(), found)))
+        .compose(url -> get(client, url));
+  }
+
+  private Future<JsonObject> description(HttpClient client) {
     String issuer = settings.issuer().orElseThrow();
-    return get(client, issuer.replaceFirst("/$", "") + DISCOVERY)
-        .map(description -> keysUrl(issuer, json(description)));
+    return get(client, issuer.replaceFirst("/$", "") + DISCOVERY).map(KeyDownload::json);
   }
 
   /** The URL of the keys in an issuer's description of itself. */
   static String keysUrl(String issuer, JsonObject description) {
+    return url(issuer, description, "jwks_uri");
+  }
+
+  /** A URL in an issuer's description of itself. */
+  static String url(String issuer, JsonObject description, String field) {
     if (!issuer.equals(description.getValue("issuer"))) {
       throw new IllegalArgumentException(
           "it calls itself " + shown(description, "issuer") + "; set exactly that as the issuer");
     }
     String allowed = issuer.startsWith("https:") ? "https" : "https?";
-    if (description.getValue("jwks_uri") instanceof String url
-        && url.matches(allowed + "://\\S+")) {
+    if (description.getValue(field) instanceof String url && url.matches(allowed + "://\\S+")) {
       return url;
     }
     throw new IllegalArgumentException(
-        "its jwks_uri is " + shown(description, "jwks_uri") + ", but must be a URL with https");
+        "its " + field + " is " + shown(description, field) + ", but must be a URL with https");
   }
 
   private static String shown(JsonObject description, String field) {

@@ -54,7 +54,9 @@ public final class BrokerSaslKeys {
               "sasl.jaas.config",
               new ValueRule(JaasText.FORM, text -> JaasConfig.parse((String) text) != null)),
           "Users of PLAIN in addition to the SCRAM users, as options `user_NAME=\"password\"`."
-              + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`. Options for a broker's"
+              + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`."
+              + " OAuthBearerLoginModule takes `ssl.truststore.*`, `ssl.keystore.*` and"
+              + " `ssl.key.password` for TLS to the issuer. Options for a broker's"
               + " own login, such as `username`, have no effect; others are refused.");
 
   public static final ConfigKey<Long> CONNECTIONS_MAX_REAUTH_MS =
@@ -99,6 +101,12 @@ public final class BrokerSaslKeys {
   public static final ConfigKey<String> SASL_OAUTHBEARER_SUB_CLAIM_NAME =
       BEARER_TOKEN_KEYS.add(
           ofText("sasl.oauthbearer.sub.claim.name", "sub", ANY), "The claim with the user's name.");
+
+  static final ConfigKey<String> GROUPS_CLAIM_NAME =
+      BEARER_TOKEN_KEYS.add(
+          ofText("gofka.oauthbearer.groups.claim.name", null, ANY),
+          "The claim with the user's groups, which ACLs name as `Group:NAME`. Dots lead into"
+              + " objects, as in realm_access.roles. Must be the same on all nodes.");
 
   public static final ConfigKey<Integer> SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS =
       BEARER_TOKEN_KEYS.add(
@@ -155,6 +163,11 @@ public final class BrokerSaslKeys {
           "Time after its expiry from which a token is unknown to requests that renew or expire it.");
 
   private BrokerSaslKeys() {}
+
+  /** Whether a node takes user groups from bearer tokens. */
+  public static boolean hasGroupsClaim(BrokerConfig config) {
+    return !config.find(GROUPS_CLAIM_NAME).orElse("").isBlank();
+  }
 
   /**
    * @throws IllegalArgumentException when it is no URL at all

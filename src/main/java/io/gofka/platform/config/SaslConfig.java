@@ -40,6 +40,7 @@ public final class SaslConfig {
       List<String> audiences,
       boolean anyAudience,
       String claim,
+      Optional<String> groupsClaim,
       long skewMs,
       Optional<String> keysUrl,
       long refreshMs,
@@ -88,20 +89,27 @@ public final class SaslConfig {
 
   /** Empty if OAUTHBEARER isn't offered. */
   public Optional<Bearer> bearer() {
-    if (!mechanisms().contains(OAUTHBEARER)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Bearer(
-            text(SASL_OAUTHBEARER_EXPECTED_ISSUER),
-            oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
-            acceptsAnyAudience(),
-            text(SASL_OAUTHBEARER_SUB_CLAIM_NAME).orElse("sub"),
-            oauth.get(SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * 1000L,
-            text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL),
-            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
-            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
-            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS)));
+    return mechanisms().contains(OAUTHBEARER) ? Optional.of(tokenSettings()) : Optional.empty();
+  }
+
+  /** The settings for bearer tokens, also if OAUTHBEARER isn't offered. */
+  public Bearer tokenSettings() {
+    return new Bearer(
+        text(SASL_OAUTHBEARER_EXPECTED_ISSUER),
+        oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
+        acceptsAnyAudience(),
+        text(SASL_OAUTHBEARER_SUB_CLAIM_NAME).orElse("sub"),
+        text(BrokerSaslKeys.GROUPS_CLAIM_NAME),
+        oauth.get(SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * 1000L,
+        text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL),
+        oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
+        oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
+        oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS));
+  }
+
+  /** The JAAS options for TLS to the issuer, by names such as {@code ssl.truststore.location}. */
+  public Map<String, String> issuerTls() {
+    return oauth.find(SASL_JAAS_CONFIG).map(IssuerTlsOptions::of).orElse(Map.of());
   }
 
   /** Warnings about missing checks of tokens, without which Kafka 4.4 doesn't start. */

@@ -257,7 +257,14 @@ class ChartPodsIT {
     kubernetes.createCertificate(
         "gofka.orders.svc", "*.gofka-nodes.orders.svc", "*.gofka-controllers.orders.svc");
     String secured =
-        separate + Chart.SECURED + "external: {type: NodePort, domain: kafka.example.com}";
+        separate
+            + """
+    tls: {secret: kafka-tls}
+    logins: {enabled: true, oauth: {issuer: "https://absent.orders.svc", audience: kafka}}
+    ingress: {host: kafka.example.com}
+    singleSignOn: {clientId: kafka-page}
+    external: {type: NodePort, domain: kafka.example.com}
+    """;
     assertRefused("gofka-before-change", kubernetes.tryHelm(upgrade("gofka", secured)));
 
     kubernetes.helm("uninstall", "gofka");
@@ -268,6 +275,7 @@ class ChartPodsIT {
                 .isEmpty());
     kubernetes.helm(upgrade("gofka", secured));
 
+    assertContains("LOGIN_OAUTH_PAGE_CLIENT_ID", kubernetes.log("gofka-0"));
     assertEquals("kept", kubernetes.exec("gofka-2", "gofka consume orders"));
     assertEquals(secrets, secrets());
     assertContains(

@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.PageClientKeys;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
@@ -128,7 +129,8 @@ class ChartTest {
     for (Pod pod : Manifests.ofChart("all", Chart.COMBINATIONS.get("all")).pods()) {
       NodeConfig config = config(pod);
       boolean isBroker = config.server().isBroker();
-      assertEquals(isBroker, pod.environment().containsKey("LOGIN_OAUTH_PAGE_CLIENT_SECRET"));
+      assertEquals(isBroker ? "kafka-page" : "", config.find(PageClientKeys.ID).orElse(""));
+      assertEquals(isBroker, config.find(PageClientKeys.SECRET).isPresent());
       assertEquals(isBroker, pod.environment().containsKey("AWS_SECRET_ACCESS_KEY"));
     }
   }

@@ -39,8 +39,8 @@ class KustomizePodsIT {
           load.awaitProgress();
           // Two pods are deleted in the same moment, and then an update replaces all three.
           api.kubectl("delete", "pod", set + "-1", set + "-2", "--wait=false");
-          kubernetes.awaitEvent(set + "-1 has stopped with code 143", 1);
-          kubernetes.awaitEvent(set + "-2 has stopped with code 143", 1);
+          kubernetes.awaitEvent(set + "-1 is ready", 2);
+          kubernetes.awaitEvent(set + "-2 is ready", 2);
           api.kubectl("rollout", "restart", "statefulset/" + set);
           kubernetes.awaitRollout(set, 3);
           assertTookTurns(set, kubernetes.events());

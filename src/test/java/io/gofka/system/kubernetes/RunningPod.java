@@ -148,6 +148,8 @@ final class RunningPod {
   }
 
   private void stop(Container container, Process process) throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    long graceNanos = TimeUnit.SECONDS.toNanos(pod.getSpec().getTerminationGracePeriodSeconds());
     if (!vanished && container.getLifecycle() != null) {
       int status =
           Probes.status(address, container, container.getLifecycle().getPreStop().getHttpGet());
@@ -156,8 +158,9 @@ final class RunningPod {
     // Podman refuses a signal for a container that is still being created.
     boolean signalled = false;
     while (!process.waitFor(signalled ? 400 : 0, TimeUnit.MILLISECONDS)) {
-      if (vanished || !signalled) {
-        String signal = vanished ? "KILL" : "TERM";
+      boolean kills = vanished || System.nanoTime() - startNanos > graceNanos;
+      if (kills || !signalled) {
+        String signal = kills ? "KILL" : "TERM";
         signalled = podman(List.of("kill", "--signal", signal, name)).waitFor() == 0;
       }
     }

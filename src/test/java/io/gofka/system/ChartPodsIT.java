@@ -141,6 +141,7 @@ class ChartPodsIT {
 
       load.endAndCheck();
     }
+    assertContains("Node 3 is removed.", kubernetes.log("gofka-before-change"));
     assertEquals("[0, 1, 2]", members());
     assertEquals(
         List.of("gofka-1 has stopped with code 137", "gofka-3 has stopped with code 143"), stops());

@@ -63,7 +63,9 @@ public class HelpTextsTest {
           command.getCommandSpec().qualifiedName().matches("gofka (profiles.*|login|logout)");
       boolean isOffline =
           command.getCommandSpec().qualifiedName().matches("gofka metadata (inspect|plan|recover)");
+      boolean isForPods = command.getCommandSpec().qualifiedName().startsWith("gofka kubernetes");
       if (!LOCAL.contains(command.getCommandName())
+          && !isForPods
           && !aboutProfiles
           && !isOffline
           && !options.containsAll(wanted)) {

@@ -25,12 +25,14 @@ public enum Need {
   GCC(debian("gcc and libc6-dev")),
   GIT(debian("git")),
   GPG(debian("gpg and gpg-agent")),
+  HELM(condaForge("kubernetes-helm")),
   IDENTITY_PROVIDER("Node.js and npm's oidc-provider. Run .ci/install"),
   IPROUTE(debian("iproute2")),
   JQ(debian("jq")),
   KCAT(debian("kcat")),
   KERBEROS(debian("krb5-kdc, krb5-admin-server, krb5-user and libsasl2-modules-gssapi-mit")),
   KUBECTL(condaForge("kubernetes-client")),
+  KUBERNETES(condaForge("kubernetes-server, kubernetes-client and etcd")),
   LIBRDKAFKA("librdkafka. Run .ci/install --long, or give its folder with -Dgofka.librdkafka"),
   OPENSSL(debian("openssl")),
   PODMAN("podman with its helpers, and mmdebstrap. Run .ci/install as root"),
@@ -125,6 +127,7 @@ public enum Need {
       case GCC -> isOnPath("gcc");
       case GIT -> isOnPath("git");
       case GPG -> isOnPath("gpg") && isOnPath("gpgconf") && isOnPath("gpg-agent");
+      case HELM -> isOnPath("helm");
       case IDENTITY_PROVIDER ->
           isOnPath("node") && Files.isDirectory(IDENTITY_PROVIDER_MODULES.resolve("oidc-provider"));
       case IPROUTE -> isOnPath("ip");
@@ -132,6 +135,9 @@ public enum Need {
       case KCAT -> isOnPath("kcat");
       case KERBEROS -> isOnPath("kinit") && Files.isExecutable(Path.of("/usr/sbin/kadmin.local"));
       case KUBECTL -> isOnPath("kubectl");
+      case KUBERNETES ->
+          Stream.of("kube-apiserver", "kube-controller-manager", "kubectl", "etcd")
+              .allMatch(Need::isOnPath);
       case LIBRDKAFKA -> Files.isDirectory(LIBRDKAFKA_FOLDER.resolve("include/librdkafka"));
       case OPENSSL -> isOnPath("openssl");
       case PODMAN -> isOnPath("podman") && isOnPath("mmdebstrap");

@@ -27,7 +27,7 @@ final class UnknownVariables {
               + "|KAFKA_(DAEMON_)?(USER|GROUP)|KAFKA_(URL|DIR|BOOTSTRAP)"
               + "|GOFKA_(PAGE|PROFILE|TOKEN_FILE|REGISTRY(_LOGIN|_CA|_PASSWORD(_FILE)?|_TOKEN_FILE)?)"
               + "|GOFKA_(.+_)?(USER|GROUP|URL|DIR|BOOTSTRAP)"
-              + "|GOFKA_(PASSWORD(_FILE)?|SASL_MECHANISM|TLS(_CA|_CERT|_KEY)?|COMMAND_CONFIG)");
+              + "|GOFKA_(PASSWORD(_FILE)?|SASL_MECHANISM|TLS(_CA|_CERT|_KEY)?|COMMAND_CONFIG|REGISTRY_LOGIN)");
 
   private static final Pattern OURS_ALONE = Pattern.compile("(KRAFT|VISUALIZER|KAFKA|GOFKA)_.+");
 

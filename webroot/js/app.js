@@ -159,8 +159,15 @@ document.addEventListener('click', event => {
 });
 events.addEventListener('refused', ({ detail }) => {
   const main = document.getElementById('main');
-  if (main.querySelector('.health .said')?.textContent) toast(detail);
-  else render(note('bad', ...sentences(detail), detail.includes('shows the whole cluster') ? html`<a class="btn" href="/topics">Your topics</a>` : undefined), main);
+  const needsWholeCluster = detail.includes('shows the whole cluster');
+  if (main.querySelector('.health .said')?.textContent) {
+    toast(detail);
+  } else if (needsWholeCluster && shows === 1 && open.name === 'now') { // The user hasn't chosen this page.
+    history.replaceState(null, '', url(`/topics${location.hash}`));
+    show();
+  } else {
+    render(note('bad', ...sentences(detail), needsWholeCluster ? html`<a class="btn" href="/topics">Your topics</a>` : undefined), main);
+  }
 });
 show();
 showForm();

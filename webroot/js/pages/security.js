@@ -24,8 +24,10 @@ const limits = {
 };
 
 const isGroup = principal => principal.startsWith('Group:');
+const isUser = principal => principal.startsWith('User:') && principal !== EVERYBODY;
 const nameOf = principal => principal === EVERYBODY ? 'everybody' : principal.replace(/^User:/, '');
 const listed = names => new Intl.ListFormat('en').format(names);
+const quoted = name => name.includes(',') ? `“${name}”` : name;
 const verb = operation => verbs[operation] ?? operation;
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
@@ -64,24 +66,31 @@ const userGroups = ({ userGroups: groups, userGroupCount, groupsClaim }) => html
   ${userGroupCount > groups.length ? html`<p class="pad quiet">These are the first ${count(groups.length)}; gofka user-groups lists all.</p>` : nothing}</section>`;
 
 export function open(main, { query }) {
-  let view, answer, asks = 0, tokenGroups = [];
+  let view, answer, refusal, asks = 0, tokenGroups = [];
   const wanted = { who: query.who, may: query.may, kind: query.kind ?? 'topic', thing: query.thing };
 
-  const people = () => view.users.filter(user => user.principal !== EVERYBODY);
+  const people = () => view.users.filter(user => isUser(user.principal));
 
-  /** What the three lists show: what was chosen, or else their first entries. */
+  /** Any name can be typed, because the cluster doesn't know the users of an identity provider. */
+  function principalAsked() {
+    if (wanted.who === undefined) return (people().find(one => !one.super) ?? people()[0])?.principal ?? '';
+    const who = wanted.who.trim();
+    return people().find(one => nameOf(one.principal) === who)?.principal ?? (!who || who.includes(':') ? who : `User:${who}`);
+  }
+
+  /** What the three fields show: what was chosen, or else their first entries. */
   function question() {
-    const user = people().find(one => nameOf(one.principal) === wanted.who) ?? people().find(one => !one.super && !isGroup(one.principal)) ?? people().find(one => !one.super) ?? people()[0];
     const things = [...view.topics.map(name => ['topic', name]), ...view.groups.map(name => ['group', name])];
     const [kind, name] = things.find(([type, one]) => type === wanted.kind && one === wanted.thing) ?? things.find(([, one]) => !one.startsWith('__')) ?? [];
-    return user && name && { user: user.principal, operation: askable[kind].includes(wanted.may) ? wanted.may : 'read', kind, name };
+    return name && { user: principalAsked(), operation: askable[kind].includes(wanted.may) ? wanted.may : 'read', kind, name };
   }
 
   async function ask() {
     const asked = view.authorizer && question(), number = ++asks;
-    const found = asked && await call('security.may', { ...asked, tokenGroups }).catch(() => undefined);
+    const found = asked?.user ? await call('security.may', { ...asked, tokenGroups }).catch(refused => refused) : undefined;
     if (number !== asks) return;
-    answer = found && { ...found, asked };
+    refusal = found instanceof Error ? found.message : undefined;
+    answer = found && !refusal ? { ...found, asked } : undefined;
     draw();
   }
 
@@ -93,7 +102,7 @@ export function open(main, { query }) {
   }
 
   function chooseTokenGroups({ currentTarget: { value } }) {
-    tokenGroups = value.split(',').map(name => name.trim()).filter(Boolean);
+    tokenGroups = value.split('\n').map(name => name.trim()).filter(Boolean);
     ask();
   }
 
@@ -112,7 +121,7 @@ export function open(main, { query }) {
     const { asked, allowed, rule } = answer, who = nameOf(asked.user), what = `${verb(asked.operation)} ${asked.name}`;
     const why = answer.super ? `${nameOf(answer.superUser)} may do everything.` : rule ? `${nameOf(rule.user)} ${said(rule)}.`
       : allowed ? `No rule names ${asked.name}, so everybody may.` : `No rule lets ${who} ${what}.`;
-    return html`${state(allowed ? 'ok' : 'bad', allowed ? 'Yes' : 'No')}<p>${why}${answer.userGroups.length ? ` Groups that count: ${listed(answer.userGroups)}.` : ''}</p>
+    return html`${state(allowed ? 'ok' : 'bad', allowed ? 'Yes' : 'No')}<p>${why}${answer.userGroups.length ? ` Groups that count: ${listed(answer.userGroups.map(quoted))}.` : ''}${tokenGroups.some(name => name.includes(',')) ? ' A line with commas counts as a single group.' : ''}</p>
       ${view.mayChange && rights.commands && (rule || !allowed) ? html`<button class="btn" type="button" @click=${change}><span class="clip">${rule ? 'Remove that rule' : `Let ${who} ${what}`}</span></button>` : nothing}`;
   }
 
@@ -120,19 +129,23 @@ export function open(main, { query }) {
 
   const asking = asked => html`<section class="panel ask">
     <form class="asked" @input=${choose} @submit=${event => event.preventDefault()}><span>May</span>
-      <label class="field"><select name="who" aria-label="User">${people().map(({ principal }) => option(nameOf(principal), nameOf(principal), principal === asked.user))}</select></label>
+      <label class="field"><input name="who" aria-label="User" list="known-users" size="14" placeholder="ann, Group:ops" autocomplete="off" autocapitalize="none" spellcheck="false" .value=${wanted.who ?? nameOf(asked.user)}>
+        <datalist id="known-users">${people().map(({ principal }) => html`<option value=${nameOf(principal)}></option>`)}</datalist></label>
       <label class="field verb"><select name="what" aria-label="Action">${askable[asked.kind].map(one => option(one, verb(one), one === asked.operation))}</select></label>
       <label class="field"><select name="thing" aria-label="Topic or group">${['topic', 'group'].map(kind => html`<optgroup label="${kind}s">
         ${view[`${kind}s`].map(name => option(`${kind} ${name}`, name, kind === asked.kind && name === asked.name))}</optgroup>`)}</select></label><span>?</span></form>
-    <div class="answer" role="status">${answer ? answered() : nothing}</div>
-    ${view.groupsClaim ? html`<label class="field"><span>Groups in the token</span><input placeholder="separated by commas" autocomplete="off" autocapitalize="none" spellcheck="false" @input=${chooseTokenGroups}></label>` : nothing}</section>`;
+    <div class="answer" role="status">${answer ? answered() : refusal ? html`<p>${refusal}</p>` : nothing}</div>
+    ${view.groupsClaim ? html`<label class="field tall"><span>Groups in the token, one on each line</span><textarea rows="2" autocomplete="off" autocapitalize="none" spellcheck="false" @input=${chooseTokenGroups}></textarea></label>` : nothing}</section>`;
 
   const rules = user => user.super || !view.authorizer ? html`<li>may do everything</li>`
     : !user.rules.length ? html`<li class="quiet">has no rules${user.memberOf.length ? ' of its own' : ''}</li>`
     : html`${user.rules.map(rule => html`<li class="${rule.allows ? '' : 'not'} ${same(rule, answer?.rule) ? 'why' : ''}">${said(rule)}</li>`)}
       ${user.more ? html`<li class="quiet">and ${count(user.more)} more: see gofka acls</li>` : nothing}`;
 
-  const row = user => html`<li class="user"><div><b>${nameOf(user.principal)}</b><span class="small">${user.logins.at(-1) ?? (user.principal === EVERYBODY ? '' : isGroup(user.principal) ? 'each member' : 'no password')}</span></div>
+  const kindOf = ({ principal, logins }) => principal === EVERYBODY ? '' : isGroup(principal) ? 'each member'
+    : isUser(principal) ? logins.at(-1) ?? 'no password' : 'applies to nobody: write User: or Group:';
+
+  const row = user => html`<li class="user"><div><b>${nameOf(user.principal)}</b><span class="small">${kindOf(user)}</span></div>
     <ul>${rules(user)}${user.memberOf.length ? html`<li class="quiet">is a member of ${listed(user.memberOf)}</li>` : nothing}</ul></li>`;
 
   function draw() {
@@ -145,7 +158,7 @@ export function open(main, { query }) {
         <section class="panel"><header><h2>Who may do what</h2><span class="quiet small">${!view.authorizer ? 'no rules apply without authorizer.class.name'
           : `${plural(view.ruleCount, 'rule')}; ${view.openWithoutAcls ? 'what no rule names is open to all' : 'what no rule allows is forbidden'}`}</span></header>
           ${view.users.length ? html`<ul class="rows">${view.users.map(row)}</ul>` : html`<p class="pad quiet">There are no users. ${manual('security#users-and-passwords')}</p>`}
-          ${view.userCount > people().filter(one => !isGroup(one.principal)).length ? html`<p class="pad quiet">These are the first ${count(view.users.length)}; gofka users and gofka acls list all.</p>` : nothing}</section>
+          ${view.userCount > people().length ? html`<p class="pad quiet">These are the first ${count(view.users.length)}; gofka users and gofka acls list all.</p>` : nothing}</section>
         <section class="panel"><header><h2>Quotas</h2><span class="quiet small">at each broker</span></header>
           ${view.quotas?.length ? html`<ul class="rows">${view.quotas.map(quota)}</ul>` : html`<p class="pad quiet">${view.quotas ? html`Nobody has a limit. ${manual('security#quotas')}` : 'To see them, you need DescribeConfigs on the cluster.'}</p>`}</section>
       </div>

@@ -102,7 +102,8 @@ public record CommandError(String code, String message) {
     }
     return message
         + (message.endsWith(".") ? "" : ".")
-        + " The user lacks a permission; an administrator can give it with 'gofka acls allow'.";
+        + " The user lacks a permission. An administrator sees why with 'gofka acls check', and"
+        + " can give it with 'gofka acls allow' unless an ACL denies it.";
   }
 
   private static String kind(GofkaException failure) {

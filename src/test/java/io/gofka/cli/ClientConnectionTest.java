@@ -15,16 +15,18 @@ class ClientConnectionTest {
     assertEquals(
         new CommandError(
             "TOPIC_AUTHORIZATION_FAILED",
-            "topic payroll: TOPIC_AUTHORIZATION_FAILED. The user lacks a permission; an"
-                + " administrator can give it with 'gofka acls allow'."),
+            "topic payroll: TOPIC_AUTHORIZATION_FAILED. The user lacks a permission."
+                + " An administrator sees why with 'gofka acls check', and can give it with"
+                + " 'gofka acls allow' unless an ACL denies it."),
         errorOf("topic payroll: TOPIC_AUTHORIZATION_FAILED", "TOPIC_AUTHORIZATION_FAILED"));
   }
 
   @Test
   void remedyFollowsASentenceWithoutASecondFullStop() {
     assertEquals(
-        "Not allowed. The user lacks a permission; an administrator can give it with"
-            + " 'gofka acls allow'.",
+        "Not allowed. The user lacks a permission."
+            + " An administrator sees why with 'gofka acls check', and can give it with"
+            + " 'gofka acls allow' unless an ACL denies it.",
         errorOf("Not allowed.", "CLUSTER_AUTHORIZATION_FAILED").message());
   }
 

@@ -83,8 +83,9 @@ class JsonErrorsTest {
 
     assertEquals("CLUSTER_AUTHORIZATION_FAILED", error.getString("code"));
     assertEquals(
-        "CLUSTER_AUTHORIZATION_FAILED: the ACLs: denied. The user lacks a permission;"
-            + " an administrator can give it with 'gofka acls allow'.",
+        "CLUSTER_AUTHORIZATION_FAILED: the ACLs: denied. The user lacks a permission."
+            + " An administrator sees why with 'gofka acls check', and can give it with"
+            + " 'gofka acls allow' unless an ACL denies it.",
         error.getString("message"));
   }
 }

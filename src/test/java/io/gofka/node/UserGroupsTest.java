@@ -298,6 +298,58 @@ class UserGroupsTest {
   }
 
   @Test
+  void commaInATokenGroupIsRefusedUnlessItIsAPartOfTheName() {
+    String check = "acls check uma read --topic cards --token-group ";
+    for (String unclear : List.of("staff,guests", "cn=a,dc=b,guests", "guests,cn=a")) {
+      assertTrue(gofka(2, check + unclear).contains("--token-group once for each group"), unclear);
+    }
+    for (String name : List.of("cn=a,dc=b", "cn=a\\,b,dc=c")) {
+      assertTrue(gofka(3, check + name).startsWith("User groups: \"" + name + "\"\n"), name);
+    }
+    assertTrue(gofka(3, check + "\"a,b\"").startsWith("User groups: \"a,b\"\n"));
+  }
+
+  @Test
+  void aclForNobodyIsWarnedOfAndCanBeRemoved() throws Exception {
+    String warning =
+        "an ACL for %s applies to nobody, because a principal begins with exactly User: or Group:; write %s";
+    Path file =
+        Files.writeString(
+            folder.resolve("nobody.yaml"),
+            "acls:\n- {principal: 'GROUP:eu', deny: read, topic: misspelt}\n");
+    String plan = gofka(3, "diff " + file);
+    assertTrue(plan.contains("WARNING: " + warning.formatted("GROUP:eu", "Group:eu")), plan);
+
+    String added = gofka("acls deny group:eu read --topic misspelt");
+    assertTrue(added.contains("Warning: " + warning.formatted("group:eu", "Group:eu")), added);
+    assertFalse(gofka("acls deny Group:nowhere read --topic misspelt").contains("Warning"));
+
+    String rule = "/api/v1/acls?user=user:ann&operation=read&kind=topic&name=misspelt";
+    assertEquals(
+        JsonObject.of("warning", warning.formatted("user:ann", "User:ann")),
+        new JsonObject(send(basic("admin"), "POST", rule, "").body()));
+
+    for (String principal : List.of("group:eu", "Group:nowhere", "user:ann")) {
+      gofka("acls remove " + principal + " --yes");
+    }
+  }
+
+  @Test
+  void tokenWithAnotherAudienceOrWithoutAUserNamesTheSetting() throws Exception {
+    Map<String, JsonObject> wrongClaims =
+        Map.of(
+            "login.oauth.audience",
+            JsonObject.of("aud", "mail"),
+            "login.oauth.claim",
+            JsonObject.of("sub", ""));
+    for (var wrong : wrongClaims.entrySet()) {
+      String bearer = "Bearer " + issuer.tokenWith("uma", wrong.getValue());
+      String refusal = send(bearer, "GET", "/registry/subjects", "").body();
+      assertTrue(refusal.contains("; check the node's " + wrong.getKey()), refusal);
+    }
+  }
+
+  @Test
   void clusterFileIsExportedComparedAndApplied() throws IOException {
     gofka("user-groups add shop-eu jo kim");
     gofka("user-groups add shop-old jo");

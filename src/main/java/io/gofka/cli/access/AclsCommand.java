@@ -4,6 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.ErrorCode;
 import io.gofka.tools.admin.Acl;
@@ -200,6 +201,10 @@ public final class AclsCommand implements Callable<Integer> {
           tools -> tools.acls().create(acls),
           done -> {
             print(acls, connection);
+            AclWords.warningIfForNobody(principal)
+                .ifPresent(
+                    text -> connection.err().println(Printable.of("Warning: " + text + ".")));
+            connection.err().flush();
             if (allows() && !connection.json() && AclWords.lacksGroup(words, resources.all())) {
               connection.out().println("To consume as a group, it needs --group, too.");
             }

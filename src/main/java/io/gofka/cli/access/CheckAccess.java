@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +29,9 @@ import picocli.CommandLine.Parameters;
     abbreviateSynopsis = true)
 final class CheckAccess implements Callable<Integer> {
   private static final int DENIED = 3;
+
+  /** In an LDAP name, an attribute follows each comma that has no backslash before it. */
+  private static final Pattern LDAP_COMMA = Pattern.compile("\\\\,|,(?= *[\\w.-]+=)");
 
   @Mixin private ClientConnection connection;
   @Mixin private AclResources resources;
@@ -62,12 +67,14 @@ final class CheckAccess implements Callable<Integer> {
   @Override
   public Integer call() {
     List<Acl> questions = connection.checked(this::questions);
+    List<String> inToken =
+        connection.checked(() -> tokenGroups.stream().map(CheckAccess::group).toList());
     return connection.administer(
         tools -> {
           connection.await(tools.connect());
           Map<Acl, Explanation> answers = new LinkedHashMap<>();
           for (Acl question : questions) {
-            answers.put(question, connection.await(tools.acls().explain(question, tokenGroups)));
+            answers.put(question, connection.await(tools.acls().explain(question, inToken)));
           }
           boolean allowed = answers.values().stream().allMatch(Explanation::allowed);
           List<String> groups = answers.get(questions.get(0)).groups();
@@ -94,9 +101,27 @@ final class CheckAccess implements Callable<Integer> {
     return questions;
   }
 
+  /** A comma could separate groups or be a part of a name, so an unclear comma is refused. */
+  private static String group(String text) {
+    if (text.matches("\".*,.*\"")) {
+      return text.substring(1, text.length() - 1);
+    }
+    boolean isLdapName =
+        text.matches("[\\w.-]+=.*") && !LDAP_COMMA.matcher(text).replaceAll("").contains(",");
+    if (text.contains(",") && !isLdapName) {
+      throw new IllegalArgumentException(
+          "Give --token-group once for each group. If the comma is a part of the name, write '\"%s\"'"
+              .formatted(text));
+    }
+    return text;
+  }
+
   private static void print(List<String> groups, Map<Acl, Explanation> answers, PrintWriter out) {
-    out.println(
-        Printable.of("User groups: " + (groups.isEmpty() ? "none" : String.join(", ", groups))));
+    String names =
+        groups.stream()
+            .map(name -> name.contains(",") ? '"' + name + '"' : name)
+            .collect(Collectors.joining(", "));
+    out.println(Printable.of("User groups: " + (groups.isEmpty() ? "none" : names)));
     answers.forEach(
         (question, answer) -> {
           out.println(Printable.of(sentence(question, answer)));

@@ -1,5 +1,6 @@
 package io.gofka.cli.oauth;
 
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -52,6 +53,10 @@ final class Answer {
   /** The error code of RFC 6749, 5.2; the empty text if there is none. */
   String error() {
     return text("error").orElse("");
+  }
+
+  boolean isNotFound() {
+    return status == HTTP_NOT_FOUND;
   }
 
   /** Throws unless the request has succeeded. */

@@ -77,9 +77,14 @@ final class DeviceFlow {
   /** OpenID Connect Discovery, 4. */
   private Answer discover() {
     URI url = URI.create(settings.issuer().replaceFirst("/$", "") + DISCOVERY);
-    Answer description = http.get(url).successful();
+    Answer description = http.get(url);
+    if (description.isNotFound()) {
+      throw description.refusal(
+          "answers with the status 404, so no issuer has this URL; set the profile's --issuer to the iss of the provider's tokens, with its path");
+    }
     String name =
         description
+            .successful()
             .text("issuer")
             .orElseThrow(() -> description.refusal("describes no issuer; check the issuer's URL"));
     if (!name.equals(settings.issuer())) {

@@ -199,12 +199,25 @@ final class Bridge {
       Refused refused = Failures.refusal(cause, "This was not done");
       if (Failures.isBug(cause)) {
         LOG.error("A message of a browser can't be handled because of a bug", cause);
-      } else {
+      } else if (!isOrdinary(event, refused)) {
         guard.log(viewer.toString(), refused.getMessage());
       }
       viewer.refuse(sender(event.getRawMessage()), refused);
       event.complete(false);
     }
+  }
+
+  /**
+   * The page asks for a view and for its snapshot without knowing whether the user may see the
+   * view. The audit log has the missing permission.
+   */
+  private static boolean isOrdinary(BridgeEvent event, Refused refused) {
+    return switch (event.type()) {
+      case REGISTER ->
+          refused.kind() == Refused.Kind.FORBIDDEN && address(event).startsWith(FeedsShell.PREFIX);
+      case SEND -> refused.kind() == Refused.Kind.NOT_FOUND && address(event).equals(SNAPSHOT);
+      default -> false;
+    };
   }
 
   /** Where the browser waits for an answer. */

@@ -58,7 +58,8 @@ final class IssuerShell {
             settings.claim(),
             settings.skewMs(),
             settings.groupsClaim(),
-            this::warnOfMissingGroups);
+            this::warnOfMissingGroups,
+            true);
     this.download = new KeyDownload(vertx, settings, tls, KeyDownload.TIMEOUT_MS);
     this.pauseMs = settings.backoffMs();
   }

@@ -175,8 +175,8 @@ final class KerberosAcceptor {
             case CLOCK ->
                 "the clocks of client, KDC and node differ too much; set them right, as by NTP";
             case WRONG_KEY ->
-                "the node's keytab lacks the ticket's key; the ticket must be for %s, and the keytab must have that principal's current key"
-                    .formatted(ownName());
+                "the ticket is for another service, or the node's keytab lacks the ticket's key; the ticket must be for %s (check the client's %s), and the keytab must have that principal's current key"
+                    .formatted(ownName(), KerberosOptions.SERVICE_SETTING);
             case EXPIRED_TICKET ->
                 "the ticket has expired; get a new ticket with kinit, or set the node's clock right";
             // Two honest clients can choose the same microsecond, so Kafka lets them try again,

@@ -78,8 +78,9 @@ public final class LoginVerticle extends ImageVerticle {
 
   @Override
   public Future<?> start() {
+    // Keytabs come first: a refused start breaks off a fetch of keys, which would blame the issuer.
+    Future<?> opened = checkKeytabs();
     // The keys are fetched now, so that the log shows a wrong issuer before a client comes.
-    Future<?> opened = Future.succeededFuture();
     for (String listener : saslListeners()) {
       if (sasl(listener).bearer().isPresent()) {
         opened = opened.compose(next -> openIssuer(listener));
@@ -88,7 +89,6 @@ public final class LoginVerticle extends ImageVerticle {
     return opened
         .compose(next -> followMetadata())
         .compose(next -> handlers.serve(LoginAddresses.SASL_STEP, this::evaluate))
-        .compose(next -> checkKeytabs())
         .compose(next -> handlers.serve(LoginAddresses.CHECK_PASSWORD, this::checkForAllListeners));
   }
 

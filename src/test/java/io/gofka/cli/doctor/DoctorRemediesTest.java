@@ -5,14 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.node.login.TestIssuer;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
+import io.gofka.tools.doctor.Cause;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Denying ACLs and the hold after a recovery, which an operator has set with commands. */
+/** Remedies for denying ACLs, an issuer whose keys are missing, and the hold after a recovery. */
 @InCi
 class DoctorRemediesTest {
   private final TestNode node = TestNode.inMemory();
@@ -58,6 +64,22 @@ class DoctorRemediesTest {
     Await.until("the ACLs are hidden", () -> !writer().text("topic").contains("An ACL denies"));
     String remedy = writer().remedy("topic");
     assertTrue(remedy.matches(".*acls allow.*A denying ACL wins.*"), remedy);
+  }
+
+  @Test
+  void tokenAtANodeWithoutTheIssuersKeysLeadsToTheIssuer(@TempDir Path folder) throws Exception {
+    try (TestIssuer issuer = new TestIssuer()) {
+      node.with("kafka.listeners", "SASL_PLAINTEXT://127.0.0.1:0")
+          .with("login.oauth.issuer", issuer.url() + "/wrong")
+          .with("login.oauth.audience", "kafka")
+          .start();
+      Path token =
+          Files.writeString(folder.resolve("token"), issuer.tokenWith("ann", JsonObject.of()));
+
+      Doctor.at("SASL_PLAINTEXT://" + node.address(), "--token-file", token.toString())
+          .assertStopsAt(
+              "login", Cause.NO_ANSWER, "can't fetch the signing keys", "login.oauth.issuer");
+    }
   }
 
   @Test

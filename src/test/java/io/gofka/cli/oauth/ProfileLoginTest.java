@@ -189,6 +189,17 @@ class ProfileLoginTest {
   }
 
   @Test
+  void issuerWithAWrongPathIsToldWithItsOption() {
+    properties.put(IssuerSettings.ISSUER, issuer.url() + "/shop");
+    issuer.next("/shop/.well-known/openid-configuration", reply(404, "<html>"));
+
+    assertEquals(
+        "LOGIN_REFUSED /shop/.well-known/openid-configuration answers with the status 404, so no"
+            + " issuer has this URL; set the profile's --issuer to the iss of the provider's tokens, with its path",
+        failure(this::logIn));
+  }
+
+  @Test
   void issuerCanCauseNeitherAFloodOfPollsNorAnEndlessWait() {
     String device =
         "{'device_code':'d','user_code':'u','verification_uri':'https://a.example','interval':%d,'expires_in':%d}"

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
@@ -19,10 +22,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** The page of a node whose only listener needs a login. Each test has users of its own. */
 @InCi
@@ -52,6 +57,39 @@ class PageLoginTest {
 
   private static TestBrowser browserOf(String user) {
     return node.browser(vertx, cookie(node.logIn(user, user + user)));
+  }
+
+  @Test
+  void viewThatAUserMayNotSeeIsNoWarningInTheLog() {
+    node.addUser("vera");
+    TestBrowser browser = browserOf("vera");
+    Logger guard = (Logger) LoggerFactory.getLogger(Guard.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    guard.addAppender(lines);
+    try {
+      browser.write("register", "dashboard.view.now");
+      assertEquals(404, browser.whole("dashboard.view.now").getInteger("failureCode"));
+      browser.request("send", "elsewhere", new JsonObject());
+    } finally {
+      guard.detachAppender(lines);
+    }
+
+    assertEquals(
+        List.of("Browsers have no access to the address elsewhere."),
+        lines.list.stream().map(line -> line.getFormattedMessage().split(": ", 2)[1]).toList());
+  }
+
+  @Test
+  void principalOfAnotherTypeIsNotCountedAsAUser() {
+    Supplier<JsonObject> view = () -> node.done("admin", "GET", "/views/security", "");
+    int users = view.get().getInteger("userCount");
+    for (String principal : List.of("Group:eu", "group:eu")) {
+      node.done("admin", "POST", "/acls?operation=read&kind=topic&name=eu&user=" + principal, "");
+    }
+
+    eventually(true, () -> view.get().encode().contains("group:eu"));
+    assertEquals(users, view.get().getInteger("userCount"));
   }
 
   @Test

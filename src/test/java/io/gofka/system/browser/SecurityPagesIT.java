@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gofka.dashboard.web.SecuredNode;
+import io.gofka.node.login.TestIssuer;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.browser.Browser.Kind;
 import java.nio.file.Path;
@@ -96,6 +97,48 @@ class SecurityPagesIT {
     node.done("admin", "DELETE", denial, "");
     BROWSER.click(Kind.BUTTON, "Log out");
     BROWSER.see("With the same user as a Kafka client.");
+  }
+
+  @Test
+  void questionTakesAUserOfTheProviderAndAnOrdinaryUserStartsAtTheTopics(@TempDir Path folder) {
+    try (TestIssuer issuer = new TestIssuer();
+        SecuredNode own =
+            new SecuredNode(
+                folder,
+                SecuredNode.LOCKED
+                    + "login.oauth: {issuer: '%s', audience: kafka, groups_claim: groups}\n"
+                        .formatted(issuer.url()))) {
+      own.done("admin", "POST", "/topics", "{'name':'orders','partitions':1}");
+      own.addUser("bob");
+      own.allow("bob", "read", "topic", "orders");
+      own.allow("Group:cn=eu,dc=shop", "read", "topic", "orders");
+      own.done("admin", "POST", "/acls?user=group:eu&operation=read&kind=topic&name=orders", "");
+      BROWSER.expectError("401");
+      BROWSER.open(own.page() + "security");
+      logIn("admin", "adminadmin");
+      BROWSER.see("applies to nobody");
+      assertEquals(
+          List.of("admin", "bob"),
+          BROWSER.run(
+              "return [...document.querySelectorAll('#known-users option')].map(it => it.value)"));
+      BROWSER.type("User", "group:eu");
+      BROWSER.see("ask about User:NAME or Group:NAME");
+      BROWSER.type("User", "dora");
+      BROWSER.see("No rule lets dora read orders.");
+      BROWSER.type("Groups in the token", "guests\ncn=eu,dc=shop");
+      BROWSER.see("may read orders. Groups that count: “cn=eu,dc=shop” and guests.");
+      BROWSER.click(Kind.BUTTON, "Log out");
+      BROWSER.see("With the same user as a Kafka client.");
+
+      BROWSER.open(own.page().toString());
+      logIn("bob", "bobbob");
+      BROWSER.see("orders");
+      assertEquals(own.page() + "topics", BROWSER.url());
+      BROWSER.click(Kind.LINK, "Now");
+      BROWSER.see("because it shows the whole cluster");
+      BROWSER.click(Kind.BUTTON, "Log out");
+      BROWSER.see("With the same user as a Kafka client.");
+    }
   }
 
   @Test

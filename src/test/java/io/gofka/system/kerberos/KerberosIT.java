@@ -22,6 +22,7 @@ import io.gofka.client.connection.Login;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.client.security.KerberosProperties;
 import io.gofka.common.Clock;
+import io.gofka.node.login.TestIssuer;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -277,7 +278,8 @@ class KerberosIT {
   @Test
   void bothSidesAreToldOfAnotherServiceAndOfAPrincipalWithoutRule() {
     kdc.add("web/localhost");
-    String otherService = "the ticket must be for kafka/localhost@SHOP.TEST";
+    String otherService =
+        "the ticket must be for kafka/localhost@SHOP.TEST (check the client's sasl.kerberos.service.name)";
     assertDenied(otherService, with(ann(), Map.of("sasl.kerberos.service.name", "web")));
     awaitLog(otherService);
 
@@ -522,20 +524,26 @@ class KerberosIT {
 
   @Test
   void nodeWithoutItsKeyDoesNotStart() {
-    Path config =
-        kdc.write(
-            "node.yaml",
-            """
+    try (TestIssuer issuer = new TestIssuer()) {
+      Path config =
+          kdc.write(
+              "node.yaml",
+              """
             server.data_dir: %s
             http.port: -1
             kafka.listeners: SASL_PLAINTEXT://127.0.0.1:0
             kafka.sasl.jaas.config: %s
+            login.oauth: {issuer: "%s", audience: kafka}
             """
-                .formatted(kdc.config().resolveSibling("data"), jaas(SERVICE, annKeytab)));
+                  .formatted(
+                      kdc.config().resolveSibling("data"), jaas(SERVICE, annKeytab), issuer.url()));
 
-    assertTold(
-        "can't offer GSSAPI: the keytab " + annKeytab + " has no usable key of " + SERVICE,
-        gofka(kdc, "server --config " + config));
+      var refused = gofka(kdc, "server --config " + config);
+      assertTold(
+          "can't offer GSSAPI: the keytab " + annKeytab + " has no usable key of " + SERVICE,
+          refused);
+      assertFalse(refused.all().contains("signing keys"), refused.all());
+    }
   }
 
   @Test

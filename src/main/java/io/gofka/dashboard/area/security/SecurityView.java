@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * The state is {@code {authorizer, openWithoutAcls, openListeners, mayChange, userCount, ruleCount,
  * users, topics, groups, userGroups, userGroupCount, groupsClaim, quotas}}. {@code users} has
- * {@code {principal, logins, super, rules, more, memberOf}}, also for the user groups with ACLs;
+ * {@code {principal, logins, super, rules, more, memberOf}}, also for other principals with ACLs;
  * {@code userGroups} has {@code {name, members, more}}; {@code quotas} has {@code {entity, limits}}
  * and is missing for a caller who may not describe them.
  */
@@ -92,7 +92,7 @@ final class SecurityView implements View {
   }
 
   private static boolean isUser(String principal) {
-    return !principal.equals(Rules.EVERYBODY) && !Principal.parse(principal).isGroup();
+    return !principal.equals(Rules.EVERYBODY) && principal.startsWith("User:");
   }
 
   private static JsonObject userGroup(Map.Entry<String, List<String>> group) {

@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  * @param skewMs how far the clocks of issuer and node may differ
  * @param groupsClaim the claim with the user's groups; empty if tokens give no groups
  * @param onMissingGroups gets a warning for each accepted token that lacks {@code groupsClaim}
+ * @param fromSettings whether the node's settings give audiences and claim; a refusal then names
+ *     the setting
  */
 public record TokenRules(
     Optional<String> issuer,
@@ -40,7 +42,8 @@ public record TokenRules(
     String claim,
     long skewMs,
     Optional<String> groupsClaim,
-    Consumer<String> onMissingGroups) {
+    Consumer<String> onMissingGroups,
+    boolean fromSettings) {
   /** The result for a token whose key isn't known; the issuer may have a new one. */
   public static final LoginResult UNKNOWN_KEY =
       Refused.because("", "the token is not signed with a key of the issuer");
@@ -52,14 +55,14 @@ public record TokenRules(
     audiences = List.copyOf(audiences);
   }
 
-  /** Rules for tokens that give no groups. */
+  /** Fixed rules for tokens that give no groups. */
   public TokenRules(
       Optional<String> issuer,
       List<String> audiences,
       boolean anyAudience,
       String claim,
       long skewMs) {
-    this(issuer, audiences, anyAudience, claim, skewMs, Optional.empty(), warning -> {});
+    this(issuer, audiences, anyAudience, claim, skewMs, Optional.empty(), warning -> {}, false);
   }
 
   /**
@@ -106,7 +109,12 @@ public record TokenRules(
         audiences.isEmpty() ? !named.isEmpty() : audiences.stream().noneMatch(named::contains);
     if (isForOthers && !anyAudience) {
       return Refused.because(
-          user, "the token's audience is " + named + ", but this node accepts " + audiences);
+          user,
+          "the token's audience is "
+              + named
+              + ", but this node accepts "
+              + audiences
+              + remedy("login.oauth.audience", "sasl.oauthbearer.expected.audience"));
     }
     if (!(claims.getValue("exp") instanceof Number expires)) {
       return Refused.because(user, "the token has no time of expiry (exp)");
@@ -122,8 +130,16 @@ public record TokenRules(
           user, "the token is not valid before " + Instant.ofEpochMilli(ms(begins)));
     }
     return user.isBlank()
-        ? Refused.because("", "the token has no user name in its claim " + claim)
+        ? Refused.because(
+            "",
+            "the token has no user name in its claim "
+                + claim
+                + remedy("login.oauth.claim", "sasl.oauthbearer.sub.claim.name"))
         : accept(new Principal("User", user), claims, ms(expires) + skewMs);
+  }
+
+  private String remedy(String setting, String kafkaSetting) {
+    return fromSettings ? "; check the node's " + setting + " (" + kafkaSetting + ")" : "";
   }
 
   private LoginResult accept(Principal user, JsonObject claims, long expiresMs) {

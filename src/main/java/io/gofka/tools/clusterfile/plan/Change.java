@@ -9,7 +9,8 @@ import java.util.List;
  * @param name of the resource; empty for the whole schema registry
  * @param line of the resource in the file
  * @param details for people, such as {@code retention.ms: 7d -> 1d}
- * @param risks how the step can lose or reorder records, or bring an old password back
+ * @param risks how the step can lose or reorder records, bring an old password back, or miss its
+ *     purpose
  */
 public record Change(
     Action action,

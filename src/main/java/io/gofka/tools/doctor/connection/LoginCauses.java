@@ -114,6 +114,9 @@ record LoginCauses(HostPort address, ClientSecurity security) {
         Cause.NO_ANSWER,
         "The broker at %s tells its API versions, but no metadata: %s."
             .formatted(address, Words.reason(failure)),
-        "Read the broker's log. For a slow broker, raise --timeout.");
+        (security.login().filter(Login::isBearer).isPresent()
+                ? "A likely cause is that the broker can't fetch the signing keys of the token's issuer; check its login.oauth.issuer and login.oauth.truststore. "
+                : "")
+            + "Read the broker's log. For a slow broker, raise --timeout.");
   }
 }

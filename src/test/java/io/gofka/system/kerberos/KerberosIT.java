@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -281,7 +282,7 @@ class KerberosIT {
     String otherService =
         "the ticket must be for kafka/localhost@SHOP.TEST (check the client's sasl.kerberos.service.name)";
     assertDenied(otherService, with(ann(), Map.of("sasl.kerberos.service.name", "web")));
-    awaitLog(otherService);
+    awaitLog(Pattern.quote(otherService));
 
     String noRule = "no rule gives a user's name for app/host@SHOP.TEST; add a rule";
     try (Admin admin = kafkaAdmin(PORT, login(jaas("app/host", kdc.add("app/host"))))) {

@@ -11,6 +11,7 @@ image:
 
 brokers:
   count: 3
+  # Raise the request and the limit of memory together.
   resources:
     requests: {cpu: 250m, memory: 1Gi}
     limits: {memory: 1Gi}
@@ -23,7 +24,7 @@ brokers:
   tolerations: []
 
 controllers:
-  # The count and "separate" can't change after the install.
+  # 1, 3, 5 or 7. The count and "separate" can't change after the install.
   count: 3
   # false: the first brokers are the controllers. true: the controllers have pods of their own.
   separate: false
@@ -38,6 +39,7 @@ controllers:
   tolerations: []
 
 # Settings of all nodes, by their full names in docs/settings.md. A change restarts the pods, one after the other.
+# Kafka's settings begin with "kafka.", as in "kafka.log.retention.hours: 24".
 settings:
   http.registry_changes: true
   kafka.gofka.balance.enable: true
@@ -61,13 +63,14 @@ tls:
   secret: ""
   certManager:
     issuer: ""
+    # Or ClusterIssuer.
     kind: Issuer
     group: cert-manager.io
 
 # Logins and ACLs. They need TLS.
 logins:
   enabled: false
-  # Besides admin.
+  # Names of users besides admin, without "User:".
   superUsers: []
   # Tokens of an identity provider, for Kafka clients and for single sign-on.
   oauth:
@@ -106,7 +109,7 @@ external:
   type: ""
   # A broker's name is its pod's name in this domain.
   domain: ""
-  # The node port of broker 0; the other brokers have the following ports. Default: Kubernetes chooses.
+  # The node port of broker 0, usually from 30000 on; the other brokers have the following ports. Default: Kubernetes chooses.
   firstNodePort: 0
   # Whether the load balancers get private addresses at AWS, Azure, Google Cloud, Oracle and OpenStack.
   internal: true
@@ -126,6 +129,7 @@ bucket:
 networkPolicy:
   enabled: true
   # Only pods of this namespace and these peers reach the ports for clients. With logins and no peers, all pods do.
+  # A peer has the form of a NetworkPolicy, as in "namespaceSelector: {matchLabels: {team: shop}}".
   clients: []
 
 monitoring:

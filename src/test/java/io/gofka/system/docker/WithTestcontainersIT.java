@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Starts the image with the three Kafka classes of Testcontainers, in a program of its own. */
 @Needs(Need.CONTAINERS)
-class TestcontainersIT {
+class WithTestcontainersIT {
 
   @Test
   void eachKafkaClassStartsTheImage() throws IOException {

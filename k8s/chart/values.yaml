@@ -38,6 +38,7 @@ controllers:
   tolerations: []
 
 # Settings of all nodes, by their full names in docs/settings.md. A change restarts the pods, one after the other.
+# They go into a ConfigMap. For a password, write ${env:NAME}, and fill that variable from a Secret in pods.env.
 settings:
   http.registry_changes: true
   kafka.gofka.balance.enable: true
@@ -110,7 +111,7 @@ external:
   firstNodePort: 0
   # Whether the load balancers get private addresses at AWS, Azure, Google Cloud, Oracle and OpenStack.
   internal: true
-  # Who may reach the load balancers.
+  # Who may reach the load balancers. Node ports have no such limit.
   sourceRanges: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16]
   annotations: {}
 

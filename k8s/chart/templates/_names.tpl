@@ -11,6 +11,7 @@
 {{/*
 Takes the root and a suffix of the name. Selectors have only the first label. Its value differs
 between releases, so a cluster from k8s/base selects no pod of another release in its namespace.
+The suffixes of hooks and tests have a dot, which no release's name has.
 */}}
 {{- define "gofka.labels" -}}
 {{- $root := index . 0 -}}
@@ -46,9 +47,13 @@ labels:
 {{- if .Values.logins.enabled }}SASL_SSL{{ else if include "gofka.tlsSecret" . }}SSL{{ else }}PLAINTEXT{{ end -}}
 {{- end -}}
 
+{{- define "gofka.controllers" -}}
+{{ int .Values.controllers.count }} {{ ternary "separate" "combined" .Values.controllers.separate }} controllers
+{{- end -}}
+
 {{/* What one pod after the other can't change. The hook and the guard compare it. */}}
 {{- define "gofka.layout" -}}
-{{ int .Values.controllers.count }} {{ ternary "separate" "combined" .Values.controllers.separate }} controllers, TLS {{ ternary "off" "on" (empty (include "gofka.tlsSecret" .)) }}
+{{ include "gofka.controllers" . }}, TLS {{ ternary "off" "on" (empty (include "gofka.tlsSecret" .)) }}
 {{- end -}}
 
 {{/* What all containers have in common. */}}

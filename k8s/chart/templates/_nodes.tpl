@@ -50,6 +50,8 @@ metadata:
   {{- include "gofka.metadata" (list $root $suffix) | nindent 2 }}
   annotations:
     gofka.io/layout: {{ include "gofka.layout" $root | quote }}
+    # The guard reads it while the StatefulSet is scaled to 0.
+    gofka.io/declared-replicas: "{{ int $group.count }}"
 spec:
   serviceName: {{ $service }}
   replicas: {{ int $group.count }}
@@ -97,7 +99,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: {{ $name }}
-        - topologyKey: {{ $v.racks.nodeLabel | default "topology.kubernetes.io/zone" }}
+        - topologyKey: {{ $v.racks.nodeLabel | default "topology.kubernetes.io/zone" | quote }}
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
@@ -129,6 +131,8 @@ spec:
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_INDEX, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}
+            # No node reads it, but Kubernetes starts no container without the key. See quorum.yaml.
+            - {name: QUORUM, valueFrom: {configMapKeyRef: {name: {{ include "gofka.name" $root }}-quorum, key: {{ include "gofka.controllers" $root | replace " " "-" }}}}}
             - {name: GOFKA_CONFIG_PATH, value: /etc/gofka/settings/gofka.yaml}
             {{- range $setting, $value := include "gofka.ownSettings" . | fromYaml }}
             - {name: {{ upper $setting | replace "." "_" }}, value: {{ quote $value }}}

@@ -52,16 +52,16 @@ kafka.broker.rack: ${directory:/run/gofka:rack}
 {{- end }}
 {{- if $v.bucket.name }}
 kafka.remote.log.storage.system.enable: "true"
-kafka.gofka.remote.bucket: {{ quote $v.bucket.name }}
+kafka.gofka.remote.bucket: {{ include "gofka.literal" $v.bucket.name }}
 kafka.gofka.remote.credentials: {{ ternary "aws" "environment" (empty $v.bucket.secret) }}
 {{- range $key, $value := pick $v.bucket "region" "endpoint" "prefix" }}
 {{- if $value }}
-kafka.gofka.remote.{{ $key }}: {{ quote $value }}
+kafka.gofka.remote.{{ $key }}: {{ include "gofka.literal" $value }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- with $v.singleSignOn.clientId }}
-login.oauth.page.client_id: {{ quote . }}
+login.oauth.page.client_id: {{ include "gofka.literal" . }}
 {{- end }}
 {{- end }}
 
@@ -74,10 +74,10 @@ http.tls: "true"
 
 {{- if $v.logins.enabled }}
 kafka.authorizer.class.name: StandardAuthorizer
-kafka.super.users: {{ prepend $v.logins.superUsers "admin" | join ";User:" | printf "User:%s" | quote }}
+kafka.super.users: {{ prepend $v.logins.superUsers "admin" | join ";User:" | printf "User:%s" | include "gofka.literal" }}
 {{- range $key, $value := $v.logins.oauth }}
 {{- if $value }}
-login.oauth.{{ $key }}: {{ quote $value }}
+login.oauth.{{ $key }}: {{ include "gofka.literal" $value }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -93,16 +93,24 @@ login.oauth.{{ $key }}: {{ quote $value }}
 {{- toPrettyJson $file -}}
 {{- end -}}
 
-{{/* Empty if the values declare nothing. Each user's Secret is mounted in a folder with the user's position as its name. */}}
+{{/*
+Takes the root and a list of sections. Empty if the values declare nothing in these sections.
+Each user's Secret is mounted in a folder with the user's position as its name.
+*/}}
 {{- define "gofka.clusterFile" -}}
-{{- $file := dict -}}
-{{- range $section, $content := pick .Values "topics" "groups" "acls" "quotas" "schemas" "owns" -}}
-  {{- if $content }}{{ $_ := set $file $section $content }}{{ end -}}
-{{- end -}}
+{{- $v := (index . 0).Values -}}
 {{- $users := dict -}}
-{{- range $i, $user := keys .Values.users | sortAlpha -}}
+{{- range $i, $user := keys $v.users | sortAlpha -}}
   {{- $_ := set $users $user (dict "password" (printf "${directory:/etc/gofka/users/%d:password}" $i)) -}}
-  {{- $_ := set $file "users" $users -}}
+{{- end -}}
+{{- $file := dict -}}
+{{- range $section := index . 1 -}}
+  {{- with ternary $users (get $v $section) (eq $section "users") }}{{ $_ := set $file $section . }}{{ end -}}
 {{- end -}}
 {{- if $file }}{{ toPrettyJson $file }}{{ end -}}
+{{- end -}}
+
+{{/* A user's text for a variable, in which Kubernetes would replace $(NAME) and $$. */}}
+{{- define "gofka.literal" -}}
+{{ replace "$" "$$" . | quote }}
 {{- end -}}

@@ -6,6 +6,9 @@
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,39}$" $name) -}}
   {{- fail (printf "The name %s doesn't fit into the names of pods and Services. Choose a release name without dots that begins with a letter, so that this name has at most 40 characters." $name) -}}
 {{- end -}}
+{{- if hasSuffix "-controller" $name -}}
+  {{- fail (printf "The name %s is that of another release's controllers. Choose a release name with another end." $name) -}}
+{{- end -}}
 {{- if and (not $v.controllers.separate) (lt $brokers (int $v.controllers.count)) -}}
   {{- fail (printf "brokers.count is %d, but the first %d brokers are the controllers. Keep that many brokers. For a new cluster, lower controllers.count." $brokers (int $v.controllers.count)) -}}
 {{- end -}}
@@ -14,11 +17,35 @@
   {{- fail (printf "kafka.default.replication.factor is %d, but brokers.count is only %d." $replicas $brokers) -}}
 {{- end -}}
 
-{{- $own := include "gofka.ownSettings" (list . "brokers") | fromYaml -}}
-{{- range $setting, $_ := $v.settings -}}
-  {{- if or (hasKey $own $setting) (has $setting (list "server.roles" "server.port" "server.cluster.secret" "login.users.admin" "http.metrics_login" "http.tls" "kafka.log.dirs")) -}}
+{{- $own := concat
+    (include "gofka.ownSettings" (list . "brokers") | fromYaml | keys)
+    (list "server.roles" "server.port" "server.cluster.secret" "server.cluster.discovery" "login.users.admin" "http.metrics_login" "http.tls")
+    (list "kafka.log.dirs" "kafka.log.dir" "kafka.metadata.log.dir" "kafka.node.id" "kafka.broker.id" "kafka.process.roles") -}}
+{{- $passwords := list -}}
+{{- range $setting, $value := $v.settings -}}
+  {{- if or (has $setting $own) (hasPrefix "server.cluster.peers." $setting) -}}
     {{- fail (printf "settings has %s, which the chart decides. Remove it, and see values.yaml for the value that sets it." $setting) -}}
   {{- end -}}
+  {{- $isPassword := regexMatch `^login\.users\.|(password|secret|secret\.key|keystore\.key|jaas\.config|registry\.token)$` $setting -}}
+  {{- $isInUrl := regexMatch `://[^/]*:[^/]*@` (toString $value) -}}
+  {{- if and $value (or $isPassword $isInUrl) (not (contains "${" (toString $value))) -}}
+    {{- $passwords = append $passwords $setting -}}
+  {{- end -}}
+{{- end -}}
+{{- with $passwords -}}
+  {{- fail (printf "settings goes into a ConfigMap, and so can't have the passwords of %s. Write ${env:NAME}, and fill that variable from a Secret in pods.env." (join ", " .)) -}}
+{{- end -}}
+{{- range $variable := $v.pods.env -}}
+  {{- range $own -}}
+    {{- if eq (upper . | replace "." "_") (toString $variable.name) -}}
+      {{- fail (printf "pods.env has %s, which the chart decides. Remove it, and see values.yaml for the value that sets it." $variable.name) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+
+{{- /* Helm reads numbers as floats, which keep 15 digits. */ -}}
+{{- with pick $v "settings" "topics" "groups" "quotas" "schemas" | toJson | regexFind `"[^"\\]+":-?[0-9]{16}` -}}
+  {{- fail (printf "Helm rounds numbers with more than 15 digits. Write the value of %s in quotes." (index (splitList `"` .) 1)) -}}
 {{- end -}}
 
 {{- if and $v.tls.secret $v.tls.certManager.issuer -}}
@@ -36,15 +63,18 @@
   {{- fail "users has admin, which is the chart's own user. Its password is admin-password in existingSecret." -}}
 {{- end -}}
 
+{{- $hasOwnRanges := and $v.external.sourceRanges (ne (join " " $v.external.sourceRanges) "10.0.0.0/8 172.16.0.0/12 192.168.0.0/16") -}}
 {{- /* Each row is a value, its name, the value that it needs, and that value's name. */ -}}
 {{- range list
     (list $v.logins.oauth.issuer "logins.oauth.issuer" $v.logins.oauth.audience "logins.oauth.audience")
     (list (or $v.logins.oauth.audience $v.logins.oauth.claim) "logins.oauth" $v.logins.oauth.issuer "logins.oauth.issuer")
     (list $v.singleSignOn.clientId "singleSignOn.clientId" $v.logins.oauth.issuer "logins.oauth.issuer")
     (list $v.singleSignOn.secret "singleSignOn.secret" $v.singleSignOn.clientId "singleSignOn.clientId")
-    (list (or $v.ingress.className $v.ingress.tlsSecret) "ingress" $v.ingress.host "ingress.host")
+    (list (or $v.ingress.className $v.ingress.tlsSecret $v.ingress.annotations) "ingress" $v.ingress.host "ingress.host")
     (list $v.external.type "external.type" $v.external.domain "external.domain")
-    (list $v.external.domain "external.domain" $v.external.type "external.type")
+    (list (or $v.external.domain $v.external.annotations) "external" $v.external.type "external.type")
+    (list $hasOwnRanges "external.sourceRanges" (eq $v.external.type "LoadBalancer") "external.type: LoadBalancer")
+    (list (or $v.controllers.nodeSelector $v.controllers.tolerations $v.controllers.storage.className) "A nodeSelector, toleration or storage class of controllers" $v.controllers.separate "controllers.separate: true")
     (list $v.external.firstNodePort "external.firstNodePort" (eq $v.external.type "NodePort") "external.type: NodePort")
     (list (or $v.bucket.region $v.bucket.endpoint $v.bucket.prefix $v.bucket.secret) "bucket" $v.bucket.name "bucket.name") -}}
   {{- if and (index . 0) (not (index . 2)) -}}

@@ -27,11 +27,19 @@ spec:
     - {name: before, expression: "oldObject.spec.?replicas.orValue(0)"}
     - {name: after, expression: "object.spec.?replicas.orValue(0)"}
     - {name: notes, expression: "oldObject.metadata.?annotations.orValue({})"}
+    # A Scale object has no annotations, so it is compared with the count in the values.
+    - name: stopped
+      expression: >-
+        !variables.isScale ? int(variables.notes[?'gofka.io/declared-replicas'].orValue('0'))
+        : request.name == '{{ $name }}' ? {{ int .Values.brokers.count }} : {{ int .Values.controllers.count }}
   # Stopping all pods loses nothing, so 0 is always allowed.
   validations:
     - expression: >-
         object.metadata.?annotations[?'gofka.io/layout'] == oldObject.metadata.?annotations[?'gofka.io/layout']
       message: The controllers and TLS can't change while the cluster runs. See docs/kubernetes.md.
+    - expression: variables.before != 0 || variables.after == 0 || variables.after >= variables.stopped
+      messageExpression: >-
+        'Start all ' + string(variables.stopped) + ' pods first, with kubectl scale. Then lower brokers.count, so that a hook removes the last brokers.'
     - expression: >-
         !variables.isScale || variables.after == variables.before || variables.after == 0 || variables.before == 0
       message: Change brokers.count in the chart's values instead, so that its hooks add or remove the brokers.

@@ -1,6 +1,8 @@
 {{- $name := include "gofka.name" . }}
 {{- $count := int .Values.brokers.count }}
-{{- $file := include "gofka.clusterFile" . }}
+{{- $file := include "gofka.clusterFile" (list . (list "topics" "groups" "users" "acls" "quotas" "schemas")) }}
+{{- /* --delete also removes settings of listed topics and newer versions of listed subjects, so its file has neither. */}}
+{{- $owned := include "gofka.clusterFile" (list . (append (keys .Values.owns) "owns")) }}
 {{- $before := "pre-upgrade,pre-rollback" }}
 {{- $after := "post-install,post-upgrade,post-rollback" }}
 {{- /* The hooks bring their own account, because Argo CD runs the first Job also before the first install. */}}
@@ -50,7 +52,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "gofka.labels" (list . "-hooks") | nindent 8 }}
+        {{- include "gofka.labels" (list . ".hooks") | nindent 8 }}
     spec:
       serviceAccountName: {{ $name }}-hooks
       containers:
@@ -72,7 +74,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "gofka.labels" (list . "-hooks") | nindent 8 }}
+        {{- include "gofka.labels" (list . ".hooks") | nindent 8 }}
     spec:
       serviceAccountName: {{ $name }}-hooks
       # The next container starts when the cluster runs, and so gets the generated password and the CA.
@@ -88,17 +90,20 @@ spec:
             - |
               gofka kubernetes after-change {{ $name }} {{ $count }}
               {{- if $file }}
-              gofka apply /etc/gofka/declared/cluster.yaml --yes --set-passwords{{ if .Values.owns }} --delete{{ end }}
+              gofka apply /etc/gofka/declared/cluster.yaml --yes --set-passwords
+              {{- end }}
+              {{- if $owned }}
+              gofka apply /etc/gofka/declared/owned.yaml --yes --delete
               {{- end }}
           {{- include "gofka.commandContainer" . | nindent 10 }}
-            {{- if $file }}
+            {{- if or $file $owned }}
             - {name: declared, mountPath: /etc/gofka/declared, readOnly: true}
             {{- end }}
             {{- range $i, $_ := keys .Values.users }}
             - {name: user-{{ $i }}, mountPath: /etc/gofka/users/{{ $i }}, readOnly: true}
             {{- end }}
       {{- include "gofka.commandPod" . | nindent 6 }}
-        {{- if $file }}
+        {{- if or $file $owned }}
         - {name: declared, configMap: {name: {{ $name }}-cluster-file}}
         {{- end }}
         {{- range $i, $user := keys .Values.users | sortAlpha }}
@@ -106,13 +111,19 @@ spec:
         - {name: user-{{ $i }}, secret: {secretName: {{ quote .secret }}, items: [{key: {{ .key | default "password" | quote }}, path: password}]}}
         {{- end }}
         {{- end }}
-{{- if $file }}
+{{- if or $file $owned }}
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
   {{- include "gofka.metadata" (list . "-cluster-file") | nindent 2 }}
 data:
+  {{- with $file }}
   cluster.yaml: |
-    {{- $file | nindent 4 }}
+    {{- . | nindent 4 }}
+  {{- end }}
+  {{- with $owned }}
+  owned.yaml: |
+    {{- . | nindent 4 }}
+  {{- end }}
 {{- end }}

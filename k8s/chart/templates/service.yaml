@@ -9,3 +9,6 @@ spec:
   ports:
     - {name: kafka, port: 9092, targetPort: kafka}
     - {name: http, port: 8080, targetPort: http}
+    {{- with get .Values.settings "http.registry_port" }}
+    - {name: registry, port: {{ int . }}}
+    {{- end }}

@@ -5,7 +5,7 @@ metadata:
   name: {{ include "gofka.name" . }}-test
   namespace: {{ quote .Release.Namespace }}
   labels:
-    {{- include "gofka.labels" (list . "-test") | nindent 4 }}
+    {{- include "gofka.labels" (list . ".test") | nindent 4 }}
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation

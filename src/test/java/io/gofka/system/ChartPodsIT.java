@@ -109,6 +109,7 @@ class ChartPodsIT {
             topics: {payroll: {partitions: 2, settings: {retention.ms: 6048000000}}}
             users: {shop: {secret: shop-login}}
             acls: [{principal: shop, allow: [all], topic: load, group: load-group}]
+            owns: {acls: [shop]}
             schemas: {payroll-value: {versions: [{schema: '"string"'}]}}
             """;
     kubernetes.helm(upgrade("gofka", values + count(4)));
@@ -120,6 +121,10 @@ class ChartPodsIT {
     String shop = "GOFKA_USER=shop GOFKA_PASSWORD=shop-secret ";
     assertRefused(
         "Authorization failed", kubernetes.tryExec("gofka-1", shop + "gofka topics create other"));
+    kubernetes.exec(
+        "gofka-1",
+        "gofka configs set topic payroll segment.ms=7654321;"
+            + " gofka acls allow shop describe --topic by-hand");
     String secrets = secrets();
     try (var load =
         new PodLoad(
@@ -141,6 +146,10 @@ class ChartPodsIT {
 
       load.endAndCheck();
     }
+    assertContains("7654321", kubernetes.exec("gofka-1", "gofka configs topic payroll --json"));
+    String acls = kubernetes.exec("gofka-1", "gofka acls --json");
+    assertContains("load-group", acls);
+    assertFalse(acls.contains("by-hand"), acls);
     assertContains("Node 3 is removed.", kubernetes.log("gofka-before-change"));
     assertEquals("[0, 1, 2]", members());
     assertEquals(

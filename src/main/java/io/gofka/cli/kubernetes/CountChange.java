@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Gives a cluster a number of brokers without losing a replica: {@link #before} runs before the
@@ -65,18 +66,28 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
   }
 
   private void removeDownTo(int present) {
+    // A node outside the StatefulSet may have the id of a pod that could therefore never register.
+    Map<Integer, String> names = brokers.registered();
+    List<Integer> leaving =
+        IntStream.iterate(present - 1, id -> id >= count, id -> id - 1)
+            .filter(id -> !names.containsKey(id) || mayBeOfAPod(id, names.get(id)))
+            .boxed()
+            .toList();
     // With all cordons first, no replica moves to a broker that leaves next.
     brokers
         .cordons()
         .forEach(
             (id, cordoned) -> {
-              if (id >= count && id < present && !cordoned) {
+              if (leaving.contains(id) && !cordoned) {
                 brokers.cordon(id);
               }
             });
-    for (int id = present - 1; id >= count; id--) {
-      brokers.remove(id);
-    }
+    leaving.forEach(brokers::remove);
+  }
+
+  /** A broker whose name the cluster doesn't tell counts as a pod's, so that no replica stays. */
+  private boolean mayBeOfAPod(int id, String name) {
+    return name.isEmpty() || name.equals(pods.name() + "-" + id);
   }
 
   boolean isRolledOut() {

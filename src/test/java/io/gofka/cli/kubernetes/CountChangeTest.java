@@ -29,6 +29,7 @@ class CountChangeTest {
     OptionalInt members = OptionalInt.empty();
     String allowed = "";
     int factor = 3;
+    int stranger = 100;
     int stepsUntilKill = Integer.MAX_VALUE;
 
     Cluster(int count) {
@@ -107,7 +108,7 @@ class CountChangeTest {
     @Override
     public SortedMap<Integer, String> registered() {
       SortedMap<Integer, String> names = new TreeMap<>();
-      registered.forEach(id -> names.put(id, id < 100 ? "gofka-" + id : "elsewhere"));
+      registered.forEach(id -> names.put(id, id == stranger ? "elsewhere" : "gofka-" + id));
       return names;
     }
 
@@ -180,6 +181,18 @@ class CountChangeTest {
     assertTrue(refused.getMessage().contains("[orders] have more than 3"), refused::getMessage);
     assertEquals(List.of(0, 1, 2, 3, 4), cluster.takingReplicas());
     assertEquals(OptionalInt.of(5), cluster.members);
+  }
+
+  @Test
+  void nodeOfAnotherNameStaysWhenThePodWithItsIdGoes() {
+    Cluster cluster = new Cluster(3);
+    cluster.stranger = 3;
+    cluster.scale(5);
+
+    new CountChange(cluster, cluster, 3, line -> {}).before(LAYOUT);
+
+    assertEquals(List.of(0, 1, 2, 3), cluster.takingReplicas());
+    assertEquals(Set.of(0, 1, 2, 3), cluster.registered);
   }
 
   @Test

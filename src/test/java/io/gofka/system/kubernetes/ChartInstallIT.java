@@ -1,6 +1,7 @@
 package io.gofka.system.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import io.gofka.system.process.ForkedProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -119,6 +121,33 @@ class ChartInstallIT {
     assertTrue(result.all().contains(reason), result::all);
   }
 
+  /** Controllers on empty claims would form a new cluster. */
+  @Test
+  void reinstallWithOtherControllersStartsNoNode() {
+    String one = "{brokers: {count: 1}, controllers: {count: 1}}";
+    api.helm(upgrade("again", one));
+    api.helm("uninstall", "again");
+
+    for (String other : List.of("{}", "controllers: {count: 1, separate: true}")) {
+      assertRefused("again-gofka-quorum", api.tryHelm(upgrade("again", other)));
+      // Helm and kubectl go on after an object that is refused.
+      String kept = api.field("configmap/again-gofka-quorum", ".data");
+      for (Pod pod : Manifests.ofChart("again", other).pods()) {
+        var needed =
+            pod.container().getEnv().stream()
+                .filter(it -> it.getValueFrom() != null)
+                .map(it -> it.getValueFrom().getConfigMapKeyRef())
+                .filter(Objects::nonNull)
+                .findAny()
+                .orElseThrow();
+        assertEquals("again-gofka-quorum", needed.getName());
+        assertFalse(kept.contains(needed.getKey()), kept);
+      }
+      api.helm("uninstall", "again");
+    }
+    api.helm(upgrade("again", one));
+  }
+
   private static ForkedProcess.Result apply(String values) {
     return api.tryApply(Chart.text("guarded", values, "--show-only=templates/nodes.yaml"));
   }
@@ -135,6 +164,8 @@ class ChartInstallIT {
     int[] replicas = {5};
     Await.slowlyUntil(() -> "the policy is in force", () -> scale(++replicas[0]).exitCode() != 0);
     assertEquals(0, scale(0).exitCode());
+    assertRefused("Start all 5 pods", scale(3));
+    assertRefused("Start all 5 pods", apply("brokers: {count: 3}"));
     assertEquals(0, scale(5).exitCode());
 
     assertRefused("Change brokers.count", scale(1));

@@ -14,11 +14,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.gofka.node.config.Mistake;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.PageClientKeys;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigKey;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
@@ -33,7 +38,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,12 +227,131 @@ class ChartTest {
           {bucket: {secret: a}}                                 | needs bucket.name
           {owns: {topics: [a]}}                                 | topics
           {monitoring: {podMonitor: true}}                      | networkPolicy.clients
+          {settings: {kafka.log.dir: /tmp/kafka-logs}}          | kafka.log.dir, which the chart decides
+          {settings: {server.cluster.peers.a: "a:1"}}           | peers.a, which the chart decides
+          {pods: {env: [{name: KAFKA_LOG_DIRS, value: /tmp}]}}  | KAFKA_LOG_DIRS, which the chart decides
+          {settings: {visualizer.registry.url: "http://a:b@c"}} | visualizer.registry.url
+          {settings: {kafka.log.roll.ms: 9223372036854775807}}  | kafka.log.roll.ms in quotes
+          {topics: {a: {settings: {flush.ms: 9007199254740993}}}} | flush.ms in quotes
+          {controllers: {nodeSelector: {disk: ssd}}}            | needs controllers.separate
+          {ingress: {annotations: {a: b}}}                      | needs ingress.host
+          {external: {annotations: {a: b}}}                     | needs external.type
+          {tls: {secret: a}, logins: {enabled: true}, external: {type: NodePort, domain: b, sourceRanges: [192.0.2.0/24]}} | sourceRanges needs external.type: LoadBalancer
           """)
   void mistakeIsRefusedByName(String values, String reason) {
     ForkedProcess.Result result = Chart.template("gofka", values);
 
     assertNotEquals(0, result.exitCode());
     assertTrue(result.err().substring(result.err().indexOf("Error")).contains(reason), result::err);
+  }
+
+  @Test
+  void passwordsInSettingsMustBeReferences() {
+    List<String> names =
+        Stream.concat(
+                NodeKeys.ALL.stream().map(ConfigKey::name),
+                BrokerConfigs.KEYS.keys().stream().map(key -> "kafka." + key.name()))
+            .filter(Mistake::isSecret)
+            .filter(name -> !name.matches(".*(certificate.*|file|url)|server.cluster.secret"))
+            .toList();
+    assertTrue(names.size() > 5, names::toString);
+    Function<String, String> values =
+        text ->
+            names.stream()
+                .map(name -> name + ": '" + text + "'")
+                .collect(Collectors.joining(", ", "settings: {", "}"));
+
+    ForkedProcess.Result result = Chart.template("gofka", values.apply("open-sesame"));
+
+    assertEquals(List.of(), names.stream().filter(name -> !result.err().contains(name)).toList());
+    assertFalse(result.all().contains("open-sesame"), result::all);
+    Chart.text("gofka", values.apply("${env:WORD}"));
+  }
+
+  @Test
+  void textsAndLargeNumbersArriveAsTheyAreWritten() throws IOException {
+    String text = "a$$b $(POD_NAME) #c: \"d";
+    String values =
+        Chart.SECURED.replace(
+                "true",
+                "true, superUsers: ['TEXT'], oauth: {issuer: 'https://a.example.com', audience: 'TEXT'}")
+            + """
+            singleSignOn: {clientId: 'TEXT'}
+            bucket: {name: archive, prefix: 'TEXT'}
+            racks: {nodeLabel: "1"}
+            """;
+    Pod pod = Manifests.ofChart("gofka", values.replace("TEXT", text)).pods().get(0);
+    Map<String, String> variables = pod.environment();
+    assertEquals("User:admin;User:" + text, variables.get("KAFKA_SUPER_USERS"));
+    assertEquals(text, variables.get("LOGIN_OAUTH_AUDIENCE"));
+    assertEquals(text, variables.get("LOGIN_OAUTH_PAGE_CLIENT_ID"));
+    assertEquals(text, variables.get("KAFKA_GOFKA_REMOTE_PREFIX"));
+    assertTrue(podTemplate(values).at("/spec/topologySpreadConstraints/1/topologyKey").isTextual());
+
+    String numbers =
+        """
+        settings: {kafka.log.roll.ms: "9223372036854775807", kafka.log.retention.ms: 999999999999999}
+        schemas: {a: {versions: [{schema: '{"type":"long","max":9223372036854775807}'}]}}
+        """;
+    var kafka = config(Manifests.ofChart("gofka", numbers).pods().get(0)).kafka();
+    assertEquals(Optional.of("9223372036854775807"), kafka.text("log.roll.ms"));
+    assertEquals(Optional.of("999999999999999"), kafka.text("log.retention.ms"));
+  }
+
+  /** With --delete, a listed topic would lose its other settings, and a subject newer versions. */
+  @Test
+  void hookDeletesOnlyInTheSectionsThatOwnsNames() throws IOException {
+    List<JsonNode> documents = Chart.render("ports", Chart.COMBINATIONS.get("ports"));
+    String script =
+        named("ports-gofka-after-change", documents)
+            .at("/spec/template/spec/containers/0/args/2")
+            .asText();
+    JsonNode files = named("ports-gofka-cluster-file", documents).get("data");
+    List<String> runs = new ArrayList<>();
+    for (var run :
+        Pattern.compile("gofka apply \\S+/(\\S+)(.*)").matcher(script).results().toList()) {
+      Set<String> sections = new TreeSet<>();
+      JSON.readTree(files.get(run.group(1)).asText()).fieldNames().forEachRemaining(sections::add);
+      runs.add(sections + run.group(2));
+    }
+
+    assertEquals(
+        List.of("[acls, topics, users] --yes --set-passwords", "[acls, owns] --yes --delete"),
+        runs);
+  }
+
+  private static JsonNode named(String name, List<JsonNode> documents) {
+    return documents.stream()
+        .filter(it -> it.at("/metadata/name").asText().equals(name))
+        .findAny()
+        .orElseThrow();
+  }
+
+  @Test
+  void noPodHasTheLabelByWhichAnotherReleaseSelectsItsPods() {
+    Set<String> labels = new TreeSet<>();
+    Chart.render("gofka", "controllers: {separate: true}")
+        .forEach(it -> labels.addAll(it.findValuesAsText("app.kubernetes.io/name")));
+    assertTrue(labels.remove("gofka") && labels.size() == 3, labels::toString);
+
+    for (String release : labels) {
+      assertTrue(Chart.template(release, "{}").err().contains("Choose a release name"), release);
+    }
+  }
+
+  @Test
+  void serviceLeadsToThePortOfTheRegistry() {
+    Service service =
+        Manifests.ofChart("gofka", "settings: {http.registry_port: 8081}")
+            .all(Service.class)
+            .stream()
+            .filter(it -> it.getMetadata().getName().equals("gofka"))
+            .findAny()
+            .orElseThrow();
+
+    assertEquals(
+        List.of(9092, 8080, 8081),
+        service.getSpec().getPorts().stream().map(ServicePort::getPort).toList());
   }
 
   @Test
@@ -273,6 +401,96 @@ class ChartTest {
         .pods()
         .forEach(pod -> ofKustomize.put(pod.name(), identity(ManifestsTest.config(pod))));
     assertEquals(ofChart, ofKustomize);
+  }
+
+  static List<String> components() throws IOException {
+    try (Stream<Path> folders = Files.list(Manifests.FOLDER.resolve("components"))) {
+      return folders.map(it -> it.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  /** The chart has external access only with TLS and logins, so protocols are not compared. */
+  @ParameterizedTest
+  @MethodSource("components")
+  void kustomizeComponentSaysWhatTheChartSays(String component) throws IOException {
+    String external = Chart.SECURED + "external: {domain: kafka.example.com, %s}";
+    String values =
+        switch (component) {
+          case "bucket-keys" -> "bucket: {name: archive, secret: gofka-bucket}";
+          case "cluster-secret" -> "existingSecret: gofka-cluster";
+          case "discovery" -> "{}";
+          case "external-load-balancer" -> external.formatted("type: LoadBalancer");
+          case "external-node-port" -> external.formatted("type: NodePort, firstNodePort: 30090");
+          default -> throw new AssertionError("Name the chart's values for " + component);
+        };
+    Manifests kustomize = Manifests.with(component);
+    Manifests chart = Manifests.ofChart("gofka", values);
+
+    for (var type : List.of(Service.class, PodDisruptionBudget.class, StatefulSet.class)) {
+      assertEquals(
+          withoutTlsAndDiscovery(chart.all(type)), withoutTlsAndDiscovery(kustomize.all(type)));
+    }
+    assertEquals(serviceAnnotations(chart), serviceAnnotations(kustomize));
+    for (int id = 0; id < chart.pods().size(); id++) {
+      Map<String, String> ofChart = chart.pods().get(id).environment();
+      Pod pod = kustomize.pods().get(id);
+      for (String name : List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")) {
+        assertEquals(ofChart.get(name), pod.environment().get(name), name);
+      }
+      if (component.equals("cluster-secret")) {
+        // The component's key is "secret", and the chart's key is "cluster-secret".
+        assertEquals(
+            ofChart.get("SERVER_CLUSTER_SECRET"),
+            pod.environment().get("SERVER_CLUSTER_SECRET").replace("-secret", "-cluster-secret"));
+      }
+      if (component.equals("discovery")) {
+        assertEquals(
+            "" + config(chart.pods().get(id)).server().peers().size(),
+            pod.environment().get("SERVER_CLUSTER_CONTROLLERS"));
+      }
+      if (component.startsWith("external")) {
+        assertEquals(listeners(ofChart, id), listeners(pod.environment(), id));
+      }
+    }
+  }
+
+  private static Map<String, JsonNode> withoutTlsAndDiscovery(List<? extends HasMetadata> objects) {
+    Map<String, JsonNode> specs = specs(objects);
+    for (JsonNode spec : specs.values()) {
+      spec.findValues("httpGet").forEach(probe -> ((ObjectNode) probe).remove("scheme"));
+      if (spec.at("/template/spec/containers/0") instanceof ObjectNode container) {
+        // A patch puts its port first.
+        ObjectNode ports = JSON.createObjectNode();
+        container.get("ports").forEach(port -> ports.set(port.get("name").asText(), port));
+        container.set("ports", ports.without("discovery"));
+      }
+    }
+    return specs;
+  }
+
+  /** Only the chart knows the domain when it makes the Services, and so can tell external-dns. */
+  private static Map<String, String> serviceAnnotations(Manifests manifests) {
+    Map<String, String> all = new TreeMap<>();
+    for (Service service : manifests.all(Service.class)) {
+      var metadata = service.getMetadata();
+      metadata
+          .getAnnotations()
+          .forEach((key, text) -> all.put(metadata.getName() + " " + key, text));
+    }
+    all.keySet().removeIf(key -> key.contains("external-dns"));
+    return all;
+  }
+
+  /**
+   * With node ports, the component advertises the machine, and the chart a name that leads there.
+   */
+  private static String listeners(Map<String, String> variables, int id) {
+    return Stream.of("LISTENER_SECURITY_PROTOCOL_MAP", "LISTENERS", "ADVERTISED_LISTENERS")
+        .map(name -> variables.get("KAFKA_" + name))
+        .collect(Collectors.joining("\n"))
+        .replace("SASL_SSL", "PLAINTEXT")
+        .replace("${directory:/run/gofka:node-port}", "" + (30090 + id))
+        .replace(Pod.HOST_IP, "gofka-" + id + ".kafka.example.com");
   }
 
   /** Without the fields that the chart's init container, settings file and secret need. */

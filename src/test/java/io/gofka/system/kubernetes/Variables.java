@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Gives a container its variables, by Kubernetes' rules. */
 interface Variables {
-  Pattern REFERENCE = Pattern.compile("\\$\\(([A-Z_]+)\\)");
+  Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([A-Z_]+)\\)");
   Pattern LABEL = Pattern.compile("metadata\\.labels\\['(.+)']");
 
   Map<String, String> labels();
@@ -34,6 +34,13 @@ interface Variables {
         all.put(variable.getName(), expanded(variable.getValue(), all));
       } else if (source.getSecretKeyRef() != null) {
         secret(source.getSecretKeyRef()).ifPresent(value -> all.put(variable.getName(), value));
+      } else if (source.getConfigMapKeyRef() != null) {
+        var key = source.getConfigMapKeyRef();
+        String value = configMap(key.getName()).get(key.getKey());
+        if (value == null) {
+          throw new PodFiles.Missing(key.getKey() + " of the ConfigMap " + key.getName());
+        }
+        all.put(variable.getName(), value);
       } else {
         String path = source.getFieldRef().getFieldPath();
         Matcher label = LABEL.matcher(path);
@@ -51,7 +58,7 @@ interface Variables {
         .matcher(text)
         .replaceAll(
             reference -> {
-              String value = variables.get(reference.group(1));
+              String value = reference.group(1) == null ? "$" : variables.get(reference.group(1));
               if (value == null) {
                 throw new AssertionError(text + " uses a variable that isn't before it");
               }

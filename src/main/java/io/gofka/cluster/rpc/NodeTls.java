@@ -113,7 +113,9 @@ public final class NodeTls {
       if (cause instanceof NotSslRecordException) {
         return Optional.of("it doesn't use TLS: set " + SETTING + " on all nodes or on none");
       }
-      if (cause instanceof SSLException && String.valueOf(cause.getMessage()).startsWith("Empty")) {
+      // Newer JDKs put the alert's name before the message.
+      if (cause instanceof SSLException
+          && String.valueOf(cause.getMessage()).matches(".*Empty.*certificate chain.*")) {
         return Optional.of("it has no certificate of a CA that is trusted here; see " + SETTING);
       }
     }

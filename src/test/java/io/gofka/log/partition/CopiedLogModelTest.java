@@ -106,12 +106,15 @@ class CopiedLogModelTest {
 
     @Override
     public void finish() throws IOException {
+      // A leader's log can end with a gap, and the follower may have been cut within that gap.
+      long reached = Math.min(following().log().logEndOffset(), leading().log().logEndOffset());
       while (copy()) {
         check(following());
       }
       check(leading());
       long endOffset = leading().batches.nextOffset().orElse(leading().log().logEndOffset());
-      assertEquals(following().log().logEndOffset(), endOffset, "the copy is complete");
+      assertEquals(
+          Math.max(endOffset, reached), following().log().logEndOffset(), "the copy is complete");
       for (Node node : nodes) {
         met.add("segments of copies", node.log().segmentCount());
         node.process.runAllDiskTasks();

@@ -100,7 +100,7 @@ final class RestoreSteps {
       Violation.unless(printed.exitCode() == 0, Rule.COMMAND_FAILED, printed.toString());
     }
     if (printed.exitCode() == 0) {
-      onRestored(deleted, name);
+      onRestored(deleted, name, printed.out());
     }
     return printed.exitCode() == 0;
   }
@@ -152,7 +152,7 @@ final class RestoreSteps {
     String name = lost.topic.name;
     Site.Printed printed = main.attempt(lost.command(name));
     if (printed.exitCode() == 0) {
-      onRestored(lost, name);
+      onRestored(lost, name, printed.out());
       return;
     }
     var refusals = new StringBuilder(printed.toString());
@@ -160,8 +160,7 @@ final class RestoreSteps {
       // One history must have all the original's records, and no other record.
       for (String history : histories(lost.uploads.folder)) {
         try {
-          main.gofka(lost.command(name) + " --history " + history);
-          onRestored(lost, name);
+          onRestored(lost, name, main.gofka(lost.command(name) + " --history " + history));
           return;
         } catch (Violation ofTheCopy) {
           refusals.append('\n').append(history).append(": ").append(ofTheCopy.getMessage());
@@ -182,7 +181,12 @@ final class RestoreSteps {
             .toList();
   }
 
-  private void onRestored(Restorable restorable, String name) throws Exception {
+  private void onRestored(Restorable restorable, String name, String printed) throws Exception {
+    if (printed.contains("made again from the uploads")) {
+      // The old cluster ended within an upload. Reads fail until the leader has made the manifest.
+      main.nodes.forEach(
+          node -> node.allowInLog("read from the bucket\\. The object \\S+\\.manifest is missing"));
+    }
     main.awaitMetadata();
     int count = main.partitions(name).size();
     Violation.unless(

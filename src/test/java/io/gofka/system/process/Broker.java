@@ -54,6 +54,12 @@ public interface Broker extends AutoCloseable {
   void close();
 
   /**
+   * As {@link BrokerSettings#allowingInLog}, for an error that a step of the test turns out to
+   * cause.
+   */
+  void allowInLog(String regex);
+
+  /**
    * The broker the tests are about, or with {@code -Dgofka.peer=kafka} Apache Kafka, which shows
    * whether a test asks for what Kafka does.
    */

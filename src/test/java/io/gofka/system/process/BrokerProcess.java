@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ public abstract class BrokerProcess implements Broker {
       new ClusterPlace(1, 0, new TreeMap<>(), new TreeSet<>());
 
   final BrokerSettings settings;
+  private final List<String> allowedInLog;
   final Path folder;
   private final Path logFile;
   private final int port = Ports.free();
@@ -27,6 +29,7 @@ public abstract class BrokerProcess implements Broker {
 
   BrokerProcess(BrokerSettings settings) {
     this.settings = settings;
+    this.allowedInLog = new ArrayList<>(settings.allowedInLog());
     this.folder = TestFolders.create(settings.name());
     this.logFile = folder.resolve("broker.log");
   }
@@ -148,11 +151,16 @@ public abstract class BrokerProcess implements Broker {
   }
 
   @Override
+  public void allowInLog(String regex) {
+    allowedInLog.add(regex);
+  }
+
+  @Override
   public void close() {
     if (isRunning()) {
       stop();
     }
-    LogAudit.check(log(), settings.allowedInLog(), logFile);
+    LogAudit.check(log(), allowedInLog, logFile);
     TestFolders.delete(dataDir());
   }
 

@@ -15,7 +15,7 @@ brokers:
   resources:
     requests: {cpu: 250m, memory: 1Gi}
     limits: {memory: 1Gi}
-  # Kubernetes refuses a later change.
+  # It can't change after the install. To grow a disk, see docs/kubernetes.md.
   storage:
     size: 10Gi
     # Default: the default class.
@@ -71,7 +71,7 @@ tls:
 # Logins and ACLs. They need TLS.
 logins:
   enabled: false
-  # Names of users besides admin, without "User:".
+  # Super users besides admin, such as ops, "User:ops" or "Group:kafka-admins".
   superUsers: []
   # Tokens of an identity provider, for Kafka clients and for single sign-on.
   oauth:
@@ -84,10 +84,11 @@ topics: {}
 groups: {}
 # Each user names the Secret with its password, as in "shop: {secret: shop-login, key: password}".
 users: {}
+user-groups: {}
 acls: []
 quotas: []
 schemas: {}
-# Users, ACLs and quotas to delete if the values lack them. The chart never deletes topics.
+# Users, user groups, ACLs and quotas to delete if the values lack them. The chart never deletes topics.
 owns: {}
 
 # The dashboard for browsers outside of Kubernetes. It needs logins.

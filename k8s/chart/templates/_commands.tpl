@@ -1,6 +1,6 @@
 {{/*
 Variables with which the command line logs in as admin.
-The password is optional, because Argo CD runs the hook for upgrades also before the first install.
+The password is optional, because the first hook runs also before the install.
 */}}
 {{- define "gofka.login" -}}
 {{ if include "gofka.tlsSecret" . }}

@@ -54,6 +54,9 @@ labels:
 {{/* What one pod after the other can't change. The hook and the guard compare it. */}}
 {{- define "gofka.layout" -}}
 {{ include "gofka.controllers" . }}, TLS {{ ternary "off" "on" (empty (include "gofka.tlsSecret" .)) }}
+{{- range $group := ternary (list "brokers" "controllers") (list "brokers") .Values.controllers.separate -}}
+  {{- with (get $.Values $group).storage }}, {{ $group }}.storage {{ .size }}{{ with .className }} {{ . }}{{ end }}{{ end -}}
+{{- end -}}
 {{- end -}}
 
 {{/* What all containers have in common. */}}

@@ -74,7 +74,11 @@ http.tls: "true"
 
 {{- if $v.logins.enabled }}
 kafka.authorizer.class.name: StandardAuthorizer
-kafka.super.users: {{ prepend $v.logins.superUsers "admin" | join ";User:" | printf "User:%s" | include "gofka.literal" }}
+{{- $superUsers := list "User:admin" }}
+{{- range $v.logins.superUsers }}
+  {{- $superUsers = append $superUsers (ternary . (print "User:" .) (regexMatch "^(User|Group):" .)) }}
+{{- end }}
+kafka.super.users: {{ join ";" $superUsers | include "gofka.literal" }}
 {{- range $key, $value := $v.logins.oauth }}
 {{- if $value }}
 login.oauth.{{ $key }}: {{ include "gofka.literal" $value }}

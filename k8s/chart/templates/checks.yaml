@@ -23,6 +23,9 @@
     (list "kafka.log.dirs" "kafka.log.dir" "kafka.metadata.log.dir" "kafka.node.id" "kafka.broker.id" "kafka.process.roles") -}}
 {{- $passwords := list -}}
 {{- range $setting, $value := $v.settings -}}
+  {{- if not (regexMatch `^(server|kraft|broker|login|http|visualizer|chaos|kafka)\..+` $setting) -}}
+    {{- fail (printf "settings has %s, which is no full name with dots. For a setting of Kafka, write kafka.%s. See docs/settings.md." $setting $setting) -}}
+  {{- end -}}
   {{- if or (has $setting $own) (hasPrefix "server.cluster.peers." $setting) -}}
     {{- fail (printf "settings has %s, which the chart decides. Remove it, and see values.yaml for the value that sets it." $setting) -}}
   {{- end -}}
@@ -54,7 +57,7 @@
 {{- if and $v.logins.enabled (not (include "gofka.tlsSecret" .)) -}}
   {{- fail "logins.enabled needs TLS, which protects the passwords. Set tls.secret or tls.certManager.issuer." -}}
 {{- end -}}
-{{- range $value, $given := dict "users" $v.users "acls" $v.acls "ingress.host" $v.ingress.host "external.type" $v.external.type "logins.superUsers" $v.logins.superUsers "logins.oauth.issuer" $v.logins.oauth.issuer -}}
+{{- range $value, $given := dict "users" $v.users "user-groups" (get $v "user-groups") "acls" $v.acls "ingress.host" $v.ingress.host "external.type" $v.external.type "logins.superUsers" $v.logins.superUsers "logins.oauth.issuer" $v.logins.oauth.issuer -}}
   {{- if and $given (not $v.logins.enabled) -}}
     {{- fail (printf "%s needs logins.enabled: true. Without logins, everybody who can connect may do everything." $value) -}}
   {{- end -}}

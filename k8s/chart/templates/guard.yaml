@@ -27,25 +27,29 @@ spec:
     - {name: before, expression: "oldObject.spec.?replicas.orValue(0)"}
     - {name: after, expression: "object.spec.?replicas.orValue(0)"}
     - {name: notes, expression: "oldObject.metadata.?annotations.orValue({})"}
-    # A Scale object has no annotations, so it is compared with the count in the values.
-    - name: stopped
-      expression: >-
-        !variables.isScale ? int(variables.notes[?'gofka.io/declared-replicas'].orValue('0'))
-        : request.name == '{{ $name }}' ? {{ int .Values.brokers.count }} : {{ int .Values.controllers.count }}
+    - {name: declaredBefore, expression: "int(variables.notes[?'gofka.io/declared-replicas'].orValue('0'))"}
+    - {name: declaredAfter, expression: "int(object.metadata.?annotations[?'gofka.io/declared-replicas'].orValue('0'))"}
   # Stopping all pods loses nothing, so 0 is always allowed.
+  # No rule has a count of the values, because a change that is refused still replaces this policy.
   validations:
     - expression: >-
         object.metadata.?annotations[?'gofka.io/layout'] == oldObject.metadata.?annotations[?'gofka.io/layout']
-      message: The controllers and TLS can't change while the cluster runs. See docs/kubernetes.md.
-    - expression: variables.before != 0 || variables.after == 0 || variables.after >= variables.stopped
+      message: The controllers, TLS and the storage can't change while the cluster runs. See docs/kubernetes.md.
+    # A Scale object has no annotations, and so doesn't tell how many pods were stopped.
+    - expression: "!variables.isScale || variables.before != 0 || variables.after == 0"
       messageExpression: >-
-        'Start all ' + string(variables.stopped) + ' pods first, with kubectl scale. Then lower brokers.count, so that a hook removes the last brokers.'
-    - expression: >-
-        !variables.isScale || variables.after == variables.before || variables.after == 0 || variables.before == 0
+        'Start the pods with their former number N: kubectl patch statefulset ' + request.name
+        + ' -n {{ .Release.Namespace }} -p "spec: {replicas: N}"'
+    - expression: variables.before != 0 || variables.after == 0 || variables.after >= variables.declaredBefore
+      messageExpression: >-
+        'Start all ' + string(variables.declaredBefore) + ' pods first, with kubectl patch. Then lower brokers.count, so that a hook removes the last brokers.'
+    - expression: variables.after == variables.before || variables.after == 0 || variables.after == variables.declaredAfter
       message: Change brokers.count in the chart's values instead, so that its hooks add or remove the brokers.
+    # A removed broker is not ready. If it restarts, it registers again and may get replicas.
     - expression: >-
         variables.isScale || variables.after >= variables.before || variables.after == 0
-        || variables.notes[?'gofka.io/allowed-replicas'].orValue('') == string(variables.after) + '@' + string(oldObject.metadata.generation)
+        || (variables.notes[?'gofka.io/allowed-replicas'].orValue('') == string(variables.after) + '@' + string(oldObject.metadata.generation)
+        && oldObject.?status.?readyReplicas.orValue(0) <= variables.after)
       message: The brokers in the last pods are not removed yet. The chart's Job {{ $name }}-before-change does that. Let it end, then apply the change again.
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,11 +1,11 @@
 {{- $name := include "gofka.name" . }}
 {{- $count := int .Values.brokers.count }}
-{{- $file := include "gofka.clusterFile" (list . (list "topics" "groups" "users" "acls" "quotas" "schemas")) }}
+{{- $file := include "gofka.clusterFile" (list . (list "topics" "groups" "users" "user-groups" "acls" "quotas" "schemas")) }}
 {{- /* --delete also removes settings of listed topics and newer versions of listed subjects, so its file has neither. */}}
 {{- $owned := include "gofka.clusterFile" (list . (append (keys .Values.owns) "owns")) }}
-{{- $before := "pre-upgrade,pre-rollback" }}
+{{- $before := "pre-install,pre-upgrade,pre-rollback" }}
 {{- $after := "post-install,post-upgrade,post-rollback" }}
-{{- /* The hooks bring their own account, because Argo CD runs the first Job also before the first install. */}}
+{{- /* The hooks bring their own account, because the first Job runs also before the install. */}}
 {{- $account := dict "helm.sh/hook" (print $before "," $after) "helm.sh/hook-weight" "-1" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
 apiVersion: v1
 kind: ServiceAccount
@@ -20,6 +20,7 @@ metadata:
   annotations: {{ toJson $account }}
 rules:
   - {apiGroups: [apps], resources: [statefulsets], resourceNames: [{{ $name }}], verbs: [get, patch]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}-quorum], verbs: [get, patch]}
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, delete]
@@ -37,7 +38,8 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-hoo
 subjects:
   - {kind: ServiceAccount, name: {{ $name }}-hooks, namespace: {{ quote .Release.Namespace }}}
 ---
-# Removes the brokers whose pods are about to go. Its name is fixed, so the next change ends a removal that still runs.
+# Removes the brokers whose pods are about to go, and refuses a reinstall with fewer brokers.
+# Its name is fixed, so the next change ends a removal that still runs.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -7,6 +7,8 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    # The first hook refuses a reinstall with fewer brokers.
+    gofka.io/declared-replicas: "{{ int .Values.brokers.count }}"
 immutable: true
 data:
   {{ include "gofka.controllers" . | replace " " "-" }}: "true"

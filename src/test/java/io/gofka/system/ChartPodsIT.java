@@ -108,6 +108,7 @@ class ChartPodsIT {
             external: {type: LoadBalancer, domain: kafka.example.com}
             topics: {payroll: {partitions: 2, settings: {retention.ms: 6048000000}}}
             users: {shop: {secret: shop-login}}
+            user-groups: {shop-team: {members: [shop]}}
             acls: [{principal: shop, allow: [all], topic: load, group: load-group}]
             owns: {acls: [shop]}
             schemas: {payroll-value: {versions: [{schema: '"string"'}]}}
@@ -118,6 +119,7 @@ class ChartPodsIT {
         "[zone-0, zone-1, zone-2, null]",
         brokers("gofka-0").stream().map(Broker::rack).toList().toString());
     assertContains("6048000000", kubernetes.exec("gofka-1", "gofka configs topic payroll --json"));
+    assertContains("shop-team", kubernetes.exec("gofka-1", "gofka user-groups list"));
     String shop = "GOFKA_USER=shop GOFKA_PASSWORD=shop-secret ";
     assertRefused(
         "Authorization failed", kubernetes.tryExec("gofka-1", shop + "gofka topics create other"));
@@ -283,6 +285,9 @@ class ChartPodsIT {
         () ->
             api.kubectl("get", "pods", "--selector=apps.kubernetes.io/pod-index", "-o=name")
                 .isEmpty());
+    assertRefused("gofka-before-change", kubernetes.tryHelm(upgrade("gofka", secured + count(2))));
+    assertContains("Install with 3 brokers", kubernetes.log("gofka-before-change"));
+    assertEquals("", api.kubectl("get", "statefulsets", "-o=name"));
     kubernetes.helm(upgrade("gofka", secured));
 
     assertContains("LOGIN_OAUTH_PAGE_CLIENT_ID", kubernetes.log("gofka-0"));

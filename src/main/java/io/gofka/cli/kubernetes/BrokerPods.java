@@ -7,13 +7,19 @@ import java.util.OptionalInt;
 interface BrokerPods {
   /**
    * @param generation grows with each change of the StatefulSet's spec
+   * @param ready the number of ready pods
    * @param rolledOut whether exactly {@code replicas} pods exist, all up to date and ready
    * @param layout what can't change while the cluster runs
    * @param members the number of brokers that are neither joining nor leaving; empty before the
    *     first change has ended
    */
   record State(
-      long generation, int replicas, boolean rolledOut, String layout, OptionalInt members) {}
+      long generation,
+      int replicas,
+      int ready,
+      boolean rolledOut,
+      String layout,
+      OptionalInt members) {}
 
   String name();
 
@@ -25,6 +31,11 @@ interface BrokerPods {
 
   /** Lets the chart's admission policy accept fewer replicas, in this generation only. */
   void allowReplicas(int count, long generation);
+
+  /** The number of brokers whose claims may have replicas. It outlasts an uninstall. */
+  int claimsInUse();
+
+  void setClaimsInUse(int count);
 
   /** Deletes a pod, if it exists. Its broker stops when no partition needs it. */
   void restart(int id);

@@ -22,13 +22,13 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
   void before(String layout) {
     Optional<State> found = pods.read();
     if (found.isEmpty()) {
-      log.accept("The cluster is new.");
+      requireAllClaims();
       return;
     }
     State set = found.get();
     if (!set.layout().equals(layout)) {
       throw new StepFailed(
-          "The cluster runs with \"%s\", and can't change to \"%s\". Keep these values. For TLS, see docs/kubernetes.md."
+          "The cluster runs with \"%s\", and can't change to \"%s\". Keep these values. For TLS and larger disks, see docs/kubernetes.md."
               .formatted(set.layout(), layout));
     }
     int members = set.members().orElse(set.replicas());
@@ -48,6 +48,17 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
       pods.allowReplicas(count, set.generation());
     }
     log.accept("The StatefulSet may have " + count + " replicas.");
+  }
+
+  /** No broker runs before an install, so no replica can be moved. */
+  private void requireAllClaims() {
+    int claims = pods.claimsInUse();
+    if (count < claims) {
+      throw new StepFailed(
+          "Nothing is installed: the claims of %1$s brokers may have replicas. Install with %1$s brokers, then lower brokers.count. To delete all data instead, see docs/kubernetes.md."
+              .formatted(claims));
+    }
+    log.accept(claims == 0 ? "The cluster is new." : "The cluster starts from its claims.");
   }
 
   /** Otherwise some brokers would be removed before another broker's removal is refused. */
@@ -90,6 +101,18 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
     return name.isEmpty() || name.equals(pods.name() + "-" + id);
   }
 
+  /**
+   * Call it after {@link #before} until it returns true. A broker that was dead during its removal
+   * has no cordon, so the admission policy keeps all pods while too many are ready.
+   */
+  boolean settleRemoval() {
+    if (pods.read().filter(set -> set.replicas() > count && set.ready() > count).isEmpty()) {
+      return true;
+    }
+    removeBrokersBeyondCount();
+    return false;
+  }
+
   boolean isRolledOut() {
     State set = existing();
     return set.replicas() == count && set.rolledOut();
@@ -110,8 +133,13 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
       }
     }
     pods.setMembers(count);
-    // A removed broker may have restarted before its pod was deleted, or the release was installed
-    // again with fewer brokers.
+    removeBrokersBeyondCount();
+    pods.setClaimsInUse(count);
+    log.accept("The cluster has the brokers 0 to " + (count - 1) + ".");
+  }
+
+  /** A removed broker registers again if it restarts before its pod is deleted. */
+  private void removeBrokersBeyondCount() {
     brokers
         .registered()
         .tailMap(count)
@@ -121,7 +149,6 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
                 brokers.remove(id);
               }
             });
-    log.accept("The cluster has the brokers 0 to " + (count - 1) + ".");
   }
 
   private State existing() {

@@ -119,6 +119,8 @@ public final class KubernetesCommand implements Callable<Integer> {
   }
 
   private abstract static class ChangeStep extends Step {
+    static final long PAUSE_MS = 1_000;
+
     @Parameters(
         index = "0",
         paramLabel = "STATEFULSET",
@@ -154,15 +156,17 @@ public final class KubernetesCommand implements Callable<Integer> {
     private String layout;
 
     @Override
-    void run() {
-      change().before(layout);
+    void run() throws InterruptedException {
+      CountChange change = change();
+      change.before(layout);
+      while (!change.settleRemoval()) {
+        Thread.sleep(PAUSE_MS);
+      }
     }
   }
 
   @Command(name = "wait", description = "Wait until that many pods are up to date and ready.")
   static final class Wait extends ChangeStep {
-    private static final long PAUSE_MS = 1_000;
-
     @Override
     void run() throws InterruptedException {
       CountChange change = change();

@@ -1,6 +1,7 @@
 package io.gofka.cli.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,6 +29,7 @@ class CountChangeTest {
     long generation;
     OptionalInt members = OptionalInt.empty();
     String allowed = "";
+    int claimsInUse;
     int factor = 3;
     int stranger = 100;
     int stepsUntilKill = Integer.MAX_VALUE;
@@ -83,7 +85,14 @@ class CountChangeTest {
     public Optional<State> read() {
       return generation == 0
           ? Optional.empty()
-          : Optional.of(new State(generation, replicas, true, LAYOUT, members));
+          : Optional.of(
+              new State(
+                  generation,
+                  replicas,
+                  registered.headSet(replicas).size(),
+                  true,
+                  LAYOUT,
+                  members));
     }
 
     @Override
@@ -97,6 +106,17 @@ class CountChangeTest {
     public void allowReplicas(int count, long generation) {
       step();
       allowed = count + "@" + generation;
+    }
+
+    @Override
+    public int claimsInUse() {
+      return claimsInUse;
+    }
+
+    @Override
+    public void setClaimsInUse(int count) {
+      step();
+      claimsInUse = count;
     }
 
     @Override
@@ -140,6 +160,12 @@ class CountChangeTest {
     public void remove(int id) {
       step();
       registered.remove(id);
+    }
+
+    void uninstall() {
+      generation = 0;
+      replicas = 0;
+      members = OptionalInt.empty();
     }
 
     List<Integer> takingReplicas() {
@@ -193,6 +219,34 @@ class CountChangeTest {
 
     assertEquals(List.of(0, 1, 2, 3), cluster.takingReplicas());
     assertEquals(Set.of(0, 1, 2, 3), cluster.registered);
+  }
+
+  @Test
+  void reinstallNeedsTheBrokersThatWereNotRemoved() {
+    Cluster cluster = new Cluster(5);
+    cluster.change(4);
+    cluster.uninstall();
+
+    var refused = assertThrows(StepFailed.class, () -> cluster.change(3));
+
+    assertTrue(refused.getMessage().contains("Install with 4 brokers"), refused::getMessage);
+    assertEquals(0, cluster.replicas);
+    cluster.change(4);
+    assertEquals(List.of(0, 1, 2, 3), cluster.takingReplicas());
+  }
+
+  @Test
+  void brokerThatReturnsAfterItsRemovalIsRemovedAgain() {
+    Cluster cluster = new Cluster(4);
+    CountChange change = new CountChange(cluster, cluster, 3, line -> {});
+    cluster.registered.remove(3);
+    change.before(LAYOUT);
+    cluster.registered.add(3);
+
+    assertFalse(change.settleRemoval());
+
+    assertEquals(Set.of(0, 1, 2), cluster.registered);
+    assertTrue(change.settleRemoval());
   }
 
   @Test

@@ -156,6 +156,27 @@ class ChartInstallIT {
     return api.tryKubectl("scale", "statefulset/guarded-gofka", "--replicas=" + replicas);
   }
 
+  private static ForkedProcess.Result patch(String set, int replicas) {
+    return api.tryKubectl("patch", set, "-p", "spec: {replicas: " + replicas + "}");
+  }
+
+  private static void setReady(String name, int pod, boolean isReady) {
+    String status = "{'status':{'phase':'Running','conditions':[{'type':'Ready','status':'%s'}]}}";
+    String patch = "--patch=" + status.formatted(isReady ? "True" : "False").replace('\'', '"');
+    Await.slowlyUntil(
+        () -> "pod " + pod + " exists",
+        () ->
+            api.tryKubectl("patch", "pod/" + name + "-" + pod, "--subresource=status", patch)
+                    .exitCode()
+                == 0);
+  }
+
+  private static void awaitReady(String set, int pods) {
+    Await.slowlyUntil(
+        () -> pods + " pods are ready",
+        () -> api.field(set, ".status.readyReplicas").equals("" + pods));
+  }
+
   @Test
   void guardRefusesWhatBypassesTheHooks() {
     String set = "statefulset/guarded-gofka";
@@ -164,9 +185,15 @@ class ChartInstallIT {
     int[] replicas = {5};
     Await.slowlyUntil(() -> "the policy is in force", () -> scale(++replicas[0]).exitCode() != 0);
     assertEquals(0, scale(0).exitCode());
-    assertRefused("Start all 5 pods", scale(3));
-    assertRefused("Start all 5 pods", apply("brokers: {count: 3}"));
-    assertEquals(0, scale(5).exitCode());
+    // kubectl goes on after the StatefulSet, so all other objects get the lower count.
+    assertRefused(
+        "Start all 5 pods",
+        api.tryApply(Chart.text("guarded", "brokers: {count: 3}", "--no-hooks")));
+    assertRefused("kubectl patch", scale(3));
+    assertRefused("kubectl patch", scale(5));
+    assertRefused("Start all 5 pods", patch(set, 3));
+    assertRefused("Change brokers.count", patch(set, 6));
+    assertEquals(0, patch(set, 5).exitCode());
 
     assertRefused("Change brokers.count", scale(1));
     assertRefused("are not removed yet", apply("brokers: {count: 4}"));
@@ -178,6 +205,14 @@ class ChartInstallIT {
     api.kubectl(
         "annotate", set, "gofka.io/allowed-replicas=4@" + api.field(set, ".metadata.generation"));
     assertRefused("are not removed yet", apply("brokers: {count: 3}"));
+    // A removed broker that has registered again is ready, and may have replicas.
+    for (int pod = 0; pod < 5; pod++) {
+      setReady("guarded-gofka", pod, true);
+    }
+    awaitReady(set, 5);
+    assertRefused("are not removed yet", apply("brokers: {count: 4}"));
+    setReady("guarded-gofka", 4, false);
+    awaitReady(set, 4);
     assertEquals(0, apply("brokers: {count: 4}").exitCode());
     assertEquals(0, apply("brokers: {count: 5}").exitCode());
     assertRefused("are not removed yet", apply("brokers: {count: 4}"));

@@ -216,7 +216,8 @@ class ChartTest {
           {brokers: {count: 2}}                                 | the first 3 brokers are the controllers
           {settings: {kafka.default.replication.factor: 4}}     | brokers.count is only 3
           {settings: {kafka.listeners: x}}                      | kafka.listeners, which the chart decides
-          {settings: {num.partitions: 3}}                       | num.partitions
+          {settings: {num.partitions: 3}}                       | write kafka.num.partitions
+          {user-groups: {a: {members: [b]}}}                    | user-groups needs logins.enabled
           {tls: {secret: a, certManager: {issuer: b}}}          | either tls.secret or
           {logins: {enabled: true}}                             | logins.enabled needs TLS
           {tls: {secret: a}, external: {type: NodePort, domain: b}} | external.type needs logins.enabled
@@ -296,6 +297,47 @@ class ChartTest {
     var kafka = config(Manifests.ofChart("gofka", numbers).pods().get(0)).kafka();
     assertEquals(Optional.of("9223372036854775807"), kafka.text("log.roll.ms"));
     assertEquals(Optional.of("999999999999999"), kafka.text("log.retention.ms"));
+  }
+
+  @Test
+  void superUsersAreNamesOrPrincipals() {
+    String values = Chart.SECURED.replace("true", "true, superUsers: [ann, 'User:ops', 'Group:a']");
+
+    assertEquals(
+        "User:admin;User:ann;User:ops;Group:a",
+        Manifests.ofChart("gofka", values).pods().get(0).environment().get("KAFKA_SUPER_USERS"));
+  }
+
+  @Test
+  void userGroupsReachBothClusterFiles() throws IOException {
+    String values = Chart.SECURED + "user-groups: {a: {members: [ann]}}\nowns: {user-groups: [a]}";
+    JsonNode files = named("gofka-cluster-file", Chart.render("gofka", values)).get("data");
+
+    for (String name : List.of("cluster.yaml", "owned.yaml")) {
+      JsonNode file = JSON.readTree(files.get(name).asText());
+      assertEquals("ann", file.at("/user-groups/a/members/0").asText(), name);
+    }
+  }
+
+  private static JsonNode firstHook(String values) {
+    return named("gofka-before-change", Chart.render("gofka", values));
+  }
+
+  @Test
+  void firstHookRunsBeforeAnInstallAndSeesAChangeOfTheStorage() {
+    String events = firstHook("{}").at("/metadata/annotations/helm.sh~1hook").asText();
+    assertTrue(events.contains("pre-install"), events);
+
+    Set<JsonNode> layouts = new HashSet<>();
+    for (String storage :
+        List.of(
+            "controllers: {separate: true}",
+            "controllers: {separate: true, storage: {size: 3Gi}}",
+            "{controllers: {separate: true}, brokers: {storage: {size: 20Gi}}}",
+            "{controllers: {separate: true}, brokers: {storage: {className: fast}}}")) {
+      assertTrue(
+          layouts.add(firstHook(storage).at("/spec/template/spec/containers/0/args/4")), storage);
+    }
   }
 
   /** With --delete, a listed topic would lose its other settings, and a subject newer versions. */

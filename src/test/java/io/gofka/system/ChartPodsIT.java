@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 @Needs({Need.NETWORK_NAMESPACES, Need.PODMAN, Need.KUBERNETES, Need.HELM})
 class ChartPodsIT {
   private static final String PLAIN = "bootstrap.servers=gofka.orders.svc:9092";
-  private static final String SETTLES_AT_ONCE = "settings: {kafka.gofka.balance.settle.ms: 1000}\n";
+
+  /** The claims are on the machine's disk, which may be too full for a move by default. */
+  private static final String BALANCES_AT_ONCE =
+      "settings: {kafka.gofka.balance.settle.ms: 1000, kafka.gofka.balance.disk.percent: 100}\n";
 
   private Kubernetes kubernetes;
   private ControlPlane api;
@@ -164,10 +167,10 @@ class ChartPodsIT {
   @Test
   @InLongRuns
   void brokersGetTheirShareWhenTheyJoinAndWhenARollbackBringsThemBack() throws IOException {
-    kubernetes.helm(upgrade("gofka", SETTLES_AT_ONCE));
+    kubernetes.helm(upgrade("gofka", BALANCES_AT_ONCE));
     try (var load = new PodLoad(kubernetes, PLAIN)) {
       load.awaitProgress();
-      kubernetes.helm(upgrade("gofka", SETTLES_AT_ONCE + count(5)));
+      kubernetes.helm(upgrade("gofka", BALANCES_AT_ONCE + count(5)));
       awaitReplicasOnAllBrokers();
       assertEquals(List.of(), stops());
 

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 @Needs({Need.NETWORK_NAMESPACES, Need.PODMAN, Need.KUBERNETES, Need.HELM})
 class ChartPodsIT {
   private static final String PLAIN = "bootstrap.servers=gofka.orders.svc:9092";
-  private static final String SETTLES_AT_ONCE = "settings: {kafka.gofka.balance.settle.ms: 1000}\n";
+
+  /** The claims are on the machine's disk, which may be too full for a move by default. */
+  private static final String BALANCES_AT_ONCE =
+      "settings: {kafka.gofka.balance.settle.ms: 1000, kafka.gofka.balance.disk.percent: 100}\n";
 
   private Kubernetes kubernetes;
   private ControlPlane api;
@@ -108,6 +111,7 @@ class ChartPodsIT {
             external: {type: LoadBalancer, domain: kafka.example.com}
             topics: {payroll: {partitions: 2, settings: {retention.ms: 6048000000}}}
             users: {shop: {secret: shop-login}}
+            user-groups: {shop-team: {members: [shop]}}
             acls: [{principal: shop, allow: [all], topic: load, group: load-group}]
             owns: {acls: [shop]}
             schemas: {payroll-value: {versions: [{schema: '"string"'}]}}
@@ -118,6 +122,7 @@ class ChartPodsIT {
         "[zone-0, zone-1, zone-2, null]",
         brokers("gofka-0").stream().map(Broker::rack).toList().toString());
     assertContains("6048000000", kubernetes.exec("gofka-1", "gofka configs topic payroll --json"));
+    assertContains("shop-team", kubernetes.exec("gofka-1", "gofka user-groups list"));
     String shop = "GOFKA_USER=shop GOFKA_PASSWORD=shop-secret ";
     assertRefused(
         "Authorization failed", kubernetes.tryExec("gofka-1", shop + "gofka topics create other"));
@@ -162,10 +167,10 @@ class ChartPodsIT {
   @Test
   @InLongRuns
   void brokersGetTheirShareWhenTheyJoinAndWhenARollbackBringsThemBack() throws IOException {
-    kubernetes.helm(upgrade("gofka", SETTLES_AT_ONCE));
+    kubernetes.helm(upgrade("gofka", BALANCES_AT_ONCE));
     try (var load = new PodLoad(kubernetes, PLAIN)) {
       load.awaitProgress();
-      kubernetes.helm(upgrade("gofka", SETTLES_AT_ONCE + count(5)));
+      kubernetes.helm(upgrade("gofka", BALANCES_AT_ONCE + count(5)));
       awaitReplicasOnAllBrokers();
       assertEquals(List.of(), stops());
 
@@ -283,6 +288,9 @@ class ChartPodsIT {
         () ->
             api.kubectl("get", "pods", "--selector=apps.kubernetes.io/pod-index", "-o=name")
                 .isEmpty());
+    assertRefused("gofka-before-change", kubernetes.tryHelm(upgrade("gofka", secured + count(2))));
+    assertContains("Install with 3 brokers", kubernetes.log("gofka-before-change"));
+    assertEquals("", api.kubectl("get", "statefulsets", "-o=name"));
     kubernetes.helm(upgrade("gofka", secured));
 
     assertContains("LOGIN_OAUTH_PAGE_CLIENT_ID", kubernetes.log("gofka-0"));

@@ -14,6 +14,11 @@ class FormationSimulationTest {
   private static final Seeds SEEDS = Seeds.of(20, 3_000, 200_000);
 
   @Test
+  void seedsThatFailedOnceDoSoNoMore() {
+    SeedResult.checkAll(Seeds.kept("formation-seeds.txt"), FormationSimulation::run);
+  }
+
+  @Test
   void noSeedFormsTwoQuorumsAndEachFormsOne() {
     SeedResult.checkAll(SEEDS, FormationSimulation::run);
   }

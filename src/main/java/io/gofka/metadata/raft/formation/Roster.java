@@ -51,11 +51,15 @@ final class Roster {
   /** The voters of the quorum that a node has formed together with this directory. */
   Optional<VoterSet> formedWithThisDirectory() {
     return others.values().stream()
-        .filter(one -> one.standing() == Standing.FORMED)
-        .filter(one -> self.directoryId().equals(one.formedWith().get(self.nodeId())))
+        .filter(this::hasFormedWithThisDirectory)
         .filter(one -> one.peers().keySet().equals(one.formedWith().keySet()))
         .map(Roster::voters)
         .findFirst();
+  }
+
+  private boolean hasFormedWithThisDirectory(NodeStatus node) {
+    return node.standing() == Standing.FORMED
+        && self.directoryId().equals(node.formedWith().get(self.nodeId()));
   }
 
   /** A node that was not configured with a list reports the first voters as its peers. */
@@ -74,7 +78,16 @@ final class Roster {
   Optional<NodeStatus> member() {
     return others.values().stream()
         .filter(one -> one.standing() == Standing.FORMED || !one.clusterId().isEmpty())
+        .filter(one -> !withholdsVoters(one))
         .findFirst();
+  }
+
+  /**
+   * A node of release 0.2.0 names no voters for a moment after its start. If this directory is a
+   * voter and joined now, the quorum could lack its majority for good.
+   */
+  private boolean withholdsVoters(NodeStatus node) {
+    return hasFormedWithThisDirectory(node) && node.clusterId().isEmpty() && node.peers().isEmpty();
   }
 
   /** Whether a quorum exists, although no node that has formed it is there. */

@@ -364,7 +364,7 @@ public final class FormationVerticle extends BusVerticle {
         self.address(),
         identity.standing(),
         identity.formedWith(),
-        discovered.isPresent() ? firstVoters() : self.peers(),
+        self.controllers().isPresent() ? firstVoters() : self.peers(),
         leaderNodeId,
         identity.recovery());
   }

@@ -67,6 +67,11 @@ class DiscoveredFormationTest {
   private static NodeStatus formed(String name, SortedMap<String, UUID> formedWith) {
     SortedMap<String, HostPort> peers = new TreeMap<>();
     formedWith.keySet().forEach(one -> peers.put(one, new HostPort(one, 1)));
+    return formed(name, formedWith, peers);
+  }
+
+  private static NodeStatus formed(
+      String name, SortedMap<String, UUID> formedWith, SortedMap<String, HostPort> peers) {
     NodeStatus node = node(name, Standing.FORMED, "");
     return new NodeStatus(
         "",
@@ -279,6 +284,19 @@ class DiscoveredFormationTest {
     Form form = (Form) decision.orElseThrow();
     assertEquals(formedWith, form.directories());
     assertEquals(formedWith.keySet(), form.voters().voters().keySet());
+  }
+
+  /** A node of release 0.2.0 gives this answer for a moment after each start. */
+  @Test
+  void controllerThatIsCountedOnWaitsUntilTheVotersAreNamed() {
+    SortedMap<String, UUID> formedWith = new TreeMap<>(Map.of("a", DIRECTORY, "b", new UUID(2, 2)));
+    add(formed("b", formedWith, new TreeMap<>()));
+    run(1_000);
+    assertEquals(Optional.empty(), decision);
+
+    add(formed("b", formedWith));
+    run(5_000);
+    assertEquals(formedWith, ((Form) decision.orElseThrow()).directories());
   }
 
   @Test

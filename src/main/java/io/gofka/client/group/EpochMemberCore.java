@@ -77,6 +77,7 @@ final class EpochMemberCore implements ProtocolCore {
   /** A complete heartbeat has all fields, and its answer has the assignment. */
   private boolean needsCompleteHeartbeat = true;
 
+  private int sinceCompleteHeartbeat;
   private boolean isUrgent;
   private boolean isPausing;
 
@@ -210,6 +211,11 @@ final class EpochMemberCore implements ProtocolCore {
   }
 
   private void heartbeat(Set<TopicPartition> held) {
+    if (needsCompleteHeartbeat
+        || ++sinceCompleteHeartbeat == GroupSettings.HEARTBEATS_PER_COMPLETE_HEARTBEAT) {
+      needsCompleteHeartbeat = true;
+      sinceCompleteHeartbeat = 0;
+    }
     effects.add(
         new EpochHeartbeat(
             turns.begin(),

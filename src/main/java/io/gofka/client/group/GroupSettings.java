@@ -11,6 +11,13 @@ package io.gofka.client.group;
  */
 public record GroupSettings(
     int sessionTimeoutMs, int heartbeatIntervalMs, int rebalanceTimeoutMs, GroupProtocol protocol) {
+  /**
+   * In consumer and share groups, at least one of so many heartbeats has all fields, so that its
+   * answer has the assignment. The coordinator tells a new assignment only once, and may tell it to
+   * a delayed heartbeat whose answer the member no longer waits for.
+   */
+  public static final int HEARTBEATS_PER_COMPLETE_HEARTBEAT = 10;
+
   /** So many heartbeats fit into a session at least, even if none is answered. */
   private static final int HEARTBEATS_PER_SESSION = 3;
 

@@ -50,6 +50,7 @@ final class ShareMember {
   /** The subscription that the coordinator knows; empty when that is uncertain. */
   private Optional<Set<String>> told = Optional.empty();
 
+  private int sinceCompleteHeartbeat;
   private int epoch = JOIN_EPOCH;
   private int pauseMs = FIRST_PAUSE_MS;
   private boolean hasBegun;
@@ -92,7 +93,9 @@ final class ShareMember {
       return;
     }
     ShareGroupHeartbeatRequest request = request(epoch);
-    if (!told.equals(Optional.of(topics))) {
+    if (!told.equals(Optional.of(topics))
+        || ++sinceCompleteHeartbeat == GroupSettings.HEARTBEATS_PER_COMPLETE_HEARTBEAT) {
+      sinceCompleteHeartbeat = 0;
       request.subscribedTopicNames(List.copyOf(topics)).rackId(rack.isEmpty() ? null : rack);
       told = Optional.of(topics);
     }

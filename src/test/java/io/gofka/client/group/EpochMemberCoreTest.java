@@ -74,6 +74,17 @@ class EpochMemberCoreTest {
   }
 
   @Test
+  void assignmentThatWentToADelayedHeartbeatIsAskedForAgain() {
+    assign(1);
+    int complete = 0;
+    for (int beat = 0; beat < 20; beat++) {
+      complete += heartbeat().owned().isPresent() ? 1 : 0;
+      answer(new Answer(1, 5_000, Optional.empty(), false));
+    }
+    assertEquals(2, complete);
+  }
+
+  @Test
   void revokedPartitionIsReportedUntilTheListenerHasFinishedAndThenGivenUpAtOnce() {
     assign(1, FIRST, SECOND);
     assign(1, FIRST);

@@ -35,7 +35,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Broker {{ $labels.node_id }} is down or cut off from the controllers."
-          description: "Start it again. If it is gone for good, run `gofka cluster remove`."
+          description: "Start it again with the same ids, also if its disk is lost. If it is gone for good, run `gofka cluster remove` with the number that `gofka cluster` shows for {{ $labels.node_id }}."
       - alert: GofkaNoActiveController
         expr: job:gofka:monitored unless on (job) gofka_controller_active == 1
         for: 1m

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -43,9 +44,18 @@ final class CommandLineMistake {
       return choice.group(1) + " takes " + choices + "; not " + choice.group(3);
     }
     return String.valueOf(mistake.getMessage())
-        .replaceAll("\\s+", " ")
-        .replaceFirst("is not an? (int|long)$", "is not a whole number")
-        .replaceFirst("cannot convert ('.*') to (\\w+) \\(.*", "$1 is not a known $2");
+            .replaceAll("\\s+", " ")
+            .replaceFirst("is not an? (int|long)$", "is not a whole number")
+            .replaceFirst("cannot convert ('.*') to (\\w+) \\(.*", "$1 is not a known $2")
+        + nodeNumberHint(mistake);
+  }
+
+  /** Alerts and log lines call a node by its name, but commands take its number. */
+  private static String nodeNumberHint(ParameterException mistake) {
+    ArgSpec argument = mistake.getArgSpec();
+    return argument != null && argument.paramLabel().equals("NODE") && argument.type() == int.class
+        ? "; 'gofka cluster' shows each node's number beside its name"
+        : "";
   }
 
   private static String unknownOption(CommandLine command, String name) {

@@ -53,6 +53,9 @@ public final class StandardLogging extends ContextAwareBase implements Configura
     LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
     encoder.setLayout(layout);
     ConsoleAppender<ILoggingEvent> console = console(context, encoder);
+    if (command) {
+      console.addFilter(new ConsumerRefusalFilter());
+    }
     context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(command ? Level.ERROR : Level.WARN);
     context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
     context.getLogger("io.gofka").setLevel(command ? Level.ERROR : Level.INFO);

@@ -50,6 +50,7 @@ final class NodeController {
             metadata.disk(),
             new FormationVerticle.Start(
                 server.nodeId(),
+                server.id(),
                 node.incarnationId(),
                 server.roles(),
                 server.hostPort(),
@@ -125,6 +126,7 @@ final class NodeController {
         node.vertx(),
         node.bus(),
         settings,
+        server.id(),
         identity,
         formation.contacts(),
         () -> RaftStorage.open(metadata.disk()));

@@ -138,6 +138,8 @@ class GofkaCommandTest {
           brokers --boot x  | Unknown option: '--boot'; did you mean '--bootstrap'?
           brokers --timout=1 | Unknown option: '--timout'; did you mean '--timeout'?
           brokers --timeout=x | Invalid value for option '--timeout': 'x' is not a whole number
+          cluster remove gofka-3 | Invalid value for positional parameter at index 0 (NODE): 'gofka-3' is not a whole number; 'gofka cluster' shows each node's number beside its name
+          cluster remove-controller gofka-3 | Invalid value for positional parameter at index 0 (NODE): 'gofka-3' is not a whole number; 'gofka cluster' shows each node's number beside its name
           server --config   | Missing required parameter for option '--config' (FILE)
           server --confg x  | Unknown option: '--confg'; did you mean '--config'?
           server extra      | Unmatched argument at index 1: 'extra'

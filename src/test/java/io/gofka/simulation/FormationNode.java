@@ -101,6 +101,7 @@ final class FormationNode extends SimulatedProcess {
     var self =
         new FormationVerticle.Start(
             name(),
+            OptionalInt.empty(),
             newId(),
             Set.of(Role.CONTROLLER),
             address,

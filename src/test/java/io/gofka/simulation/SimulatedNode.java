@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -200,6 +201,7 @@ final class SimulatedNode extends SimulatedProcess {
         loop.vertx(),
         bus,
         cluster.mix().settings(disk.key()),
+        OptionalInt.empty(),
         identity,
         contacts,
         () -> worker,

@@ -11,6 +11,7 @@ import io.gofka.tools.admin.ClusterDescription.Controller;
 import io.gofka.tools.admin.ClusterDescription.ControllerRole;
 import io.gofka.tools.admin.ClusterDescription.Node;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.admin.Voters;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -141,13 +142,7 @@ public final class ClusterCommand implements Callable<Integer> {
                       Uuids.toBase64(controller.lostVote().get()),
                       node.id(),
                       Uuids.toBase64(controller.directoryId())));
-              out.println(
-                  String.format(
-                          Locale.ROOT,
-                          "To give it a new vote: gofka cluster remove-controller %d, then gofka"
-                              + " cluster",
-                          node.id())
-                      + String.format(Locale.ROOT, " add-controller %d.", node.id()));
+              out.println(Voters.remedyForLostVote(node.id()));
               out.flush();
             });
   }

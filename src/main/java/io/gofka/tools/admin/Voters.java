@@ -34,6 +34,14 @@ public final class Voters {
     this.nodes = nodes;
   }
 
+  /** The commands for a controller whose metadata directory was emptied. */
+  public static String remedyForLostVote(int id) {
+    return String.format(
+        Locale.ROOT,
+        "To give it a new vote: gofka cluster remove-controller %1$d, then gofka cluster add-controller %1$d.",
+        id);
+  }
+
   /**
    * Makes a controller that follows the metadata log a voter.
    *

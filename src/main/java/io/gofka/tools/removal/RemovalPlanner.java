@@ -225,7 +225,8 @@ public final class RemovalPlanner {
             + (open.isEmpty()
                 ? "No other broker can take replicas"
                 : "The brokers that answer and are not cordoned are " + open)
-            + ". Add a broker, or lower the factor with 'gofka topics set-replicas'.");
+            + ". To replace the node, start it again with the same ids, also with an empty disk."
+            + " To remove it, add a broker, or lower the factor with 'gofka topics set-replicas'.");
     refuseFor(
         belowMinIsr,
         Code.MIN_INSYNC_REPLICAS,

@@ -3,6 +3,9 @@ package io.gofka.cli.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.MovableClock;
 import io.gofka.node.Machine;
 import io.gofka.support.Hang;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** The checks of a cluster of three nodes in three racks. */
 @InCi
@@ -42,36 +47,38 @@ class DoctorClusterTest {
   private final String unusedAddress = "127.0.0.1:" + Ports.free();
   private final MovableClock clockOfThird = new MovableClock();
   private final int firstNodePort = Ports.free();
+  private final List<Integer> ports = List.of(firstNodePort, Ports.free(), Ports.free());
 
   @BeforeEach
   void start() throws Exception {
-    List<Integer> ports = List.of(firstNodePort, Ports.free(), Ports.free());
-    String peers = "n1=127.0.0.1:%s,n2=127.0.0.1:%s,n3=127.0.0.1:%s".formatted(ports.toArray());
     for (int id = 1; id <= 3; id++) {
-      MovableClock clock = id == 3 ? clockOfThird : new MovableClock();
-      nodes.add(
-          new TestNode(Machine.inMemory(clock, 1, 256 << 20))
-              .with("server.node_id", "n" + id)
-              .with("server.id", id)
-              .with("server.address", "127.0.0.1")
-              .with("server.port", ports.get(id - 1))
-              .with("server.cluster.peers", peers)
-              .with("http.port", 0)
-              .with("kafka.broker.session.timeout.ms", Hang.NEVER_MS)
-              .with("kafka.broker.rack", "rack" + id)
-              .with(
-                  "kafka.listener.security.protocol.map",
-                  "PLAINTEXT:PLAINTEXT,SWAPPED:PLAINTEXT,PARTLY:PLAINTEXT")
-              .with("kafka.listeners", listeners(id, swapped(id), partly(id)))
-              .with(
-                  "kafka.advertised.listeners",
-                  listeners(
-                      id, swapped(id == 1 ? 1 : 5 - id), id == 3 ? unusedAddress : partly(id))));
+      nodes.add(withEmptyDisk(id));
     }
     TestNode.startAll(nodes);
     Await.until("three brokers", () -> first().admin().describeCluster().nodes().get().size() == 3);
     var safe = new NewTopic("orders", 3, (short) 3).configs(Map.of("min.insync.replicas", "2"));
     first().admin().createTopics(List.of(safe)).all().get();
+  }
+
+  private TestNode withEmptyDisk(int id) {
+    String peers = "n1=127.0.0.1:%s,n2=127.0.0.1:%s,n3=127.0.0.1:%s".formatted(ports.toArray());
+    MovableClock clock = id == 3 ? clockOfThird : new MovableClock();
+    return new TestNode(Machine.inMemory(clock, 1, 256 << 20))
+        .with("server.node_id", "n" + id)
+        .with("server.id", id)
+        .with("server.address", "127.0.0.1")
+        .with("server.port", ports.get(id - 1))
+        .with("server.cluster.peers", peers)
+        .with("http.port", 0)
+        .with("kafka.broker.session.timeout.ms", Hang.NEVER_MS)
+        .with("kafka.broker.rack", "rack" + id)
+        .with(
+            "kafka.listener.security.protocol.map",
+            "PLAINTEXT:PLAINTEXT,SWAPPED:PLAINTEXT,PARTLY:PLAINTEXT")
+        .with("kafka.listeners", listeners(id, swapped(id), partly(id)))
+        .with(
+            "kafka.advertised.listeners",
+            listeners(id, swapped(id == 1 ? 1 : 5 - id), id == 3 ? unusedAddress : partly(id)));
   }
 
   /** At this listener, brokers 2 and 3 advertise each other's address. */
@@ -183,6 +190,36 @@ class DoctorClusterTest {
     assertTrue(
         doctor.remedy("advertised_addresses").matches("Broker [23] may be down.*"),
         doctor.output());
+  }
+
+  @Test
+  void doctorAndLogLeadAControllerWithAnEmptyDiskToANewVote() throws Exception {
+    awaitProblems();
+    nodes.get(2).stop();
+    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.list = new CopyOnWriteArrayList<>();
+    log.start();
+    root.addAppender(log);
+    try {
+      nodes.add(withEmptyDisk(3).start());
+      Await.until(
+          "both errors name the commands with the node's number",
+          () ->
+              log.list.stream()
+                      .map(ILoggingEvent::getFormattedMessage)
+                      .filter(
+                          it ->
+                              it.contains(
+                                  "remove-controller 3', then 'gofka cluster add-controller 3'."))
+                      .count()
+                  >= 2);
+    } finally {
+      root.detachAppender(log);
+    }
+    assertEquals(
+        "To give it a new vote: gofka cluster remove-controller 3, then gofka cluster add-controller 3.",
+        awaitProblems("nodes warning VOTE_LOST").remedy("nodes"));
   }
 
   private List<String> problemsOnThePage() throws IOException {

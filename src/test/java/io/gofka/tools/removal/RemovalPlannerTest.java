@@ -149,6 +149,13 @@ class RemovalPlannerTest {
   }
 
   @Test
+  void refusalForTooFewBrokersSaysHowToReplaceTheNode() {
+    cluster.brokers(1, 2, 4).topic("a", 1, 2, 4);
+    assertRefused(
+        Code.TOO_FEW_BROKERS, "start it again with the same ids, also with an empty disk");
+  }
+
+  @Test
   void enoughReplicasMustRunForMinInsyncReplicas() {
     cluster.brokers(1, 2, 3, 4).fenced(2).topic("a", 1, 2, 4).topic("b", 4);
     cluster.topics.put("a", new TopicFacts(2, false));

@@ -48,11 +48,6 @@ import org.slf4j.Logger;
 public final class FormationVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(FormationVerticle.class);
 
-  /** How to make a controller a voter again after its directory was emptied. */
-  static final String LOST_VOTE_CURE =
-      "For a new vote: 'gofka cluster remove-controller N', then 'gofka cluster add-controller N',"
-          + " with the number N that 'gofka cluster' shows for it. Both need a quorum; if the majority of the controllers is lost, see docs/disaster-recovery.md";
-
   /**
    * In the metadata directory: the node must not start, because a recovery has replaced its quorum.
    */
@@ -61,6 +56,7 @@ public final class FormationVerticle extends BusVerticle {
   /**
    * The node's identity and configuration at its start.
    *
+   * @param numericId the configured {@code server.id}
    * @param incarnationId id of this process
    * @param address where other nodes reach it
    * @param peers the configured controllers, by node id
@@ -69,6 +65,7 @@ public final class FormationVerticle extends BusVerticle {
    */
   public record Start(
       String nodeId,
+      OptionalInt numericId,
       UUID incarnationId,
       Set<Role> roles,
       HostPort address,
@@ -82,7 +79,15 @@ public final class FormationVerticle extends BusVerticle {
         Set<Role> roles,
         HostPort address,
         SortedMap<String, HostPort> peers) {
-      this(nodeId, incarnationId, roles, address, peers, OptionalInt.empty(), Optional.empty());
+      this(
+          nodeId,
+          OptionalInt.empty(),
+          incarnationId,
+          roles,
+          address,
+          peers,
+          OptionalInt.empty(),
+          Optional.empty());
     }
 
     public Start {
@@ -400,7 +405,7 @@ public final class FormationVerticle extends BusVerticle {
           peer,
           Uuids.toBase64(lostDirectory),
           Uuids.toBase64(identity.directoryId()),
-          LOST_VOTE_CURE);
+          LostVote.remedy(self.numericId()));
     }
   }
 

@@ -54,6 +54,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -92,6 +93,7 @@ public final class RaftShell implements ReplicatedLog {
   private final Bus bus;
   private final BusHandlers handlers;
   private final RaftSettings settings;
+  private final OptionalInt numericId;
   private final ReplicaIdentity identity;
   private final KnownPeers peers;
   private final PeerSearchShell search;
@@ -123,6 +125,7 @@ public final class RaftShell implements ReplicatedLog {
   private RaftCore core;
 
   /**
+   * @param numericId the configured {@code server.id}, for log lines that name commands
    * @param identity of the directory; its standing is not NEW
    * @param contacts other nodes that may know the quorum, by node id
    */
@@ -130,6 +133,7 @@ public final class RaftShell implements ReplicatedLog {
       Vertx vertx,
       Bus bus,
       RaftSettings settings,
+      OptionalInt numericId,
       ReplicaIdentity identity,
       SortedMap<String, HostPort> contacts,
       Opener opener) {
@@ -137,6 +141,7 @@ public final class RaftShell implements ReplicatedLog {
         vertx,
         bus,
         settings,
+        numericId,
         identity,
         contacts,
         opener,
@@ -152,6 +157,7 @@ public final class RaftShell implements ReplicatedLog {
       Vertx vertx,
       Bus bus,
       RaftSettings settings,
+      OptionalInt numericId,
       ReplicaIdentity identity,
       SortedMap<String, HostPort> contacts,
       Opener opener,
@@ -165,6 +171,7 @@ public final class RaftShell implements ReplicatedLog {
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
     this.settings = settings;
+    this.numericId = numericId;
     this.identity = identity;
     this.peers = new KnownPeers(settings.self().nodeId(), contacts);
     this.search = new PeerSearchShell(vertx, bus, clock, this::onMoved);
@@ -535,7 +542,7 @@ public final class RaftShell implements ReplicatedLog {
           self,
           Uuids.toBase64(now.directoryId().orElseThrow()),
           Uuids.toBase64(identity.directoryId()),
-          FormationVerticle.LOST_VOTE_CURE);
+          LostVote.remedy(numericId));
     }
     tellAddresses();
   }

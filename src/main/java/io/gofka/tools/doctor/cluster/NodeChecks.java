@@ -8,6 +8,7 @@ import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.ClusterDescription.Broker;
 import io.gofka.tools.admin.ClusterDescription.ControllerRole;
 import io.gofka.tools.admin.ClusterDescription.Node;
+import io.gofka.tools.admin.Voters;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.CertificateEnd;
 import io.gofka.tools.doctor.Check;
@@ -107,6 +108,14 @@ final class NodeChecks {
           "The quorum lacks the vote of " + Words.named("controller", missing) + ".",
           "Start these controllers. 'gofka cluster' shows their state.");
     }
+    for (int id : ids(cluster.nodes(), NodeChecks::hasLostVote)) {
+      verdict.warn(
+          Cause.VOTE_LOST,
+          "The vote of controller "
+              + id
+              + " is lost, because it runs with a new metadata directory.",
+          Voters.remedyForLostVote(id));
+    }
     int voters = ids(cluster.nodes(), NodeChecks::votes).size();
     if (voters < SAFE_VOTERS) {
       verdict.warn(
@@ -122,13 +131,17 @@ final class NodeChecks {
         .isPresent();
   }
 
+  private static boolean hasLostVote(Node node) {
+    return node.controller().filter(it -> it.lostVote().isPresent()).isPresent();
+  }
+
   private static boolean isMissingVoter(Node node) {
     return node.controller()
         .filter(
             it ->
-                it.lostVote().isPresent()
-                    || (it.role() == ControllerRole.VOTER
-                        && it.lastFetchAgoMs().orElse(Long.MAX_VALUE) > MAX_SILENCE_MS))
+                it.lostVote().isEmpty()
+                    && it.role() == ControllerRole.VOTER
+                    && it.lastFetchAgoMs().orElse(Long.MAX_VALUE) > MAX_SILENCE_MS)
         .isPresent();
   }
 

@@ -166,7 +166,15 @@ final class ReplicaChecks {
     return verdict.orPassed(
         topics.isEmpty()
             ? "There is no topic."
-            : "Records with acks=all are on two disks or more, and one broker may stop.");
+            : describeSafety(partitions(topics, it -> it.isr().size() <= minimum.applyAsInt(it))));
+  }
+
+  /** The check of the replicas warns of the missing replicas, and has the remedy. */
+  private static String describeSafety(List<PartitionLayout> withoutSpareReplica) {
+    return withoutSpareReplica.isEmpty()
+        ? "Records with acks=all are on two disks or more, and one broker may stop."
+        : "Records with acks=all are on two disks or more. Stop no further broker, because no in-sync replica is spare in %s."
+            .formatted(names(withoutSpareReplica));
   }
 
   private static List<PartitionLayout> partitions(

@@ -81,6 +81,7 @@ class DiscoveredFormationVerticleTest {
               disk,
               new FormationVerticle.Start(
                   name,
+                  OptionalInt.empty(),
                   UUID.randomUUID(),
                   Set.of(Role.CONTROLLER),
                   place,

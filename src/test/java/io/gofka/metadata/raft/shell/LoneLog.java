@@ -10,6 +10,7 @@ import io.gofka.platform.bus.Bus;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The real log of a quorum of one. */
@@ -31,6 +32,7 @@ public final class LoneLog {
         vertx,
         bus,
         RaftSettings.of(self, HERE, 1_000, 200),
+        OptionalInt.empty(),
         metadata.identity(),
         new TreeMap<>(),
         () -> RaftStorage.open(metadata.disk()));

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -92,6 +93,7 @@ final class ShellNode implements ReplicatedLog.Listener {
             vertx,
             bus,
             settings,
+            OptionalInt.empty(),
             metadata.identity(),
             contacts,
             () -> RaftStorage.open(metadata.disk(), 4_000));

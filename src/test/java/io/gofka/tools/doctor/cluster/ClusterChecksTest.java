@@ -1,6 +1,7 @@
 package io.gofka.tools.doctor.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.connection.TopicLayout;
@@ -139,6 +140,17 @@ class ClusterChecksTest {
   }
 
   @Test
+  void controllerThatRunsWithAnotherDirectoryHasLostItsVote() {
+    OptionalLong now = OptionalLong.of(0);
+    var lostVote = Optional.of(new UUID(0, 3));
+    var emptied =
+        new Controller(
+            ControllerRole.OBSERVER, new UUID(1, 3), List.of(), now, now, now, now, lostVote);
+    voters.set(2, new Node(3, Optional.empty(), Optional.empty(), Optional.of(emptied)));
+    assertProblems("WARNING VOTE_LOST");
+  }
+
+  @Test
   void nodeThatDoesNotAnswerIsNamedBeforeTheControllersNoticeIt() {
     nodes.get(2).errorCode(ErrorCode.UNSUPPORTED_VERSION.code());
     assertEquals(List.of("OK"), ofNodes());
@@ -163,6 +175,23 @@ class ClusterChecksTest {
     assertProblems("WARNING UNDER_REPLICATED", "FAILURE BELOW_MIN_ISR");
     partition = layout(-1, List.of(1, 2, 3), List.of());
     assertProblems("FAILURE NO_LEADER");
+  }
+
+  @Test
+  void brokerMayStopOnlyWhileEveryIsrIsAboveItsMinimum() {
+    assertEquals(
+        "Records with acks=all are on two disks or more, and one broker may stop.",
+        textOf(Check.MIN_INSYNC_REPLICAS));
+    partition = layout(1, List.of(1, 2, 3), List.of(1, 2));
+    assertEquals(
+        "Records with acks=all are on two disks or more. Stop no further broker, because no in-sync replica is spare in partition orders-0.",
+        textOf(Check.MIN_INSYNC_REPLICAS));
+    partition = layout(-1, List.of(1, 2, 3), List.of());
+    assertFalse(textOf(Check.MIN_INSYNC_REPLICAS).contains("may stop"));
+  }
+
+  private String textOf(Check check) {
+    return findings().stream().filter(it -> it.check() == check).findFirst().orElseThrow().text();
   }
 
   @Test

@@ -1,6 +1,6 @@
 <!--
   A template for your own logging configuration. Start Gofka with it:
-  KAFKA_OPTS=-Dlogback.configurationFile=conf/logging.xml ./gofka
+  KAFKA_OPTS=-Dlogback.configurationFile=conf/logging.xml gofka
 
   Unchanged, it logs like Gofka without this file: to the standard output, from INFO for Gofka and from WARN
   for libraries. Patterns, files, rotation and JSON: https://logback.qos.ch/manual

@@ -1,8 +1,8 @@
 # Node 1 of three on one machine, each of them controller and broker:
 #
-#   ./gofka server --config conf/node1.yaml
-#   ./gofka server --config conf/node2.yaml
-#   ./gofka server --config conf/node3.yaml
+#   gofka server --config conf/node1.yaml
+#   gofka server --config conf/node2.yaml
+#   gofka server --config conf/node3.yaml
 #
 # They form a quorum as soon as a majority of them is running. On machines of their own the
 # three differ in server.node_id, server.id, server.address, and in kafka.listeners, which names an

@@ -1,6 +1,6 @@
 # A single Gofka node: controller and broker in one process.
 #
-#   ./gofka server --config conf/standalone.yaml
+#   gofka server --config conf/standalone.yaml
 #
 # These are the settings that people change most often. Each stands here with its default behind a
 # '#', so this file as it is changes nothing. docs/settings.md has all settings, and

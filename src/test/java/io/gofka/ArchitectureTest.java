@@ -479,7 +479,7 @@ class ArchitectureTest {
 
   /** Only those who use one of these codecs load it. */
   private static final String CODECS_OF_LIBRARIES =
-      ".*\\.((Json|Jackson3|Kafka|Avro|Protobuf)Codec|(Avro|Protobuf)Format|GeneratedClasses)(\\$.*)?";
+      ".*\\.((Json|Jackson3|Kafka|Avro|Protobuf)Codec|(Json|Jackson3)NumberCheck|(Avro|Protobuf)Format|GeneratedClasses)(\\$.*)?";
 
   private static final String OF_MICROMETER =
       "io\\.gofka\\.client\\.(MicrometerMetrics|observe\\.MicrometerMeters)(\\$.*)?";

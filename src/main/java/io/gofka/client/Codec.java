@@ -63,6 +63,13 @@ public interface Codec<T> {
    * JSON by Jackson 2, or by Jackson 3 where only that is there. Times are ISO 8601 texts; unknown
    * fields are ignored.
    *
+   * <p>A field for whole numbers takes {@code 12}, {@code 12.0} and {@code 1e3}. A fraction such as
+   * {@code 12.99}, or a number outside the field's range, is {@link GofkaException.BadData}.
+   *
+   * <p>A field that is missing or {@code null} in the JSON is read as {@code null}, 0 or {@code
+   * false}. To refuse such JSON, give the field a type such as {@code Long}, and throw in the
+   * constructor if the field is {@code null}.
+   *
    * @throws IllegalStateException when Jackson isn't on the class path; tells what to add
    */
   static <T> Codec<T> json(Class<T> type) {
@@ -70,7 +77,8 @@ public interface Codec<T> {
   }
 
   /**
-   * JSON as your mapper reads and writes it.
+   * JSON as your mapper reads and writes it. A mapper reads {@code 12.99} into a {@code long} as
+   * 12, unless you disable its {@code ACCEPT_FLOAT_AS_INT}.
    *
    * @param mapper an {@code ObjectMapper} of Jackson 2 or 3; the other one needn't be there
    */

@@ -84,6 +84,9 @@ public interface FailurePolicy {
   /** Tries so many times again; 0 is never. */
   FailurePolicy retries(int times);
 
-  /** Doesn't try again after such a failure. {@link GofkaException.BadData} is always one. */
+  /**
+   * Doesn't try again if the handler throws this class. A policy that gives up never retries {@link
+   * GofkaException.BadData}, unless the handler wraps it in another exception.
+   */
   FailurePolicy noRetriesFor(Class<? extends Throwable> failure);
 }

@@ -5,6 +5,7 @@ import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
+import io.gofka.client.value.CodecFailures;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedRecord;
 import java.util.ArrayList;
@@ -101,8 +102,11 @@ public record DeadLetter(StoredRecord record, Throwable reason) {
 
   private String reasonText(int maxLength) {
     String text = reason.toString();
-    if (reason.getCause() != null && !text.contains(reason.getCause().toString())) {
-      text += ", caused by " + reason.getCause();
+    Throwable cause = reason.getCause();
+    if (cause != null
+        && !text.contains(cause.toString())
+        && !text.contains(CodecFailures.describe(cause))) {
+      text += ", caused by " + cause;
     }
     return text.length() <= maxLength ? text : text.substring(0, maxLength) + "…";
   }

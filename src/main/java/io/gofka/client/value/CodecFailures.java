@@ -1,6 +1,7 @@
 package io.gofka.client.value;
 
 import io.gofka.client.GofkaException;
+import java.io.UncheckedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -41,8 +42,28 @@ public final class CodecFailures {
     return causes(thrown)
             .takeWhile(cause -> !blamesData(cause))
             .anyMatch(CodecFailures::isTemporary)
-        ? GofkaException.Unavailable.inCodec(problem + " now: " + thrown, thrown)
-        : new GofkaException.BadData(problem + ": " + thrown, thrown);
+        ? GofkaException.Unavailable.inCodec(problem + " now: " + describe(thrown), thrown)
+        : new GofkaException.BadData(problem + ": " + describe(thrown), thrown);
+  }
+
+  /**
+   * What a codec has thrown, for a message. A failure of Jackson becomes one line with its
+   * position. Goes by the names of classes, so that no Jackson is loaded.
+   */
+  public static String describe(Throwable thrown) {
+    Throwable inner = thrown instanceof UncheckedIOException ? thrown.getCause() : thrown;
+    String name = inner.getClass().getName();
+    boolean isJackson =
+        name.startsWith("com.fasterxml.jackson.") || name.startsWith("tools.jackson.");
+    if (!isJackson || thrown.getMessage() == null) {
+      return thrown.toString();
+    }
+    return thrown
+        .getMessage()
+        .replaceAll(
+            "\\[Source: [^\\n]{0,600}?; line: (\\d+), column: (\\d+)]", "line $1, column $2")
+        .replaceAll("\\[Source: [^\\n]{0,600}?; byte offset: #(\\w+)]", "byte $1")
+        .replaceAll("\\R ?", " ");
   }
 
   /**

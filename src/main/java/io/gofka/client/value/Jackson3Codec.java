@@ -17,6 +17,7 @@ final class Jackson3Codec<T> implements Codec<T> {
     static final ObjectMapper MAPPER =
         JsonMapper.builderWithJackson2Defaults()
             .addModules(MapperBuilder.findModules().stream().filter(Codecs::isNoOptimizer).toList())
+            .addModule(Jackson3NumberCheck.module())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)

@@ -19,10 +19,11 @@
  * <ul>
  *   <li>{@code APP.NAME.changelog} is compacted. For a table, it has key and value by their codecs.
  *       For windows, joins of streams, {@code sorted}, {@code process} and tables with a time to
- *       live, its keys are as in {@code TimedKey}, and what expires gets a tombstone.
+ *       live, its keys are as the source of the internal class {@code TimedKey} describes, and what
+ *       expires gets a tombstone.
  *   <li>{@code APP.NAME.repartition} has {@code retention.ms=-1}; the application deletes what it
- *       has committed. The key is written by its codec, and the value as in {@code Envelope}.
- *       Records without a key tell the time of the sending tasks.
+ *       has committed. The key is written by its codec, and the value as the source of the internal
+ *       class {@code Envelope} describes. Records without a key tell the time of the sending tasks.
  *   <li>{@code APP.NAME.waiting.changelog} is compacted, and has the records that wait for a join
  *       with a table.
  *   <li>{@code APP.NAME.requests}, {@code .answers} and {@code .subscriptions} are the two
@@ -36,7 +37,7 @@
  * </ul>
  *
  * <p>The metadata of a committed offset has its format and the input's time, such as {@code
- * gofka-streams/1 1767258000000}; see {@code InputOffset}. Later releases read all these formats.
- * An instance that meets an unknown format stops, and never skips the record.
+ * gofka-streams/1 1767258000000}. Later releases read all these formats. An instance that meets an
+ * unknown format stops, and never skips the record.
  */
 package io.gofka.streams;

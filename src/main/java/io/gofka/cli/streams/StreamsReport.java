@@ -42,10 +42,11 @@ final class StreamsReport {
   }
 
   private static String sum(Summary app, ToLongFunction<InstanceReport.Task> figure) {
-    return app.running().isEmpty()
-        ? NONE
-        : Counts.text(
-            app.activeTasks().flatMap(task -> task.report().stream()).mapToLong(figure).sum());
+    return app.running().isEmpty() ? NONE : Counts.text(total(app, figure));
+  }
+
+  private static long total(Summary app, ToLongFunction<InstanceReport.Task> figure) {
+    return app.activeTasks().flatMap(task -> task.report().stream()).mapToLong(figure).sum();
   }
 
   static void print(Summary app, PrintWriter out) {
@@ -60,6 +61,13 @@ final class StreamsReport {
               + " ago.");
     }
     app.notes().forEach(note -> out.println(Printable.of(note)));
+    long skipped = total(app, InstanceReport.Task::skipped);
+    if (skipped > 0) {
+      out.println(
+          "The tasks have skipped "
+              + Counts.of(skipped, "record")
+              + ", for lack of a key or a value, or by the failure policy.");
+    }
     app.version()
         .filter(version -> !version.graph().vertices().isEmpty())
         .ifPresent(version -> printGraph(app, version, out));

@@ -49,8 +49,8 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
 
   private final MemoryTopics topics;
   private final KnownTopics known = new KnownTopics();
-  private final Set<TaskEffect.Subject> logged = EnumSet.noneOf(TaskEffect.Subject.class);
+  private final Set<Object> logged = new HashSet<>();
   private final List<Graph> versions = new ArrayList<>();
   private final Map<TopicPartition, Long> fetched = new HashMap<>();
   private final List<Task> tasks = new ArrayList<>();
@@ -193,6 +193,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
         List<StoredRecord> records = topics.from(partition, offset);
         var end = new Checkpoint(Uuids.ZERO, offset + records.size(), now.timestampMs());
         setup.store().write(GlobalRows.writes(topic, number, records, end));
+        GlobalRows.missingKeyWarning(records).ifPresent(text -> warnOnce(topic.name(), text));
       }
     }
   }
@@ -220,13 +221,19 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
     return hasCommitted;
   }
 
+  private void warnOnce(Object subject, String text) {
+    if (logged.add(subject)) {
+      LOG.warn("{}", text);
+    }
+  }
+
   private void carryOut(Task task, TaskEffect effect) {
     if (effect instanceof TaskEffect.Call call) {
       calls.add(task, call);
     } else if (effect instanceof TaskEffect.Warning warning) {
-      if (logged.add(warning.subject())) {
-        LOG.warn("{}", warning.text());
-      }
+      warnOnce(warning.subject(), warning.text());
+    } else if (effect instanceof TaskEffect.KeyMissing missing) {
+      warnOnce(missing.operator(), missing.text());
     } else if (effect instanceof TaskEffect.Stopped stopped) {
       rethrow(stopped.cause(), stopped.problem());
     }

@@ -82,6 +82,9 @@ final class GlobalTables {
     List<TopicPartition> partitions = List.of();
     private Scope following = scope.inner();
 
+    /** Used only in the lane. */
+    private boolean hasWarnedOfMissingKey;
+
     Table(TypedTopic<?, ?> topic) {
       this.topic = topic;
     }
@@ -149,6 +152,11 @@ final class GlobalTables {
         @Override
         public void write(List<StoredRecord> records, Checkpoint checkpoint) {
           states.write(GlobalRows.writes(topic, partition.partition(), records, checkpoint));
+          if (!hasWarnedOfMissingKey) {
+            Optional<String> warning = GlobalRows.missingKeyWarning(records);
+            warning.ifPresent(text -> LOG.warn("{}", text));
+            hasWarnedOfMissingKey = warning.isPresent();
+          }
         }
 
         @Override

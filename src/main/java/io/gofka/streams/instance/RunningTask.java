@@ -301,6 +301,8 @@ final class RunningTask {
         calls.add(call);
       } else if (effect instanceof TaskEffect.Warning warning) {
         parts.warnings().warn(warning.subject(), warning.text(), warning.cause());
+      } else if (effect instanceof TaskEffect.KeyMissing missing) {
+        parts.warnings().warn(missing.operator(), missing.text(), Optional.empty());
       } else if (effect instanceof TaskEffect.TopicNeeded needed) {
         scope.when(parts.topics().known(needed.topic()), done -> wake());
       } else if (effect instanceof TaskEffect.BacklogNeeded needed) {

@@ -22,7 +22,7 @@ final class Warnings {
   }
 
   /**
-   * @param subject one of a fixed number of constants
+   * @param subject one of a fixed number of constants or operators
    */
   void warn(Object subject, String text, Optional<Throwable> cause) {
     if (isDue(subject)) {

@@ -55,7 +55,8 @@ public interface OperatorContext {
 
   void countLate(Element<?, ?> record);
 
-  void countSkipped();
+  /** Counts a record as skipped for lack of a key. The operator's first such record is logged. */
+  void countWithoutKey();
 
   /** Whether a step may leave work for a later batch. False beside instances of release 0.2.0. */
   boolean mayDefer();
@@ -89,7 +90,7 @@ public interface OperatorContext {
   /** Whether a record has a key; one that hasn't is counted as skipped. */
   default boolean hasKey(Element<?, ?> record) {
     if (record.key() == null) {
-      countSkipped();
+      countWithoutKey();
     }
     return record.key() != null;
   }

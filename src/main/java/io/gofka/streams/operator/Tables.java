@@ -86,6 +86,9 @@ public final class Tables {
       Update<V> update = record.value();
       Datum<G> from = groupOf.apply(update.before());
       Datum<G> to = groupOf.apply(update.after());
+      if (to == null && update.after() != null) {
+        context.countWithoutKey();
+      }
       if (to != null && context.givesUp()) {
         // A bad row must fail here, where the policy can still keep it out of the table.
         aggregator.plus(null, update.after().value());

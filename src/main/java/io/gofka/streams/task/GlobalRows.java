@@ -12,6 +12,7 @@ import io.gofka.streams.state.StateEntry;
 import io.gofka.streams.state.StateWrite;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A global table in the store. The rows of all partitions lie together, so that a lookup needn't
@@ -49,6 +50,17 @@ public final class GlobalRows {
         new StateWrite(rowsOf(topic.name()), rows, checkpoint),
         new StateWrite(
             checkpointOf(new TopicPartition(topic.name(), partition)), List.of(), checkpoint));
+  }
+
+  /** A line for the log about the first record that {@link #writes} leaves out. */
+  public static Optional<String> missingKeyWarning(List<StoredRecord> records) {
+    return records.stream()
+        .filter(record -> record.key() == null)
+        .findFirst()
+        .map(
+            record ->
+                "The record at offset %s of %s-%s has no key. The global table leaves out all such records"
+                    .formatted(record.offset(), record.topic(), record.partition()));
   }
 
   private static byte[] keyOf(StoredRecord record, TypedTopic<?, ?> topic) {

@@ -86,6 +86,7 @@ final class Stage implements OperatorContext {
   private boolean byClock;
 
   private boolean hasCheckedKeyCodecs;
+  private boolean hasWarnedOfMissingKey;
   private long records;
   private long late;
 
@@ -478,7 +479,19 @@ final class Stage implements OperatorContext {
   }
 
   @Override
-  public void countSkipped() {
+  public void countWithoutKey() {
+    countSkipped();
+    if (!hasWarnedOfMissingKey) {
+      hasWarnedOfMissingKey = true;
+      task.effects.add(
+          new TaskEffect.KeyMissing(
+              node,
+              "Task %s: %s has a null key at %s, and skips the record. The status counts further such records. To keep them, give them a key; to drop them without this warning, filter them out first"
+                  .formatted(task.id, node, StepRunner.place(task.step))));
+    }
+  }
+
+  void countSkipped() {
     task.skipped++;
     task.journal.onUndo(() -> task.skipped--);
   }

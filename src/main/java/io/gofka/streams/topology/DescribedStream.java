@@ -404,11 +404,13 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                 List.of(output, new Node.Input(rows.output().node(), rows.output().output(), true)),
                 context ->
                     (Operator<K, V>)
-                        record ->
+                        record -> {
+                          if (joiner.type() != Joiner.Type.INNER || context.hasKey(record)) {
                             context.emitIfAny(
                                 record,
-                                joiner.apply(
-                                    record.value(), rows.view().rowFor(context, record))))));
+                                joiner.apply(record.value(), rows.view().rowFor(context, record)));
+                          }
+                        })));
   }
 
   @Override

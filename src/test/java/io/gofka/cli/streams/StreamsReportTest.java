@@ -2,14 +2,17 @@ package io.gofka.cli.streams;
 
 import static io.gofka.streams.status.Shop.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.status.InstanceReport.Operator;
 import io.gofka.streams.status.Shop;
+import io.gofka.streams.topology.TaskId;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StreamsReportTest {
@@ -17,6 +20,30 @@ class StreamsReportTest {
       String id, long ageMs, List<Operator> operators, InstanceReport.Task... tasks) {
     return new InstanceReport(
         id, Shop.VERSION.hash(), Shop.NOW_MS - ageMs, List.of(tasks), operators);
+  }
+
+  private static InstanceReport.Task skipping(int partition, long skipped) {
+    return new InstanceReport.Task(
+        new TaskId("orders", partition),
+        Phase.RUNNING,
+        0,
+        Optional.empty(),
+        0,
+        0,
+        skipped,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  @Test
+  void skippedRecordsOfAllTasksAreSummed() {
+    StringWriter text = new StringWriter();
+    StreamsReport.print(
+        Shop.summary(1, report("shop-0", 0, List.of(), skipping(0, 1_000), skipping(1, 2))),
+        new PrintWriter(text));
+
+    assertTrue(text.toString().contains("The tasks have skipped 1,002 records"), text.toString());
   }
 
   @Test

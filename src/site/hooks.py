@@ -70,6 +70,12 @@ def with_site_links(path, linked):
     return CODE_OR_LINK.sub(replace, markdown(path))
 
 
+def with_guide_links(file):
+    """A page of the Javadoc, with a link for each guide that it names. The Javadoc's jar has no guides to link to."""
+    top = "../" * len(file.relative_to(JAVADOC).parts)
+    return re.sub(r"<code>docs/([\w-]+)\.md</code>", rf'<a href="{top}\1.html">\g<0></a>', file.read_text("utf-8"))
+
+
 def on_files(files, config):
     linked = list(TOP_PAGES)
     for page in files.documentation_pages():
@@ -83,7 +89,10 @@ def on_files(files, config):
         if file.is_file():
             # Javadoc's licence files are Markdown, but no pages.
             name = re.sub(r"\.md$", ".txt", file.relative_to(JAVADOC).as_posix())
-            files.append(File.generated(config, f"javadoc/{name}", abs_src_path=str(file)))
+            if file.name == "package-summary.html":
+                files.append(File.generated(config, f"javadoc/{name}", content=with_guide_links(file)))
+            else:
+                files.append(File.generated(config, f"javadoc/{name}", abs_src_path=str(file)))
     return files
 
 

@@ -177,6 +177,9 @@ public interface GofkaCluster extends AutoCloseable {
    * Waits until a consumer group has committed all records that a topic has now. Then a test can
    * tell what the program has made of them, and that it has done nothing. A {@code KafkaConsumer}
    * commits each five seconds, unless {@code auto.commit.interval.ms} says otherwise.
+   *
+   * <p>For an application of Streams, this doesn't wait for the operators after a {@code keyBy} or
+   * another repartition topic. Wait for the application's output instead.
    */
   void awaitConsumed(String group, String topic);
 

@@ -60,7 +60,9 @@ final class LossWarning implements RecordPrinter {
           : Optional.empty();
     }
     if (format == DataFormat.AUTO) {
-      return Optional.of("has a " + part + " that isn't text, which is printed as base64");
+      return Optional.of(
+          "has a %s that isn't text, which is printed as base64. To read it, name its format, such as --%s-format int64"
+              .formatted(part, part));
     }
     return format.print(data).isEmpty()
         ? Optional.of(

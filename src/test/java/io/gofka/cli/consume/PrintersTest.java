@@ -70,6 +70,14 @@ class PrintersTest {
   }
 
   @Test
+  void warningOfBase64NamesTheOptionForOtherFormats() {
+    List<String> notes = new ArrayList<>();
+    printed(new LossWarning(PLAIN, false, notes::add), Records.read(null, new byte[8]));
+
+    assertTrue(notes.get(0).contains("--value-format int64"), notes.get(0));
+  }
+
+  @Test
   void firstValueThatALineCannotHoldGetsAWarning() {
     for (byte[] value : Arrays.asList(new byte[] {0}, utf8("a\nb"), null)) {
       List<String> notes = new ArrayList<>();

@@ -9,13 +9,13 @@ import { rights } from './rights.js';
 const places = [['end', 'To the end'], ['back', '10 min back'], ['start', 'To the start']];
 const BACK_MS = 600_000;
 
-/** What a move does, from the answer to `group.plan`: `[what, rest]`. */
+/** What a move would do, from the answer to `group.plan`: `[what, rest]`. */
 export function effect(group, plan) {
   const { again, skipped, reads, arrive = 0 } = plan;
-  if (!again && !skipped) return [`${group} stays where it is.`, ''];
-  if (again && skipped) return [`${group} reads ${plural(again, 'record')} again and skips ${short(skipped)}.`, ''];
-  if (skipped) return [`${group} skips ${plural(skipped, 'record')}.`, 'It never reads them, unless you move it back.'];
-  return [`${group} reads ${plural(again, 'record')} again.`, reads ? `At ${count(reads)} a second that takes ${span(again / reads)}.` : arrive ? `At ${count(arrive)} a second, as many as arrive, that takes ${span(again / arrive)}.` : ''];
+  if (!again && !skipped) return [`${group} would stay where it is.`, ''];
+  if (again && skipped) return [`${group} would read ${plural(again, 'record')} again and skip ${short(skipped)}.`, ''];
+  if (skipped) return [`${group} would skip ${plural(skipped, 'record')}.`, 'It would never read them, unless you move it back.'];
+  return [`${group} would read ${plural(again, 'record')} again.`, reads ? `At ${count(reads)} a second that takes ${span(again / reads)}.` : arrive ? `At ${count(arrive)} a second, as many as arrive, that takes ${span(again / arrive)}.` : ''];
 }
 
 /** Why a group with members can't be moved, and what to do. */

@@ -35,7 +35,7 @@ export class Moves {
 
   #run(run, active) {
     const [level, word] = run.state === 'DONE' && run.problems.length ? ['warn', 'partly done'] : words[run.state];
-    return html`<div class="bar"><b>${run.title}</b>${stateWord(level, word)}${run.partitions ? html`<span>${meter(run.moved / run.partitions)}${count(run.moved)} of ${plural(run.partitions, 'partition')}</span>` : nothing}<span class="quiet small">by ${run.by}</span>
+    return html`<div class="bar"><b>${run.title}</b>${stateWord(level, word)}${run.partitions ? html`<span>${meter(run.moved / run.partitions)}${count(run.moved)} of ${plural(run.partitions, 'partition')}</span>` : nothing}<span class="quiet small">${run.by === 'a page' ? 'from the dashboard' : `by ${run.by}`}</span>
         ${active ? html`<button class="btn tiny push" type="button" ?disabled=${run.state === 'STOPPING'} @click=${() => this.#command('moves.stop', { plan: run.plan })}>Cancel the rest</button>`
           : html`<button class="btn bare tiny push" type="button" @click=${() => { sessionStorage.setItem(CLOSED, run.plan); this.#draw(); }}>Hide</button>`}</div>
       ${run.step ? html`<p>${run.step}.</p>` : nothing}

@@ -6,7 +6,7 @@ import { size } from '../format.js';
 import { chooseTopic, clients, freeName, removal, topicNames } from '../traffic.js';
 
 const spread = { none: 'Without keys, each batch goes to another partition.', many: 'Keys spread over all partitions.', one: 'All go to one partition: a way to see skew.' };
-const safety = { 0: 'Some can get lost unnoticed.', 1: 'If the leader fails at once, some can get lost.', all: 'Nothing is lost while a replica lives.' };
+const safety = { 0: 'With acks=0, records can get lost unnoticed.', 1: 'With acks=1, records can get lost when the leader changes.', all: 'With acks=all, nothing is lost while an in-sync replica lives.' };
 
 export async function open({ id, topic }) {
   const [{ producers }, names] = await Promise.all([clients(), topicNames()]);

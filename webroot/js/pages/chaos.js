@@ -59,7 +59,7 @@ export function open(main, { query }) {
     const id = chosenKind(one), chosen = kinds[id], label = lower(one.name);
     const long = chosen.once ? '' : seconds ? ` for ${durations.find(([s]) => s === seconds)[1]}` : ' until I undo it';
     const possible = can(id, one);
-    const usual = one.role === 'controller' ? 'Expect no change for clients.' : chosen.out ? 'Expect new leaders and no lost record.' : chosen.once ? 'Expect no change for clients.' : 'Expect slower answers and no lost record.';
+    const usual = one.role === 'controller' ? 'Expect no change for clients.' : chosen.out ? 'Expect new leaders, and no lost record with acks=all.' : chosen.once ? 'Expect no change for clients.' : 'Expect slower answers and no lost record.';
     return html`<form class="panel breaker" @submit=${event => begin(event, name, id, one)}><header><h2>Break something</h2></header><div class="pad">
       <fieldset><legend>What</legend><div class="targets">${nodes().sort(([, a], [, b]) => (a.role === b.role ? a.id - b.id : a.role === 'controller' ? -1 : 1)).map(([value, each]) => html`
         <label class="pick ${each.role === 'controller' ? 'ctlr' : 'brk'}"><input type="radio" name="node" .checked=${value === name} ?disabled=${Boolean(each.lost)} @change=${() => { node = value; refused = ''; draw(); }}><span><b>${each.name}</b><small>${small(each)}</small></span></label>`)}</div></fieldset>
@@ -114,10 +114,13 @@ export function open(main, { query }) {
   const figure = (name, value, unit, kindOf = '') => html`<div><dt>${name}</dt><dd class=${value === undefined ? 'wait' : kindOf}>${value === undefined ? '–' : html`${value}${unit ? html` <small>${unit}</small>` : nothing}`}</dd></div>`;
   const secondsOf = ms => (ms === undefined ? undefined : (ms / 1000).toFixed(1));
 
+  /** A finished story in which no node was broken has no times. */
+  const hasTimes = story => !story?.outcome || ['noticed', 'leaders', 'full'].some(name => story.figures?.[name] !== undefined);
+
   function figures(story) {
     const f = story?.figures ?? {};
-    return html`<dl class="figures">${figure('Noticed after', secondsOf(f.noticed), 's')}${figure('New leaders after', secondsOf(f.leaders), 's')}${figure('All in sync after', secondsOf(f.full), 's')}
-      ${figure('Records lost', f.lost === undefined ? undefined : count(f.lost), '', f.lost ? 'bad' : 'good')}${figure('p99 meanwhile', f.p99 ? count(f.p99) : undefined, f.p99Before ? `ms, before ${count(Math.max(1, f.p99Before))}` : 'ms')}</dl>`;
+    return html`<dl class="figures">${hasTimes(story) ? html`${figure('Noticed after', secondsOf(f.noticed), 's')}${figure('New leaders after', secondsOf(f.leaders), 's')}${figure('All in sync after', secondsOf(f.full), 's')}` : nothing}
+      ${figure('Records lost', f.lost === undefined ? undefined : count(f.lost), '', story?.outcome === 'lost' ? 'bad' : 'good')}${figure('p99 meanwhile', f.p99 ? count(f.p99) : undefined, f.p99Before ? `ms, before ${count(Math.max(1, f.p99Before))}` : 'ms')}</dl>`;
   }
 
   const linesOf = story => Object.values(story?.lines ?? {});
@@ -157,7 +160,7 @@ export function open(main, { query }) {
   function save(story) {
     const f = story.figures, known = (value, unit) => (value === undefined ? '–' : `${value} ${unit}`.trim());
     const text = [`${story.title}, ${new Date(story.at).toISOString()}`, '', `${story.said} ${story.rest}`, '',
-      `Noticed after       ${known(secondsOf(f.noticed), 's')}`, `New leaders after   ${known(secondsOf(f.leaders), 's')}`, `All in sync after   ${known(secondsOf(f.full), 's')}`,
+      ...(hasTimes(story) ? [`Noticed after       ${known(secondsOf(f.noticed), 's')}`, `New leaders after   ${known(secondsOf(f.leaders), 's')}`, `All in sync after   ${known(secondsOf(f.full), 's')}`] : []),
       `Records lost        ${known(f.lost, '')}`, `p99 meanwhile       ${known(f.p99, 'ms')}, before ${f.p99Before} ms`, '',
       ...linesOf(story).map((line, i) => `${String(i + 1).padStart(3)}  ${(line.at / 1000).toFixed(1).padStart(7)} s  ${line.text}`), ''].join('\n');
     const link = document.createElement('a');
@@ -179,7 +182,7 @@ export function open(main, { query }) {
     ${figures(story)}${table && story ? numbers(story) : curve(story)}${lines(story)}</section>`;
 
   const earlier = () => Object.entries(state.earlier).sort(([, a], [, b]) => b.at - a.at);
-  const outcomes = { recovered: ['ok', 'recovered, nothing lost'], unchecked: ['ok', 'recovered'], lost: ['bad', 'records lost'], broken: ['bad', 'not recovered'] };
+  const outcomes = { recovered: ['ok', 'recovered, no checked record lost'], unchecked: ['ok', 'recovered'], lost: ['bad', 'records lost'], broken: ['bad', 'not recovered'] };
 
   const page = () => html`
     <section class="hero">${head()}<div class="bar actions"><button class="btn ${Object.keys(chaos.faults).length ? 'break main' : ''}" type="button" id="undo" ?disabled=${!Object.keys(chaos.faults).length || !connection.live} @click=${undoAll}>Undo all</button></div></section>

@@ -88,7 +88,7 @@ export function open(main, place) {
 
   function draw() {
     if (closed) return;
-    if (failure) render(html`${health('bad', 'The flow can’t be shown.', failure)}<p><a class="btn" href="/flow">Show the busiest topic</a></p>`, main);
+    if (failure) render(html`${health('bad', 'The flow can’t be shown.', failure)}<p><a class="btn" href="/flow">Show another topic</a></p>`, main);
     else if (scene) render(scene.lanes ? page() : nothingHere(), main);
     const stage = main.querySelector('.stage');
     const shape = stage && scene.lanes && JSON.stringify([scene.topic, scene.order, scene.writers.order, scene.readers.order, Object.keys(scene.brokers), scene.order.map(p => scene.lanes[p].leader)]);
@@ -100,7 +100,7 @@ export function open(main, place) {
     }
   }
 
-  const nothingHere = () => (scene.topic ? html`${health(undefined, `There is no topic ${scene.topic}.`, 'It was deleted, or never created.')}<div class="bar"><a class="btn main" href="/flow">Show the busiest topic</a></div>`
+  const nothingHere = () => (scene.topic ? html`${health(undefined, `There is no topic ${scene.topic}.`, 'It was deleted, or never created.')}<div class="bar"><a class="btn main" href="/flow">Show another topic</a></div>`
     : html`${health(undefined, 'Nothing flows yet.', 'Records are kept in topics, and there is none.')}<section class="panel">${empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>`);
 
   const page = () => html`<section class="hero">${sentence()}<div class="bar actions">

@@ -15,7 +15,10 @@ final class FaultWords {
 
   /** What has happened, such as “Broker 2 was killed”. */
   static String begun(SeenFault fault, Map<String, NodeState> nodes) {
-    return subject(fault, nodes, "was");
+    // The controller fences a broker only later, which is an event of its own.
+    return fault.kind() == FaultKind.FENCE && !fault.role().equals("controller")
+        ? name(fault, nodes) + " was made to stop sending heartbeats"
+        : subject(fault, nodes, "was");
   }
 
   /** What has happened at its end, such as “Broker 2 starts again”. */

@@ -175,12 +175,8 @@ final class StoriesShell {
               String id = told.id() + "-consumer";
               consumer = Optional.of(member);
               member.fallSilent(CRASH_SECONDS);
-              told.onFault(
-                  id,
-                  "A consumer of " + group.getKey() + " fell silent",
-                  OptionalInt.empty(),
-                  by,
-                  cluster.nowMs());
+              told.onConsumerFault(
+                  id, "A consumer of " + group.getKey() + " fell silent", by, cluster.nowMs());
               vertx.setTimer(
                   1_000 * CRASH_SECONDS,
                   due -> {

@@ -29,6 +29,7 @@ final class Figures {
   private final Set<Integer> victims = new TreeSet<>();
   private Optional<Long> noticedMs = Optional.empty();
   private Optional<Long> leadersMs = Optional.empty();
+  private Optional<Long> firstMoveMs = Optional.empty();
   private Optional<Long> fullMs = Optional.empty();
   private double p99;
   private boolean leadersMissed;
@@ -54,6 +55,10 @@ final class Figures {
   void onEvent(ClusterEvent event) {
     if (NOTICES.contains(event.type())) {
       notice(event.atMs());
+    }
+    boolean hadLeader = event.about().containsKey("broker");
+    if (event.type() == ClusterEvent.Type.LEADERS_MOVED && hadLeader && firstMoveMs.isEmpty()) {
+      firstMoveMs = Optional.of(event.atMs() - beginMs);
     }
     if (event.type() == ClusterEvent.Type.CONTROLLER_ELECTED && !leadersMissed) {
       leadersMs = Optional.of(Math.max(0, event.atMs() - beginMs));
@@ -91,13 +96,21 @@ final class Figures {
     p99 = Math.max(p99, now.p99().orElse(0));
   }
 
+  boolean isNoticed() {
+    return noticedMs.isPresent();
+  }
+
   /** Time to an acknowledgement before the first fault. */
   double p99Before() {
     return p99Before;
   }
 
+  /**
+   * When all partitions of the victims had new leaders. If that never happens, as with a partition
+   * that has one replica, the time at which the first leaders moved.
+   */
   Optional<Long> leadersMs() {
-    return leadersMs;
+    return leadersMs.or(() -> firstMoveMs);
   }
 
   /** Since when everything is as it should be; empty while it isn't. */
@@ -105,9 +118,20 @@ final class Figures {
     return fullMs;
   }
 
+  /** For a fault that has broken no node, so that replicas and leaders don't matter. */
+  StoryReport.Recovery reportWithoutTimes(Optional<Long> lost) {
+    return new StoryReport.Recovery(
+        rounded(p99),
+        rounded(p99Before),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        lost);
+  }
+
   StoryReport.Recovery report(Optional<Long> lost) {
     return new StoryReport.Recovery(
-        rounded(p99), rounded(p99Before), noticedMs, leadersMs, fullMs, lost);
+        rounded(p99), rounded(p99Before), noticedMs, leadersMs(), fullMs, lost);
   }
 
   private static double rounded(double ms) {

@@ -1,5 +1,6 @@
 package io.gofka.chaos.story;
 
+import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.metadata.image.PartitionCount;
 import java.util.ArrayList;
@@ -42,9 +43,9 @@ public final class Story {
 
   /** What it came to. */
   public enum Outcome {
-    /** The cluster is whole, and no record is missing. */
+    /** The cluster is whole, and no checked record is missing. */
     RECOVERED,
-    /** The cluster is whole, and acknowledged records are missing. */
+    /** The cluster is whole, and acknowledged records are missing or a broker has lost data. */
     LOST,
     /** The cluster is whole; nobody has counted records. */
     UNCHECKED,
@@ -76,6 +77,7 @@ public final class Story {
           ClusterEvent.Type.BROKER_FENCED,
           ClusterEvent.Type.BROKER_BACK,
           ClusterEvent.Type.BROKER_LEFT,
+          ClusterEvent.Type.DATA_LOST,
           ClusterEvent.Type.LEADERS_MOVED,
           ClusterEvent.Type.LEADERS_LOST,
           ClusterEvent.Type.COPIES_BEHIND,
@@ -110,6 +112,8 @@ public final class Story {
   private boolean outageTold;
   private int stuck;
   private boolean moreToCome;
+  private boolean nodeBroken;
+  private boolean dataLost;
 
   /**
    * @param title what is tried, such as {@code kill, broker 2, 10 s}
@@ -154,12 +158,22 @@ public final class Story {
   // ---- Events.
 
   /**
-   * A fault has begun.
+   * A fault of a node has begun.
    *
    * @param text such as “Broker 2 was killed”
    * @param broker whose partitions may need other leaders
    */
   public void onFault(String faultId, String text, OptionalInt broker, String by, long orderedMs) {
+    nodeBroken = true;
+    begin(faultId, text, broker, by, orderedMs);
+  }
+
+  /** A fault of a consumer has begun. */
+  public void onConsumerFault(String faultId, String text, String by, long orderedMs) {
+    begin(faultId, text, OptionalInt.empty(), by, orderedMs);
+  }
+
+  private void begin(String faultId, String text, OptionalInt broker, String by, long orderedMs) {
     long atMs = faults.isEmpty() ? beginMs : orderedMs; // The story begins with the first one.
     broker.ifPresent(figures::addVictim);
     PartitionCount led =
@@ -167,10 +181,13 @@ public final class Story {
     faults.put(faultId, new Fault(text, atMs, OptionalLong.empty()));
     state = State.BROKEN;
     outageTold = false;
-    add(
-        atMs,
-        "fault",
-        text + ", by " + by + "." + (led.all() == 0 ? "" : " It led " + led.text() + "."));
+    String origin = by.equals(Arguments.UNNAMED_CALLER) ? " from the dashboard" : ", by " + by;
+    add(atMs, "fault", text + origin + "." + (led.all() == 0 ? "" : " It led " + led.text() + "."));
+  }
+
+  /** Whether only consumers were broken, and no replica or leader was affected meanwhile. */
+  private boolean concernsOnlyConsumers() {
+    return !faults.isEmpty() && !nodeBroken && !figures.isNoticed();
   }
 
   /**
@@ -211,6 +228,7 @@ public final class Story {
     Integer index = lineOfEvent.get(event.number());
     if (index == null) {
       figures.onEvent(event);
+      dataLost |= event.type() == ClusterEvent.Type.DATA_LOST;
       lineOfEvent.put(event.number(), add(line) ? lines.size() - 1 : NOT_TOLD);
     } else if (index != NOT_TOLD && !lines.get(index).text.equals(text)) {
       lines.set(index, line);
@@ -238,7 +256,9 @@ public final class Story {
       if (isCalm(now.atMs()) && !moreToCome && !awaitsLeaders) {
         state = State.CHECKING;
         checkingSinceMs = now.atMs();
-        add(now.atMs(), "ok", "Every partition has a leader and all its replicas in sync.");
+        if (!concernsOnlyConsumers()) {
+          add(now.atMs(), "ok", "Every partition has a leader and all its replicas in sync.");
+        }
         tellLeadersThatStayAway(now.atMs());
       } else if (!(awaitsLeaders && isCalm(now.atMs())) && now.atMs() - lastEndMs() > PATIENCE_MS) {
         finish(Outcome.BROKEN, "bad", "The cluster has not recovered in 10 minutes.");
@@ -312,7 +332,8 @@ public final class Story {
         finish(
             Outcome.RECOVERED,
             "ok",
-            "No record was lost: all that were acknowledged were found again.");
+            "The demo's producers lost no acknowledged record. Only the producers that the page"
+                + " Flow controls are checked.");
       } else {
         finish(
             Outcome.LOST,
@@ -345,7 +366,7 @@ public final class Story {
   }
 
   private void finish(Outcome found, String level, String text) {
-    outcome = found;
+    outcome = dataLost && found != Outcome.BROKEN ? Outcome.LOST : found;
     state = State.OVER;
     add(latest.atMs(), level, text);
   }
@@ -377,7 +398,8 @@ public final class Story {
         said(),
         rest(),
         told,
-        Optional.of(figures.report(lost)),
+        Optional.of(
+            concernsOnlyConsumers() ? figures.reportWithoutTimes(lost) : figures.report(lost)),
         faults.values().stream().map(this::span).toList(),
         Optional.of(curve.report(beginMs)));
   }
@@ -390,10 +412,7 @@ public final class Story {
   }
 
   private String said() {
-    String whole =
-        displaced().all() > 0
-            ? "All replicas are in sync, without the preferred leaders"
-            : "The cluster recovered";
+    String whole = recovered();
     return switch (state) {
       case BROKEN ->
           faults.values().stream()
@@ -402,23 +421,39 @@ public final class Story {
                   .reduce((first, second) -> second)
                   .orElse("Something is about to be broken")
               + ", on purpose.";
-      case RECOVERING -> "The fault is over; the cluster recovers.";
+      case RECOVERING ->
+          concernsOnlyConsumers() ? whole + "." : "The fault is over; the cluster recovers.";
       case CHECKING -> whole + ".";
       case OVER ->
           switch (outcome) {
-            case RECOVERED -> whole + ". No record was lost.";
-            case LOST ->
-                whole
-                    + ", but "
-                    + counted(lost.orElse(0L), "record")
-                    + (lost.orElse(0L) == 1 ? " is lost." : " are lost.");
+            case RECOVERED -> whole + ". No checked record was lost.";
+            case LOST -> whole + ", but " + loss() + ".";
             case UNCHECKED -> whole + ".";
             case BROKEN -> "The cluster has not recovered.";
           };
     };
   }
 
+  private String recovered() {
+    if (concernsOnlyConsumers()) {
+      return "The fault is over";
+    }
+    return displaced().all() > 0
+        ? "All replicas are in sync, without the preferred leaders"
+        : "The cluster recovered";
+  }
+
+  private String loss() {
+    long records = lost.orElse(0L);
+    return records == 0
+        ? "a broker has lost data"
+        : counted(records, "record") + (records == 1 ? " is lost" : " are lost");
+  }
+
   private String rest() {
+    if (concernsOnlyConsumers() && outcome != Outcome.UNCHECKED) {
+      return "No node was broken.";
+    }
     return switch (state) {
       case BROKEN -> "The cluster writes down how it copes.";
       case RECOVERING ->
@@ -431,7 +466,7 @@ public final class Story {
               ? "Lost records were not counted."
               : figures.leadersMs().isPresent()
                   ? "New leaders were there after " + seconds(figures.leadersMs().get()) + "."
-                  : "No leader had to move.";
+                  : "No leader moved.";
     };
   }
 

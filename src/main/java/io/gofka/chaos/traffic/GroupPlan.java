@@ -2,6 +2,7 @@ package io.gofka.chaos.traffic;
 
 import io.gofka.dashboard.call.Refused;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a consumer group should read.
@@ -24,6 +25,13 @@ record GroupPlan(String id, List<String> topics, long members, long speed, boole
     Names.between("The number of topics", topics.size(), 1, MOST_TOPICS);
     Names.between("members", members, 1, MOST_MEMBERS);
     Names.between("speed", speed, 0, MOST_SPEED);
+  }
+
+  /** Whether the plans differ at most in the number of members. */
+  boolean readsLike(GroupPlan other) {
+    return Set.copyOf(topics).equals(Set.copyOf(other.topics))
+        && speed == other.speed
+        && fromStart == other.fromStart;
   }
 
   static boolean fromStart(String text) {

@@ -52,8 +52,16 @@ final class GroupShell {
     return !members.isEmpty();
   }
 
-  /** If it runs, its members leave and join again. */
+  /**
+   * If only the number of members changes, the other members of a running group stay. After any
+   * other change, or a failure, all members leave and join again.
+   */
   Future<Void> set(GroupPlan wanted) {
+    if (runs() && problem.isEmpty() && wanted.readsLike(plan)) {
+      plan = wanted;
+      addMissingMembers();
+      return removeMembersAfter((int) plan.members());
+    }
     boolean again = runs();
     return stop()
         .onSuccess(
@@ -68,9 +76,13 @@ final class GroupShell {
   void start() {
     if (!runs()) {
       problem = "";
-      for (int number = 1; number <= plan.members(); number++) {
-        members.add(join(plan.id() + "-" + number));
-      }
+      addMissingMembers();
+    }
+  }
+
+  private void addMissingMembers() {
+    while (members.size() < plan.members()) {
+      members.add(join(plan.id() + "-" + (members.size() + 1)));
     }
   }
 
@@ -105,12 +117,17 @@ final class GroupShell {
 
   /** Completes when all members have left. */
   Future<Void> stop() {
+    return removeMembersAfter(0);
+  }
+
+  private Future<Void> removeMembersAfter(int kept) {
+    List<Gofka> removed = members.subList(kept, members.size());
     List<Future<Void>> leaving = new ArrayList<>();
-    for (Gofka member : members) {
+    for (Gofka member : removed) {
       member.close();
       leaving.add(Gofka.toFuture(member.closed()));
     }
-    members.clear();
+    removed.clear();
     return Future.join(leaving).mapEmpty();
   }
 

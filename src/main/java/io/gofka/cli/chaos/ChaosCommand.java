@@ -39,7 +39,7 @@ public final class ChaosCommand implements Callable<Integer> {
       name = "run",
       description = {
         "Run a scenario, and print how the cluster recovers.",
-        "The exit code is 0 only if the cluster has recovered and no record was lost.",
+        "The exit code is 0 only if the cluster has recovered and no checked record was lost.",
         "Ctrl-C undoes all faults."
       })
   static final class Run implements Callable<Integer> {

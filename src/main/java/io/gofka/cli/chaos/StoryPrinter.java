@@ -3,6 +3,7 @@ package io.gofka.cli.chaos;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Prints the lines of a story as they come, and its figures at the end. */
 final class StoryPrinter {
@@ -32,9 +33,11 @@ final class StoryPrinter {
   void printFigures(JsonObject story) {
     JsonObject figures = story.getJsonObject("figures");
     out.println();
-    figure("Noticed after", time(figures, "noticed"));
-    figure("New leaders after", time(figures, "leaders"));
-    figure("All in sync after", time(figures, "full"));
+    if (Stream.of("noticed", "leaders", "full").anyMatch(figures::containsKey)) {
+      figure("Noticed after", time(figures, "noticed"));
+      figure("New leaders after", time(figures, "leaders"));
+      figure("All in sync after", time(figures, "full"));
+    }
     figure(
         "Records lost", figures.containsKey("lost") ? figures.getLong("lost").toString() : UNKNOWN);
     figure(

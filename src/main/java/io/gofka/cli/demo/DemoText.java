@@ -40,7 +40,7 @@ final class DemoText {
             plan.bootstrap(),
             ProgramFile.command(),
             withTopics ? "consume orders --follow" : "topics create orders",
-            plan.brokers().get(0).bootstrap(),
+            plan.bootstrap(),
             data.map(folder -> "keeps the data in " + folder).orElse("deletes the data"));
   }
 

@@ -8,6 +8,9 @@ import java.util.OptionalLong;
 
 /** The fields of a request, checked against their description. */
 public final class Arguments {
+  /** What {@link #by} returns for a caller without a login and without a name. */
+  public static final String UNNAMED_CALLER = "a page";
+
   private final JsonObject values;
 
   private final Caller caller;
@@ -85,7 +88,9 @@ public final class Arguments {
 
   /** The text of the field {@code by}; a logged-in caller can't name somebody else. */
   public String by() {
-    return caller.isLoggedIn() ? caller.principal().name() : optionalText("by").orElse("a page");
+    return caller.isLoggedIn()
+        ? caller.principal().name()
+        : optionalText("by").orElse(UNNAMED_CALLER);
   }
 
   public String text(String name) {

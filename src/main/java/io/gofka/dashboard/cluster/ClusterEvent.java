@@ -35,6 +35,8 @@ public record ClusterEvent(
     BROKER_FENCED,
     BROKER_BACK,
     BROKER_LEFT,
+    /** A broker has restarted without the last complete replica of some partitions. */
+    DATA_LOST,
     /** Partitions have other leaders; one event for all that moved at the same time. */
     LEADERS_MOVED,
     LEADERS_LOST,

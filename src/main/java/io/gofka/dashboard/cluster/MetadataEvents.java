@@ -3,6 +3,7 @@ package io.gofka.dashboard.cluster;
 import static io.gofka.dashboard.cluster.ClusterEvent.Type.MIRROR_CHANGED;
 
 import io.gofka.dashboard.cluster.ClusterEvent.Level;
+import io.gofka.metadata.controller.LostLogs;
 import io.gofka.metadata.image.BalancingImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -54,7 +55,11 @@ final class MetadataEvents {
     controller(before, change.image(), atMs);
     change.changedBrokers().stream()
         .sorted()
-        .forEach(id -> broker(id, before.brokers().get(id), change.image(), atMs));
+        .forEach(
+            id -> {
+              broker(id, before.brokers().get(id), change.image(), atMs);
+              lostData(id, before, change.image(), atMs);
+            });
     for (String name : change.changedMirrors()) {
       mirror(name, before.mirrors().mirror(name), change.image().mirrors().mirror(name), atMs);
     }
@@ -131,6 +136,18 @@ final class MetadataEvents {
             id,
             "sent no heartbeats and was fenced.");
       }
+    }
+  }
+
+  private void lostData(int id, ClusterImage before, ClusterImage after, long atMs) {
+    BrokerImage was = before.brokers().get(id);
+    BrokerImage is = after.brokers().get(id);
+    if (was != null && is != null && was.epoch() != is.epoch()) {
+      JsonObject about = new JsonObject().put("broker", id);
+      LostLogs.of(before, was, is.logDirs())
+          .filter(LostLogs::isLoss)
+          .ifPresent(
+              lost -> log.add(atMs, ClusterEvent.Type.DATA_LOST, Level.WARN, lost + ".", about));
     }
   }
 

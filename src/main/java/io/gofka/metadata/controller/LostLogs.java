@@ -16,7 +16,7 @@ import org.slf4j.event.Level;
 /**
  * The data that a broker has lost when it returns without some of its log directories: its data
  * directory was emptied, or a disk replaced. Records without another replica can't be restored, so
- * this is reported in the log.
+ * this is reported in the log and in the dashboard's events.
  *
  * @param brokerId of the broker
  * @param nodeId its name
@@ -71,7 +71,7 @@ public record LostLogs(
   }
 
   /** Whether records may be lost for good. */
-  boolean isLoss() {
+  public boolean isLoss() {
     return !emptied.isEmpty();
   }
 

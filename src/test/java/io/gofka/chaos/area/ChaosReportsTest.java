@@ -2,12 +2,15 @@ package io.gofka.chaos.area;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.chaos.fault.Fault;
 import io.gofka.common.Role;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.metadata.image.PartitionCount;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +61,22 @@ class ChaosReportsTest {
                 "way": "in", "other": "broker-2",
                 "text": "Broker 1 hears nothing from broker 2", "done": "cut off"}}}""",
         new FaultsView(cluster).show());
+  }
+
+  @Test
+  void fenceBeginsWithMissingHeartbeats() {
+    FaultOrder order =
+        new FaultOrder(
+            FaultKind.FENCE,
+            "broker-2",
+            Role.BROKER,
+            Optional.empty(),
+            Fault.Way.BOTH,
+            OptionalLong.empty(),
+            "Ann");
+    assertEquals(
+        "Broker 2 was made to stop sending heartbeats",
+        FaultWords.begun(SeenFault.of(order, 0), cluster.nodes()));
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Stories in virtual time. */
@@ -122,7 +123,8 @@ class StoryTest {
             "1.7 All producers get answers again, after 1.6 s.",
             "10.0 Broker 2 starts again.",
             "14.0 Every partition has a leader and all its replicas in sync.",
-            "14.0 No record was lost: all that were acknowledged were found again."),
+            "14.0 The demo's producers lost no acknowledged record. Only the producers that the page"
+                + " Flow controls are checked."),
         lines());
     JsonObject figures = json().getJsonObject("figures");
     assertEquals(1_000, figures.getLong("noticed"));
@@ -132,7 +134,7 @@ class StoryTest {
     assertEquals(212, figures.getDouble("p99"));
     assertEquals(4, figures.getDouble("p99Before"));
     assertEquals(Story.Outcome.RECOVERED, story.outcome());
-    assertEquals("The cluster recovered. No record was lost.", json().getString("said"));
+    assertEquals("The cluster recovered. No checked record was lost.", json().getString("said"));
   }
 
   @Test
@@ -167,7 +169,7 @@ class StoryTest {
     playKill(30);
     assertFalse(story.isOver());
     assertFalse(json().getJsonObject("figures").containsKey("lost"));
-    assertFalse(json().encode().contains("No record was lost"));
+    assertFalse(json().encode().contains("No checked record was lost"));
     lagMs = 300;
     passUntil(31);
     assertTrue(story.isOver());
@@ -188,12 +190,60 @@ class StoryTest {
   }
 
   @Test
+  void newLeadersAreReportedWhileAPartitionWithOneReplicaHasNoLeader() {
+    kill();
+    passUntil(0.5);
+    partitions = new Partitions(1, 74, 1, true, Map.of(1, HALF, 3, HALF), Map.of(2, THIRD));
+    JsonObject about = JsonObject.of("broker", 2, "partitions", 24);
+    story.onEvent(
+        new ClusterEvent(++events, nowMs, ClusterEvent.Type.LEADERS_MOVED, Level.OK, "", about));
+    passUntil(10);
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    partitions = WHOLE;
+    passUntil(20);
+    assertEquals("New leaders were there after 0.5 s.", json().getString("rest"));
+    assertEquals(500, json().getJsonObject("figures").getLong("leaders"));
+  }
+
+  @Test
+  void emptiedPartitionIsALossThoughTheCheckerMissesNothing() {
+    kill();
+    passUntil(2);
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    event(ClusterEvent.Type.DATA_LOST, Level.WARN, "one-0 is now empty.");
+    passUntil(10);
+    assertEquals(Story.Outcome.LOST, story.outcome());
+    assertEquals("The cluster recovered, but a broker has lost data.", json().getString("said"));
+    assertTrue(lines().contains("2.0 one-0 is now empty."), lines()::toString);
+  }
+
+  @Test
+  void crashedConsumerIsToldWithoutReplicasAndLeaders() {
+    story.onConsumerFault("f", "A consumer fell silent", "you", nowMs);
+    passUntil(12);
+    story.onFaultEnded("f", "The consumer is gone", nowMs);
+    assertEquals("No node was broken.", json().getString("rest"));
+    passUntil(20);
+    assertEquals(Story.Outcome.RECOVERED, story.outcome());
+    assertEquals("The fault is over. No checked record was lost.", json().getString("said"));
+    assertEquals("No node was broken.", json().getString("rest"));
+    assertEquals(Set.of("p99", "p99Before", "lost"), json().getJsonObject("figures").fieldNames());
+    assertFalse(json().encode().contains("replicas"), json()::encode);
+  }
+
+  @Test
+  void faultOfAnUnnamedCallerComesFromTheDashboard() {
+    story.onFault("f", "Broker 2 was killed", OptionalInt.empty(), "a page", nowMs);
+    assertEquals(List.of("0.0 Broker 2 was killed from the dashboard."), lines());
+  }
+
+  @Test
   void withoutACheckerNobodyClaimsAnything() {
     checked = false;
     playKill(20);
     assertEquals(Story.Outcome.UNCHECKED, story.outcome());
     assertFalse(json().getJsonObject("figures").containsKey("lost"));
-    assertFalse(json().encode().contains("No record was lost"));
+    assertFalse(json().encode().contains("No checked record was lost"));
   }
 
   @Test
@@ -233,7 +283,7 @@ class StoryTest {
     assertEquals("The fault is over; the cluster recovers.", json().getString("said"));
     partitions = WHOLE;
     passUntil(31);
-    assertEquals("The cluster recovered. No record was lost.", json().getString("said"));
+    assertEquals("The cluster recovered. No checked record was lost.", json().getString("said"));
   }
 
   @Test

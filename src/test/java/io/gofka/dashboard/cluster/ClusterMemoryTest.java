@@ -164,6 +164,41 @@ class ClusterMemoryTest {
   }
 
   @Test
+  void brokerThatRestartsWithoutTheOnlyReplicaIsAWarning() {
+    become(with(registered(1, 2, new UUID(1, 1))), START_MS);
+    become(with(registered(1, 3, new UUID(1, 2))), START_MS);
+    assertEquals(List.of(), told(), "other brokers have all partitions");
+
+    PartitionImage alone = new PartitionImage(List.of(1), List.of(1), 1, 1, 1);
+    become(with(new TopicImage(new UUID(2, 1), "one", List.of(alone))), START_MS);
+    become(with(registered(1, 4, new UUID(1, 2))), START_MS);
+    become(with(registered(1, 5, new UUID(1, 3))), START_MS);
+    assertEquals(
+        List.of(
+            "one was created with one partition.",
+            "Broker 1 (gofka-1) has restarted without its data. 1 partition without another"
+                + " complete replica is now empty: one-0."),
+        told());
+    assertEquals(Level.WARN, memory.events().get(1).level());
+    assertEquals(ClusterEvent.Type.DATA_LOST, memory.events().get(1).type());
+  }
+
+  private static BrokerImage registered(int id, long epoch, UUID logDir) {
+    return new BrokerImage(
+        id,
+        "gofka-" + id,
+        epoch,
+        new UUID(0, epoch),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        false,
+        List.of(logDir),
+        TreePMap.empty());
+  }
+
+  @Test
   void electionNamesTheControllerBefore() {
     become(image.withControllerId(-1), START_MS + 1);
     become(image.withControllerId(3), START_MS + 2);

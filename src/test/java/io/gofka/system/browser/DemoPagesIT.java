@@ -169,10 +169,10 @@ class DemoPagesIT {
     BROWSER.open(page + "/");
     choose("Broker 1", "Kill broker 1");
     BROWSER.click(Kind.LINK, "Chaos");
-    BROWSER.see("Broker 1 was killed, by a page.");
+    BROWSER.see("Broker 1 was killed from the dashboard.");
     BROWSER.see("lead");
     BROWSER.click(Kind.BUTTON, "Undo all");
-    BROWSER.see("The cluster recovered. No record was lost.");
+    BROWSER.see("The cluster recovered. No checked record was lost.");
     BROWSER.see("Records lost\n0");
     BROWSER.press("t");
     BROWSER.see("Second");

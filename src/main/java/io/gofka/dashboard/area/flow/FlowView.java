@@ -9,6 +9,7 @@ import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.dashboard.report.ReportedProducers;
@@ -17,10 +18,12 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -52,7 +55,7 @@ final class FlowView implements View {
   private record Followed(String topic, FlowClients clients, List<AutoCloseable> interests) {}
 
   /**
-   * @param wanted empty for the busiest topic when the view is opened
+   * @param wanted empty for the topic with most demo producers, or else the busiest topic
    * @param withKeys whether samples have their keys
    */
   FlowView(Cluster cluster, GroupLags lags, Optional<String> wanted, boolean withKeys) {
@@ -66,7 +69,7 @@ final class FlowView implements View {
   public JsonObject show() {
     LeaderReports leaders = new LeaderReports(cluster);
     if (followed.isEmpty()) {
-      wanted.or(() -> busiest(leaders)).ifPresent(this::follow);
+      wanted.or(this::withMostDemoProducers).or(() -> busiest(leaders)).ifPresent(this::follow);
     }
     JsonArray topics = new JsonArray();
     cluster.image().topicsByName().values().stream()
@@ -81,6 +84,20 @@ final class FlowView implements View {
           cluster.image().topic(current.topic).ifPresent(topic -> show(topic, leaders, shown));
         });
     return shown;
+  }
+
+  /** The rates would favour the topics that the demo's Streams application writes. */
+  private Optional<String> withMostDemoProducers() {
+    Map<String, Integer> producers = new TreeMap<>();
+    for (NodeState node : cluster.nodes().values()) {
+      for (DemoClients.Producer producer :
+          node.section(DemoClients.SECTION).producersById().values()) {
+        producers.merge(producer.topic(), 1, Integer::sum);
+      }
+    }
+    return producers.keySet().stream()
+        .filter(topic -> cluster.image().topic(topic).isPresent())
+        .max(Comparator.comparing(producers::get));
   }
 
   private Optional<String> busiest(LeaderReports leaders) {

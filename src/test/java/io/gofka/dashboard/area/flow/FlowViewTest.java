@@ -32,6 +32,18 @@ class FlowViewTest {
   }
 
   @Test
+  void topicWithMostDemoProducersIsShownBeforeTheBusiestTopic() {
+    world.rate(50).log("clicks", 7, 0, 10).rate(5).log("orders", 0, 0, 10);
+    world.section(
+        "clients",
+        new JsonObject(
+            """
+            {"producers": {"shop-1": {"topic": "orders"}, "shop-2": {"topic": "orders"},
+                           "web": {"topic": "clicks"}}}"""));
+    assertEquals("orders", view(null).show().getString("topic"));
+  }
+
+  @Test
   void topicOfTheSchemaRegistryIsShownOnlyByChoice() {
     world.topic("_schemas", 1);
     assertEquals("clicks", view(null).show().getString("topic"));

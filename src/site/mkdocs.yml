@@ -44,7 +44,7 @@ markdown_extensions:
 nav:
   - Overview: index.md
   - Contents: contents.md
-  - Tutorials: [getting-started.md, learn-kafka.md]
+  - Tutorials: [getting-started.md, learn-kafka.md, glossary.md]
   - Look into a cluster: [command-line.md, dashboard.md]
   - Write Java programs: [dependencies.md, client.md, streams.md, frameworks.md, test-clusters.md]
   - Use any Kafka client: [groups.md, share-groups.md, streams-groups.md, transactions.md, schemas.md, validation.md, iceberg.md]

@@ -6,6 +6,8 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.chaos.demo.DemoPlan;
+import io.gofka.chaos.demo.FreePorts;
 import io.gofka.docs.ShellExamples;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
@@ -102,10 +104,14 @@ class TutorialsIT {
   void experimentsWithTheDemoShowWhatThePageSays() throws IOException {
     List<ShellExamples> steps = steps("docs/learn-kafka.md");
     assertEquals("./gofka demo", steps.get(0).commands().replace(KEEPS_RUNNING, "").strip());
+    String usual = DemoPlan.of(3, 3, 9092, 8080, new FreePorts(port -> true)).bootstrap();
+    assertEquals("export GOFKA_BOOTSTRAP=" + usual, steps.get(1).commands().strip());
     try (Demo demo = Demo.start(checkout)) {
+      String brokers = demo.suggestedBootstrap();
+      assertEquals(3, brokers.split(",").length, brokers);
       environment.put("GOFKA_PAGE", demo.page());
-      environment.put("GOFKA_BOOTSTRAP", demo.bootstrap());
-      steps.stream().skip(1).forEach(step -> assertPrints(step.output(), step.commands()));
+      environment.put("GOFKA_BOOTSTRAP", brokers);
+      steps.stream().skip(2).forEach(step -> assertPrints(step.output(), step.commands()));
     }
   }
 

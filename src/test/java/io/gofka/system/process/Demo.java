@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Assertions;
 public final class Demo implements AutoCloseable {
   private static final Pattern PAGE = Pattern.compile("Dashboard: (http://[^/\\s]+)");
   private static final Pattern READY = Pattern.compile("bootstrap address ([^,\\s]+)");
+  private static final Pattern SUGGESTED = Pattern.compile("Try: .* --bootstrap (\\S+)\\s");
 
   private final ForkedProcess process;
 
@@ -43,6 +44,11 @@ public final class Demo implements AutoCloseable {
   /** Waits until Kafka clients can connect, and says where. */
   public String bootstrap() {
     return awaitText(READY);
+  }
+
+  /** The addresses in the command that the demo suggests. */
+  public String suggestedBootstrap() {
+    return awaitText(SUGGESTED);
   }
 
   private String awaitText(Pattern text) {

@@ -41,12 +41,17 @@ final class FlowView implements View {
   /** The rate of a topic is the sum of all its partitions, which can be very many. */
   private static final long SUM_MS = 1_000;
 
+  /** A view may be opened before the nodes have reported their demo producers. */
+  private static final long CHOOSING_MS = 2_000;
+
   private final Cluster cluster;
   private final GroupLags lags;
   private final Optional<String> wanted;
-  private final FlowSamples samples;
+  private final boolean withKeys;
+  private final long openedMs;
   private final FlowLanes lanes = new FlowLanes();
   private final CopyDelays delays = new CopyDelays();
+  private FlowSamples samples;
   private Optional<Followed> followed = Optional.empty();
   private double rate;
   private long summedMs;
@@ -62,7 +67,8 @@ final class FlowView implements View {
     this.cluster = cluster;
     this.lags = lags;
     this.wanted = wanted;
-    this.samples = new FlowSamples(withKeys);
+    this.withKeys = withKeys;
+    this.openedMs = cluster.nowMs();
   }
 
   @Override
@@ -70,6 +76,10 @@ final class FlowView implements View {
     LeaderReports leaders = new LeaderReports(cluster);
     if (followed.isEmpty()) {
       wanted.or(this::withMostDemoProducers).or(() -> busiest(leaders)).ifPresent(this::follow);
+    } else if (wanted.isEmpty() && cluster.nowMs() - openedMs < CHOOSING_MS) {
+      withMostDemoProducers()
+          .filter(topic -> !topic.equals(followed.get().topic))
+          .ifPresent(this::follow);
     }
     JsonArray topics = new JsonArray();
     cluster.image().topicsByName().values().stream()
@@ -127,6 +137,8 @@ final class FlowView implements View {
   }
 
   private void follow(String topic) {
+    close();
+    samples = new FlowSamples(withKeys);
     JsonObject only = new JsonObject().put("topics", new JsonArray().add(topic));
     followed =
         Optional.of(

@@ -34,12 +34,19 @@ class FlowViewTest {
   @Test
   void topicWithMostDemoProducersIsShownBeforeTheBusiestTopic() {
     world.rate(50).log("clicks", 7, 0, 10).rate(5).log("orders", 0, 0, 10);
+    FlowView openedLongBefore = view(null);
+    openedLongBefore.show();
+    world.pass(60_000);
+    FlowView openedJustBefore = view(null);
+    assertEquals("clicks", openedJustBefore.show().getString("topic"));
     world.section(
         "clients",
         new JsonObject(
             """
             {"producers": {"shop-1": {"topic": "orders"}, "shop-2": {"topic": "orders"},
                            "web": {"topic": "clicks"}}}"""));
+    assertEquals("clicks", openedLongBefore.show().getString("topic"));
+    assertEquals("orders", openedJustBefore.show().getString("topic"));
     assertEquals("orders", view(null).show().getString("topic"));
   }
 

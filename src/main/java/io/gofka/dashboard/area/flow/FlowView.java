@@ -9,6 +9,7 @@ import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.dashboard.report.ReportedProducers;
@@ -17,10 +18,12 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -38,12 +41,17 @@ final class FlowView implements View {
   /** The rate of a topic is the sum of all its partitions, which can be very many. */
   private static final long SUM_MS = 1_000;
 
+  /** A view may be opened before the nodes have reported their demo producers. */
+  private static final long CHOOSING_MS = 2_000;
+
   private final Cluster cluster;
   private final GroupLags lags;
   private final Optional<String> wanted;
-  private final FlowSamples samples;
+  private final boolean withKeys;
+  private final long openedMs;
   private final FlowLanes lanes = new FlowLanes();
   private final CopyDelays delays = new CopyDelays();
+  private FlowSamples samples;
   private Optional<Followed> followed = Optional.empty();
   private double rate;
   private long summedMs;
@@ -52,21 +60,26 @@ final class FlowView implements View {
   private record Followed(String topic, FlowClients clients, List<AutoCloseable> interests) {}
 
   /**
-   * @param wanted empty for the busiest topic when the view is opened
+   * @param wanted empty for the topic with most demo producers, or else the busiest topic
    * @param withKeys whether samples have their keys
    */
   FlowView(Cluster cluster, GroupLags lags, Optional<String> wanted, boolean withKeys) {
     this.cluster = cluster;
     this.lags = lags;
     this.wanted = wanted;
-    this.samples = new FlowSamples(withKeys);
+    this.withKeys = withKeys;
+    this.openedMs = cluster.nowMs();
   }
 
   @Override
   public JsonObject show() {
     LeaderReports leaders = new LeaderReports(cluster);
     if (followed.isEmpty()) {
-      wanted.or(() -> busiest(leaders)).ifPresent(this::follow);
+      wanted.or(this::withMostDemoProducers).or(() -> busiest(leaders)).ifPresent(this::follow);
+    } else if (wanted.isEmpty() && cluster.nowMs() - openedMs < CHOOSING_MS) {
+      withMostDemoProducers()
+          .filter(topic -> !topic.equals(followed.get().topic))
+          .ifPresent(this::follow);
     }
     JsonArray topics = new JsonArray();
     cluster.image().topicsByName().values().stream()
@@ -81,6 +94,20 @@ final class FlowView implements View {
           cluster.image().topic(current.topic).ifPresent(topic -> show(topic, leaders, shown));
         });
     return shown;
+  }
+
+  /** The rates would favour the topics that the demo's Streams application writes. */
+  private Optional<String> withMostDemoProducers() {
+    Map<String, Integer> producers = new TreeMap<>();
+    for (NodeState node : cluster.nodes().values()) {
+      for (DemoClients.Producer producer :
+          node.section(DemoClients.SECTION).producersById().values()) {
+        producers.merge(producer.topic(), 1, Integer::sum);
+      }
+    }
+    return producers.keySet().stream()
+        .filter(topic -> cluster.image().topic(topic).isPresent())
+        .max(Comparator.comparing(producers::get));
   }
 
   private Optional<String> busiest(LeaderReports leaders) {
@@ -110,6 +137,8 @@ final class FlowView implements View {
   }
 
   private void follow(String topic) {
+    close();
+    samples = new FlowSamples(withKeys);
     JsonObject only = new JsonObject().put("topics", new JsonArray().add(topic));
     followed =
         Optional.of(

@@ -206,12 +206,14 @@ class ConsumerGroupModelTest {
       }
     }
 
+    /** Partitions of a deleted or unsubscribed topic are revoked before a new target is due. */
     private void noteRevocation(DrivenConsumer member) {
-      if (DrivenConsumer.describe(world).members().stream()
-          .anyMatch(
-              told ->
-                  told.memberId().equals(member.memberId)
-                      && !told.target().containsAll(member.owned))) {
+      if (!wantedBy(List.of(member)).containsAll(member.owned)
+          || DrivenConsumer.describe(world).members().stream()
+              .anyMatch(
+                  told ->
+                      told.memberId().equals(member.memberId)
+                          && !told.target().containsAll(member.owned))) {
         askedToRevoke.add(member);
       }
     }
@@ -261,7 +263,7 @@ class ConsumerGroupModelTest {
         pass(5_000);
       }
       assertEquals(
-          wanted(),
+          wantedBy(members),
           members.stream().flatMap(member -> member.owned.stream()).collect(Collectors.toSet()));
       var before = DrivenConsumer.describe(world);
       assertEquals(members.isEmpty() ? "Empty" : "Stable", before.state());
@@ -270,10 +272,10 @@ class ConsumerGroupModelTest {
       assertEquals(before, DrivenConsumer.describe(world));
     }
 
-    private Set<PartitionId> wanted() {
+    private Set<PartitionId> wantedBy(List<DrivenConsumer> subscribers) {
       Set<PartitionId> wanted = new HashSet<>();
       for (TopicImage topic : world.image().topicsByName().values()) {
-        if (members.stream()
+        if (subscribers.stream()
             .anyMatch(
                 member ->
                     member.topics.contains(topic.name())

@@ -115,10 +115,12 @@ final class PartitionModel {
     if (settings.compacts()) {
       allowCompaction(settings, timestampMs);
     }
-    maybeExpiredBefore = firstRetained(maybeExpiredBefore, settings.retention(), timestampMs);
+    maybeExpiredBefore =
+        firstRetained(maybeExpiredBefore, settings.retention(), timestampMs, false);
     if (!settings.localRetention().equals(TopicSettings.Retention.UNLIMITED)) {
       long from = Math.max(maybeExpiredBefore, maybeOnlyInBucketBefore);
-      maybeOnlyInBucketBefore = firstRetained(from, settings.localRetention(), timestampMs);
+      TopicSettings.Retention local = settings.localRetention();
+      maybeOnlyInBucketBefore = firstRetained(from, local, timestampMs, local.isShort());
     }
   }
 
@@ -142,10 +144,17 @@ final class PartitionModel {
     }
   }
 
-  private long firstRetained(long from, TopicSettings.Retention retention, long timestampMs) {
+  /**
+   * @param expiresFuture whether a timestamp in the future counts as old: local retention then goes
+   *     by the time of the write
+   */
+  private long firstRetained(
+      long from, TopicSettings.Retention retention, long timestampMs, boolean expiresFuture) {
     for (Written it : records.tailMap(from).values()) {
       long offset = it.content.offset;
-      boolean isOld = retention.ms() >= 0 && it.content.timestampMs <= timestampMs - retention.ms();
+      boolean isOld =
+          (retention.ms() >= 0 && it.content.timestampMs <= timestampMs - retention.ms())
+              || (expiresFuture && it.content.timestampMs > timestampMs);
       boolean isExcess =
           retention.bytes() >= 0
               && (endOffset() - offset) * MAX_BYTES_PER_OFFSET >= retention.bytes();

@@ -94,4 +94,17 @@ class PartitionModelTest {
     read(2, 3);
     assertBreaks(Rule.RECORD_LOST, 3);
   }
+
+  @Test
+  void onlyLocalRetentionRemovesRecordsWithTimestampsInTheFuture() {
+    var future = new PartitionModel("clicks-0");
+    future.onAcknowledged(new Content(0, NOW_MS + 60_000, "ann", "v", "r0"), Outcome.COMMITTED);
+    String settings =
+        "cleanup.policy=delete retention.ms=1 retention.bytes=-1 local.retention.bytes=-2 remote.storage.enable=true local.retention.ms=1";
+    future.allowCleanup(new TopicSettings(Scenario.pairs(settings)), NOW_MS);
+    assertEquals(1, future.required().count());
+
+    future.onTieringDisabled();
+    assertEquals(0, future.required().count());
+  }
 }

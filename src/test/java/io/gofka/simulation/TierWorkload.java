@@ -6,6 +6,7 @@ import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.shard.SimulatedShard;
+import io.gofka.log.tier.format.LoanKey;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.TierPointer;
@@ -492,8 +493,21 @@ final class TierWorkload extends ReplicationWorkload {
     if (histories.stream().anyMatch(history -> history.named().contains(key))) {
       throw new Violation("the committed manifest's objects exist", key + " is deleted");
     }
-    if (!key.startsWith(agreed().image().clusterId() + "/")) {
+    String clusterId = agreed().image().clusterId();
+    Optional<LoanKey> ownLoan = LoanKey.parse(key).filter(it -> it.borrower().equals(clusterId));
+    if (ownLoan.isPresent()) {
+      requireUnused(ownLoan.get());
+    } else if (!key.startsWith(clusterId + "/")) {
       throw new Violation("other clusters' objects stay", key + " is deleted");
+    }
+  }
+
+  /** A borrower puts the key of its loan into the owner's folder, and removes it from there. */
+  private void requireUnused(LoanKey loan) {
+    if (histories.stream()
+        .flatMap(history -> history.named().stream())
+        .anyMatch(named -> named.startsWith(loan.folder() + "/"))) {
+      throw new Violation("a loan lasts while its objects are named", loan + " is deleted");
     }
   }
 }

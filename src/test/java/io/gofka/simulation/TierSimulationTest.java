@@ -23,6 +23,11 @@ class TierSimulationTest {
   private static final int SEEDS_FOR_ALL = 500;
 
   @Test
+  void seedsThatFailedOnceDoSoNoMore() {
+    SeedResult.checkAll(Seeds.kept("tier-seeds.txt"), TierSimulation::run);
+  }
+
+  @Test
   void bucketLosesNothingAndRestoresTheTopic() {
     List<Result> results = SeedResult.checkAll(SEEDS, TierSimulation::run);
     Map<Situation, Integer> reached = new EnumMap<>(Situation.class);

@@ -85,6 +85,17 @@ final class ProducerEntry {
     return true;
   }
 
+  /** False only if the remembered batches show that no batch has an offset in the range. */
+  boolean mayHaveBatchIn(long fromOffset, long toOffset) {
+    for (int age = 0; age < batches; age++) {
+      Batch batch = batch(age);
+      if (batch.lastOffset() - batch.offsetDelta() < toOffset) {
+        return batch.lastOffset() >= fromOffset;
+      }
+    }
+    return true;
+  }
+
   int batches() {
     return batches;
   }

@@ -428,6 +428,11 @@ public final class ProducerState {
         .toList();
   }
 
+  /** Whether a known producer may have written an offset in the range; true in doubt. */
+  public boolean mayHaveBatchIn(long producerId, long fromOffset, long toOffset) {
+    return producers.get(producerId).mayHaveBatchIn(fromOffset, toOffset);
+  }
+
   /** All known producers. */
   public List<ActiveProducer> describe() {
     return producers.entrySet().stream()

@@ -39,6 +39,9 @@ import org.slf4j.Logger;
  * before it serves, if its log ends earlier or has another history. Its image has the final
  * pointer, because elections are in the same metadata log. It also ends the transactions that are
  * open from below the bucket's end: they were decided, so their markers are lost.
+ *
+ * <p>Only the last meta says how those transactions have ended. If that meta is lost, the leader
+ * waits rather than guess, unless the transactions have no records in the bucket.
  */
 final class ShardAdoptions {
   private static final Logger LOG = Loggers.of(ShardAdoptions.class);
@@ -86,14 +89,16 @@ final class ShardAdoptions {
     readLastMeta(
         partition,
         pointer,
+        () -> false,
         last -> replaceLog(partition, pointer, last, wanted, done -> ended.run()),
         ended);
   }
 
-  /** Gives no meta if the bucket has no records. */
+  /** Gives no meta if the bucket has no records, or if the meta is lost and optional. */
   private void readLastMeta(
       ShardPartition partition,
       TierPointer pointer,
+      BooleanSupplier isOptional,
       Consumer<Optional<PieceMeta>> found,
       Runnable failed) {
     if (pointer.endOffset() <= pointer.startOffset()) {
@@ -111,7 +116,7 @@ final class ShardAdoptions {
               boolean isCurrent =
                   shard.image().tiers().pointer(partition.id()).equals(Optional.of(pointer));
               if (leads && isCurrent && shard.tier().hasBucket() && !shard.isStopping()) {
-                searchLastMeta(partition, found, failed);
+                searchLastMeta(partition, isOptional, found, failed);
               } else {
                 failed.run();
               }
@@ -128,15 +133,20 @@ final class ShardAdoptions {
   }
 
   private void searchLastMeta(
-      ShardPartition partition, Consumer<Optional<PieceMeta>> found, Runnable failed) {
+      ShardPartition partition,
+      BooleanSupplier isOptional,
+      Consumer<Optional<PieceMeta>> found,
+      Runnable failed) {
     shard
         .tier()
         .call(
-            new LastMetaSearch(shard.image().tiers(), partition.id()),
+            new LastMetaSearch(shard.image().tiers(), partition.id(), isOptional.getAsBoolean()),
             result -> {
               if (result.meta().isPresent()) {
                 found.accept(result.meta());
-              } else if (result.isManifestLost()) {
+              } else if (result.isLost() && isOptional.getAsBoolean()) {
+                found.accept(Optional.empty());
+              } else if (result.isLost()) {
                 loop.after(SEARCH_PAUSE_MS, failed);
               } else {
                 failed.run();
@@ -246,6 +256,21 @@ final class ShardAdoptions {
         .toList();
   }
 
+  /**
+   * A transaction without records in the bucket may stay open, because no later marker changes what
+   * consumers read there. Only a serving leader uploads a lost meta again.
+   */
+  private boolean canLeadWithoutLastMeta(ShardPartition partition) {
+    TierPointer pointer = committed(partition);
+    ProducerState producers = partition.log().producers();
+    return partition.log().tier().continuesBucket()
+        && decided(partition).stream()
+            .noneMatch(
+                open ->
+                    producers.mayHaveBatchIn(
+                        open.producerId(), pointer.startOffset(), pointer.endOffset()));
+  }
+
   private void prepare(ShardPartition partition, int epoch, Optional<TierPointer> pointer) {
     BooleanSupplier wanted =
         () ->
@@ -258,6 +283,7 @@ final class ShardAdoptions {
     readLastMeta(
         partition,
         pointer.orElseThrow(),
+        () -> wanted.getAsBoolean() && canLeadWithoutLastMeta(partition),
         last -> {
           Consumer<Boolean> serve =
               continues -> {

@@ -77,6 +77,16 @@ public final class ObjectCheck {
     return lossOf(() -> TierObjects.manifest(bucket, key));
   }
 
+  /** Whether the meta at the pointer's end is lost. Throws for a lost manifest. */
+  static boolean isLastMetaLost(Bucket bucket, TierPointer pointer) {
+    Manifest manifest =
+        TierObjects.manifest(bucket, ObjectKey.parse(pointer.manifest()).orElseThrow());
+    return manifest.from(pointer.endOffset() - 1).stream()
+        .findFirst()
+        .flatMap(last -> lossOf(() -> TierObjects.meta(bucket, last)))
+        .isPresent();
+  }
+
   /** Returns the highest generation in the folder. */
   private static long removeListed(Bucket bucket, String folder, Map<ObjectKey, Long> sizes) {
     long highest = 0;

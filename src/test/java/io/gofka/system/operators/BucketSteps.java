@@ -52,6 +52,9 @@ final class BucketSteps {
     main.start();
     TopicSteps.attemptChange(main, topic, "local.retention.ms=1");
     if (step.whileRunning()) {
+      if (step.loss() == Loss.MANIFESTS) {
+        main.expectMissingManifest();
+      }
       var check = new TopicCheck(main, topic);
       check.runRepeatedly();
       TopicSteps.awaitRetention(main, topic);

@@ -183,9 +183,7 @@ final class RestoreSteps {
 
   private void onRestored(Restorable restorable, String name, String printed) throws Exception {
     if (printed.contains("made again from the uploads")) {
-      // The old cluster ended within an upload. Reads fail until the leader has made the manifest.
-      main.nodes.forEach(
-          node -> node.allowInLog("read from the bucket\\. The object \\S+\\.manifest is missing"));
+      main.expectMissingManifest(); // The old cluster ended within an upload.
     }
     main.awaitMetadata();
     int count = main.partitions(name).size();

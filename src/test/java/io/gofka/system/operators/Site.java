@@ -106,6 +106,14 @@ final class Site implements AutoCloseable {
     }
   }
 
+  /**
+   * Reads from the bucket fail, with an error in the log, until the leader has made the manifest.
+   */
+  void expectMissingManifest() {
+    nodes.forEach(
+        node -> node.allowInLog("read from the bucket\\. The object \\S+\\.manifest is missing"));
+  }
+
   /** Waits until each broker knows all changes so far: it shows a change that was made later. */
   void awaitMetadata() {
     String value = "" + ++counter;

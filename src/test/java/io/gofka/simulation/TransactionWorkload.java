@@ -125,6 +125,11 @@ final class TransactionWorkload extends ReplicationWorkload {
     return killAtStep.isPresent();
   }
 
+  @Override
+  boolean holdsBack() {
+    return !isCalm() && super.holdsBack();
+  }
+
   /** Whether committed batches may be lost. Then the logs are only checked at the end. */
   boolean isLossy() {
     return blackouts == Blackouts.WITHOUT_FSYNC;

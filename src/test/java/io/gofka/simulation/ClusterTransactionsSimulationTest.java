@@ -61,6 +61,12 @@ class ClusterTransactionsSimulationTest {
     check(SEEDS_WITH_BLACKOUTS, Blackouts.WITHOUT_FSYNC);
   }
 
+  @Test
+  @InCi
+  void seedsThatFailedOnceDoSoNoMore() {
+    check(Seeds.kept("blackout-seeds.txt"), Blackouts.WITHOUT_FSYNC);
+  }
+
   @CanIgnoreReturnValue
   private static List<Result> check(Seeds seeds, Blackouts blackouts) {
     return SeedResult.checkAll(

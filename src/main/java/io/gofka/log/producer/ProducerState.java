@@ -189,7 +189,8 @@ public final class ProducerState {
    * @param epochBumped whether the transaction's protocol gives each marker a higher epoch than its
    *     records (KIP-890); otherwise it is the same
    * @throws ApiException INVALID_PRODUCER_EPOCH when it would end another transaction than its own,
-   *     TRANSACTION_COORDINATOR_FENCED when a newer coordinator has written already
+   *     TRANSACTION_COORDINATOR_FENCED when a newer coordinator has written already,
+   *     CONCURRENT_TRANSACTIONS when it would commit an orphaned transaction
    */
   public void checkMarker(RecordBatch batch, EndTxnMarker marker, boolean epochBumped) {
     ProducerEntry producer = producers.get(batch.producerId());
@@ -217,6 +218,16 @@ public final class ProducerState {
               + marker.coordinatorEpoch()
               + " is outdated, the latest one is "
               + producer.coordinatorEpoch);
+    }
+    // A transaction of an earlier epoch is open only if its marker was lost, which may have been an
+    // abort. The coordinator repeats this marker, and the orphan is ended meanwhile.
+    int epochOfRecords = epochBumped ? epoch - 1 : epoch;
+    if (marker.type() == EndTxnMarker.Type.COMMIT
+        && producer.isInTransaction()
+        && producer.epoch < epochOfRecords) {
+      throw new ApiException(
+          ErrorCode.CONCURRENT_TRANSACTIONS,
+          "an earlier transaction of producer " + batch.producerId() + " has to be ended first");
     }
   }
 

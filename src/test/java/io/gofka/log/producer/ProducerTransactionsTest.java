@@ -82,6 +82,27 @@ class ProducerTransactionsTest {
     return assertThrows(ApiException.class, () -> end(marker, bumped)).errorCode();
   }
 
+  /** The log has lost its end, with the abort marker of the open transaction. */
+  @Test
+  void commitOfALaterTransactionWaitsUntilTheOrphanHasEnded() {
+    append(data(7, 5, 0));
+    assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, markerRefusal(7, 0, BUMPED_EPOCH));
+    assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, markerRefusal(6, 0, SAME_EPOCH));
+
+    assertEquals(
+        100,
+        end(marker(EndTxnMarker.Type.ABORT, 7, 6, 0), BUMPED_EPOCH).orElseThrow().firstOffset());
+    assertEquals(Optional.empty(), end(marker(EndTxnMarker.Type.COMMIT, 7, 7, 0), BUMPED_EPOCH));
+  }
+
+  @Test
+  void abortOfALaterTransactionEndsTheOrphan() {
+    append(data(7, 5, 0));
+    assertEquals(
+        100,
+        end(marker(EndTxnMarker.Type.ABORT, 7, 9, 0), BUMPED_EPOCH).orElseThrow().firstOffset());
+  }
+
   @Test
   void firstUnstableOffsetIsWhereTheOldestOpenTransactionBegins() {
     assertEquals(OptionalLong.empty(), state.firstUnstableOffset());

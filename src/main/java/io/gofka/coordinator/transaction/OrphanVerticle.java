@@ -30,6 +30,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,10 @@ public final class OrphanVerticle extends BusVerticle {
   private final Clock clock;
   private final Suspects suspects = new Suspects();
   private final Set<Writer> ahead = new LinkedHashSet<>();
+
+  /** The transactions that have held up a commit marker since the last round. */
+  private final Set<Writer> blocking = new HashSet<>();
+
   private boolean busy;
 
   public OrphanVerticle(Bus bus, int brokerId, LogShards shards, BrokerConfig config, Clock clock) {
@@ -84,6 +89,7 @@ public final class OrphanVerticle extends BusVerticle {
   private void maybeBeginRound() {
     if (!busy) {
       busy = true;
+      blocking.clear();
       bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
           .compose(this::round)
           .onFailure(cause -> LOG.debug("The search for orphaned transactions has failed", cause))
@@ -115,6 +121,7 @@ public final class OrphanVerticle extends BusVerticle {
                   .flatMap(answer -> answer.result().ahead().stream())
                   .takeWhile(writer -> ahead.size() < ClaimTransactions.MAX_WRITERS)
                   .forEach(ahead::add);
+              answers.forEach(answer -> blocking.addAll(answer.result().blocking()));
               return answers.stream().flatMap(one -> one.result().unended().stream()).toList();
             });
   }
@@ -139,10 +146,19 @@ public final class OrphanVerticle extends BusVerticle {
             });
   }
 
-  private Future<?> end(List<Unended> orphans, ClusterImage image) {
-    if (!configs.broker(image).get(TRANSACTION_PARTITION_VERIFICATION_ENABLE)) {
-      orphans.forEach(this::report); // Their records may have come before their coordinator knew.
-      return Future.succeededFuture();
+  /**
+   * Without verification, records may come before their coordinator knows of them. Then only the
+   * marker of a later transaction proves that a transaction is an orphan.
+   */
+  private Future<?> end(List<Unended> unowned, ClusterImage image) {
+    boolean verifies = configs.broker(image).get(TRANSACTION_PARTITION_VERIFICATION_ENABLE);
+    List<Unended> orphans = new ArrayList<>();
+    for (Unended each : unowned) {
+      if (verifies || blocking.contains(each.writer())) {
+        orphans.add(each);
+      } else {
+        report(each);
+      }
     }
     return ask(orphans.stream().map(Unended::writer).toList(), Mode.FENCE, image)
         .compose(

@@ -21,16 +21,19 @@ public record FindDoubtfulTransactions() {
   public record Unended(Writer writer, long firstOffset, int coordinatorEpoch, boolean inherited) {}
 
   /**
-   * Both lists are bounded.
+   * All lists are bounded.
    *
    * @param unended the oldest of each partition
    * @param ahead producers whose transactional batches were refused since the last question,
    *     because the log has a later epoch; with that epoch
+   * @param blocking producers whose open transaction has held up the commit marker of a later
+   *     transaction since the last question
    */
-  public record Found(List<Unended> unended, List<Writer> ahead) {
+  public record Found(List<Unended> unended, List<Writer> ahead, List<Writer> blocking) {
     public Found {
       unended = List.copyOf(unended);
       ahead = List.copyOf(ahead);
+      blocking = List.copyOf(blocking);
     }
   }
 }

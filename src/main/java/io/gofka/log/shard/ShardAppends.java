@@ -243,6 +243,8 @@ public final class ShardAppends {
     } catch (ApiException refused) {
       if (refused.errorCode() == ErrorCode.INVALID_PRODUCER_EPOCH) {
         shard.doubts().onOutdated(partition, next.firstBatch());
+      } else if (refused.errorCode() == ErrorCode.CONCURRENT_TRANSACTIONS) {
+        shard.doubts().onBlocked(partition, next.firstBatch());
       }
       next.refuse(refused.errorCode(), refused.getMessage());
     } catch (IOException failure) {

@@ -17,9 +17,11 @@ import java.util.Set;
 final class ShardDoubts {
   private static final int MOST_OF_A_PARTITION = 100;
   private static final int MOST_AHEAD = 1_000;
+  private static final int MOST_BLOCKING = 1_000;
 
   private final LogShard shard;
   private final Set<Writer> ahead = new LinkedHashSet<>();
+  private final Set<Writer> blocking = new LinkedHashSet<>();
 
   ShardDoubts(LogShard shard) {
     this.shard = shard;
@@ -36,6 +38,17 @@ final class ShardDoubts {
     }
   }
 
+  /** A batch was refused because an earlier transaction of its producer is open. */
+  void onBlocked(ShardPartition partition, RecordBatch batch) {
+    if (batch.isControl() && blocking.size() < MOST_BLOCKING) {
+      partition
+          .log()
+          .producers()
+          .describe(batch.producerId())
+          .ifPresent(known -> blocking.add(writer(partition, known)));
+    }
+  }
+
   Found find() {
     List<Unended> unended = new ArrayList<>();
     for (ShardPartition partition : shard.partitions()) {
@@ -47,8 +60,9 @@ final class ShardDoubts {
         addUnended(partition, unended);
       }
     }
-    Found found = new Found(unended, List.copyOf(ahead));
+    Found found = new Found(unended, List.copyOf(ahead), List.copyOf(blocking));
     ahead.clear();
+    blocking.clear();
     return found;
   }
 

@@ -1,0 +1,91 @@
+package io.gofka.coordinator.transaction;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.ProducerIdAndEpoch;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.coordinator.group.CoordinatorDriver;
+import io.gofka.log.message.ClaimTransactions.Claim;
+import io.gofka.log.message.FindDoubtfulTransactions.Found;
+import io.gofka.log.message.FindDoubtfulTransactions.Unended;
+import io.gofka.log.message.FindDoubtfulTransactions.Writer;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.LogShards;
+import io.gofka.log.message.WriteTransactionMarkers;
+import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
+import io.gofka.log.message.WriteTransactionMarkers.Written;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.support.InCi;
+import io.gofka.support.TestLoop;
+import io.gofka.system.process.Await;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** With a scripted shard and coordinator. Whole clusters are in {@code TransactionSimulation}. */
+@InCi
+class OrphanVerticleTest {
+  private static final TopicIdPartition ORDERS = new TopicIdPartition(new UUID(1, 1), "orders", 0);
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Bus bus = new Bus(vertx);
+  private final List<PartitionMarker> markers = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void stop() throws Exception {
+    TestLoop.await(vertx.close());
+  }
+
+  private static Unended orphanOf(long producerId) {
+    var writer = new Writer(ORDERS, 0, new ProducerIdAndEpoch(producerId, (short) 5));
+    return new Unended(writer, producerId, -1, true);
+  }
+
+  private Future<List<Written>> write(WriteTransactionMarkers request) {
+    markers.addAll(request.markers());
+    return Future.succeededFuture(List.of(new Written(ORDERS, ErrorCode.NONE, 9)));
+  }
+
+  @Test
+  void withoutVerificationOnlyAnOrphanThatHoldsUpACommitMarkerIsAborted() throws Exception {
+    var metadata = new CoordinatorDriver();
+    metadata.topic(TopicImage.TRANSACTION_STATE, 1);
+    var found =
+        new Found(List.of(orphanOf(7), orphanOf(8)), List.of(), List.of(orphanOf(8).writer()));
+    new TestLoop(vertx)
+        .run(
+            () ->
+                Future.all(
+                    bus.serve(
+                        ImageAddresses.METADATA_IMAGE,
+                        asked -> Future.succeededFuture(metadata.image())),
+                    bus.serve(
+                        LogAddresses.LOG_DOUBTFUL_TRANSACTIONS.at(0),
+                        asked -> Future.succeededFuture(found)),
+                    bus.serve(
+                        TransactionAddresses.TRANSACTION_CLAIM,
+                        asked ->
+                            Future.succeededFuture(
+                                Collections.nCopies(asked.writers().size(), Claim.NONE))),
+                    bus.serve(TransactionAddresses.TRANSACTION_WRITE_MARKERS, this::write)));
+    var config = BrokerConfig.of(Map.of("transaction.partition.verification.enable", "false"));
+    TestLoop.await(
+        vertx.deployVerticle(new OrphanVerticle(bus, 1, new LogShards(1), config, Clock.SYSTEM)));
+
+    Await.until("a marker is written", () -> !markers.isEmpty());
+    assertEquals(8, markers.get(0).producerId());
+    assertEquals(EndTxnMarker.Type.ABORT, markers.get(0).type());
+  }
+}

@@ -1,5 +1,6 @@
 package io.gofka.simulation;
 
+import java.util.List;
 import java.util.Optional;
 
 /** Heals a cluster, and asks that it goes on within bounded times. */
@@ -41,10 +42,17 @@ final class Liveness {
   /** Everything is well, every node is up. */
   void healAll() {
     heal();
-    for (SimulatedNode node : cluster.nodes()) {
-      if (node.isUp() && node.isFailed()) {
-        node.crash(SimulatedStorage.Kept.SOME);
-      }
+    healNodes(cluster.nodes());
+  }
+
+  /** The processes are well, but for one. */
+  void healNodesBut(SimulatedNode victim) {
+    healNodes(cluster.nodes().stream().filter(node -> node != victim).toList());
+  }
+
+  private void healNodes(List<SimulatedNode> nodes) {
+    for (SimulatedNode node : nodes) {
+      restartIfFailed(node);
       if (!node.isUp()) {
         node.start();
       }
@@ -54,25 +62,15 @@ final class Liveness {
       last = Math.max(last, node.pausedUntil());
     }
     world.runUntil(last);
+    // A node whose disk failed during a pause reports the failure only when the pause ends.
+    nodes.forEach(Liveness::restartIfFailed);
   }
 
-  /** The processes are well, but for one. */
-  void healNodesBut(SimulatedNode victim) {
-    for (SimulatedNode node : cluster.nodes()) {
-      if (node != victim) {
-        if (node.isUp() && node.isFailed()) {
-          node.crash(SimulatedStorage.Kept.SOME);
-        }
-        if (!node.isUp()) {
-          node.start();
-        }
-      }
+  private static void restartIfFailed(SimulatedNode node) {
+    if (node.isUp() && node.isFailed()) {
+      node.crash(SimulatedStorage.Kept.SOME);
+      node.start();
     }
-    long last = world.nowMicros();
-    for (SimulatedNode node : cluster.nodes()) {
-      last = Math.max(last, node.pausedUntil());
-    }
-    world.runUntil(last);
   }
 
   /** A command is done in bounded time. */

@@ -316,7 +316,7 @@ public final class RaftCore {
     return effects();
   }
 
-  /** Nodes that may know the leader; used by a replica without a configuration. */
+  /** Nodes that may know the leader; used by a replica that may not stand for election. */
   public List<RaftEffect> onContacts(Set<String> nodeIds, long nowMs) {
     roles.addContacts(nodeIds, nowMs);
     return effects();

@@ -219,11 +219,16 @@ public final class RaftShell implements ReplicatedLog {
             identity.firstVoters());
     core = new RaftCore(settings, recovered, random, nowMs());
     perform(core.start(nowMs()));
-    if (voters.voters().isEmpty()) {
+    boolean knowsNoOtherVoter =
+        Set.of(settings.self().nodeId()).containsAll(voters.voters().keySet());
+    // The node id doesn't suffice: the voter may be a directory that this node has lost.
+    boolean isOnlyVoter =
+        knowsNoOtherVoter && voters.isVoter(settings.self(), identity.firstVoters().isPresent());
+    if (knowsNoOtherVoter && !isOnlyVoter) {
       perform(core.onContacts(peers.contacts(), nowMs()));
     }
     tellAddresses();
-    if (!voters.voters().keySet().equals(Set.of(settings.self().nodeId()))) {
+    if (!isOnlyVoter) {
       // After the deliveries: the log counts as open when the listener has all entries known to be
       // committed.
       deliveries.add(() -> opening.tryComplete());
@@ -517,8 +522,10 @@ public final class RaftShell implements ReplicatedLog {
           toldTerm = changed.term();
           bus.announce(RaftAddresses.LEADERSHIP_CHANGED, leadership);
           listener.onLeadershipChanged(leadership);
-          if (leading) {
-            opening.tryComplete(); // A quorum of one need not wait for others.
+          if (!leadership.leaderNodeId().isEmpty()) {
+            // The only voter opens with its election. Another node can win instead, if that node
+            // has a later configuration.
+            opening.tryComplete();
           }
           if (closing != null && !leading && !leadership.leaderNodeId().isEmpty()) {
             stop(); // The new leader doesn't need this node's vote.

@@ -8,12 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.metadata.raft.HardState;
+import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.NodeStatus.Standing;
 import io.gofka.metadata.raft.QuorumState;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.Voter;
 import io.gofka.metadata.raft.VoterSet;
+import io.gofka.metadata.raft.core.RaftEffect.Persist;
+import io.gofka.metadata.raft.core.RaftEnvelope;
 import io.gofka.metadata.raft.core.RaftMessage;
 import io.gofka.metadata.raft.shell.ShellNode.Network;
 import io.gofka.metadata.raft.storage.IdentityFile;
@@ -29,11 +33,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -216,6 +222,10 @@ class RaftShellTest {
   }
 
   private ShellNode start(String name, Path directory, boolean forms) throws Exception {
+    return create(name, directory, forms).open();
+  }
+
+  private ShellNode create(String name, Path directory, boolean forms) throws Exception {
     FileMetadataDirectory made =
         FileMetadataDirectory.open(directory, name, new HostPort(name, 1), false);
     if (made.identity().standing() == Standing.NEW) {
@@ -228,7 +238,7 @@ class RaftShellTest {
         new FileMetadataDirectory(disks.apply(made.disk()), made.identity());
     ShellNode node = new ShellNode(network, wrapped, name, 1);
     nodes.add(node);
-    return node.open();
+    return node;
   }
 
   private void kill(ShellNode node) throws Exception {
@@ -387,13 +397,17 @@ class RaftShellTest {
   }
 
   private static boolean isAppending() {
+    return isCalledFrom("EntrySegments", "append");
+  }
+
+  private static boolean isCalledFrom(String className, String methodName) {
     return StackWalker.getInstance()
         .walk(
             frames ->
                 frames.anyMatch(
                     frame ->
-                        frame.getClassName().endsWith(".EntrySegments")
-                            && frame.getMethodName().equals("append")));
+                        frame.getClassName().endsWith("." + className)
+                            && frame.getMethodName().equals(methodName)));
   }
 
   @Test
@@ -466,5 +480,97 @@ class RaftShellTest {
         () -> Future.fromCompletionStage(leader.shell.removeVoter("d", Optional.empty())));
     propose(3);
     assertEquals(3, leader().quorum().voters().voters().size());
+  }
+
+  // ---- A log that names this node as the only voter, in a quorum that has changed since.
+
+  private static final Voter A_WITH_LOST_DIRECTORY = voter("a", new UUID(1, 1));
+
+  private static Voter voter(String name, UUID directoryId) {
+    return new Voter(name, Optional.of(directoryId), new HostPort(name, 1));
+  }
+
+  private static Voter voter(ShellNode node) {
+    return voter(node.nodeId, node.metadata.identity().directoryId());
+  }
+
+  /** Writes a log of term 1 in which each entry makes the next voter the only voter. */
+  private void writeLog(ShellNode node, Voter... onlyVoters) throws Exception {
+    List<LogEntry> entries = new ArrayList<>();
+    for (Voter voter : onlyVoters) {
+      entries.add(
+          new LogEntry(1, entries.size(), LogEntry.Kind.CONFIG, VoterSet.of(voter).encode()));
+    }
+    var hard = Optional.of(new HardState(1, Optional.empty()));
+    try (var storage = RaftStorage.open(node.metadata.disk())) {
+      storage.persist(
+          List.of(new Persist(1, hard, OptionalLong.empty(), entries, Optional.empty())));
+    }
+  }
+
+  @Test
+  void logOpensWithoutALeaderWhenItsOnlyVoterIsTheLostDirectoryOfThisNode() throws Exception {
+    ShellNode emptied = create("a", scratch.resolve("a"), false);
+    writeLog(emptied, A_WITH_LOST_DIRECTORY);
+
+    emptied.open();
+
+    assertEquals(QuorumState.Role.FOLLOWER, emptied.quorum().role());
+    assertEquals(VoterSet.of(A_WITH_LOST_DIRECTORY), emptied.quorum().voters());
+  }
+
+  @Test
+  void nodeAsksItsContactsForTheLeaderWhenItsOnlyVoterIsItsLostDirectory() throws Exception {
+    ShellNode leader = create("b", scratch.resolve("b"), false);
+    writeLog(leader, A_WITH_LOST_DIRECTORY, voter(leader));
+    leader.open();
+    propose(1);
+    ShellNode emptied = create("a", scratch.resolve("a"), false);
+    writeLog(emptied, A_WITH_LOST_DIRECTORY);
+
+    emptied.beginOpening();
+
+    emptied.awaitNumber(1);
+    assertEquals(leader.state(), emptied.state());
+  }
+
+  /** Node b has the entry that makes b a voter; node a has lost that entry in a crash. */
+  @Test
+  void logOfTheOnlyVoterOpensWhenAnotherNodeBecomesTheLeaderFirst() throws Exception {
+    network.electionTimeoutMs = Hang.NEVER_MS;
+    AtomicBoolean stalls = new AtomicBoolean();
+    CountDownLatch diskWorks = new CountDownLatch(1);
+    disks =
+        disk ->
+            new StallingDisk(
+                disk,
+                () -> {
+                  if (stalls.get() && isCalledFrom("RaftStorage", "persist")) {
+                    diskWorks.await();
+                  }
+                  return null;
+                });
+    ShellNode slow = create("a", scratch.resolve("a"), false);
+    writeLog(slow, voter(slow));
+    stalls.set(true); // Its vote for itself doesn't become durable.
+    var heartbeat =
+        new RaftEnvelope(
+            new ReplicaKey("b", new UUID(2, 2)),
+            new RaftMessage.AppendRequest(3, 0, 1, List.of(), -1, 1));
+    try {
+      Future<Void> opened = slow.beginOpening();
+      Await.until(
+          "a follows b",
+          () -> {
+            slow.receive(heartbeat);
+            return slow.leaderNodeId().equals("b");
+          });
+
+      ShellNode.await(opened);
+
+      assertEquals(QuorumState.Role.FOLLOWER, slow.quorum().role());
+    } finally {
+      diskWorks.countDown();
+    }
   }
 }

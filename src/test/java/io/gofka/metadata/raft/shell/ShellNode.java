@@ -8,6 +8,7 @@ import io.gofka.metadata.raft.QuorumState;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.SnapshotMeta;
+import io.gofka.metadata.raft.core.RaftEnvelope;
 import io.gofka.metadata.raft.core.RaftSend;
 import io.gofka.metadata.raft.core.RaftSettings;
 import io.gofka.metadata.raft.storage.RaftStorage;
@@ -108,6 +109,12 @@ final class ShellNode implements ReplicatedLog.Listener {
   }
 
   ShellNode open() throws Exception {
+    await(beginOpening());
+    return this;
+  }
+
+  /** Returns at once; the result completes when the log is open. */
+  Future<Void> beginOpening() throws Exception {
     onLoop(
         () ->
             bus.serve(
@@ -117,8 +124,12 @@ final class ShellNode implements ReplicatedLog.Listener {
                   return Future.succeededFuture();
                 }));
     onLoop(() -> bus.listen(RaftAddresses.METADATA_LOG_BROKEN, broken::tryComplete));
-    onLoop(() -> Future.fromCompletionStage(shell.open(this)));
-    return this;
+    return onLoop(() -> Future.succeededFuture(Future.fromCompletionStage(shell.open(this))));
+  }
+
+  /** Hands the shell a message, which is lost if the shell doesn't listen yet. */
+  void receive(RaftEnvelope envelope) throws Exception {
+    onLoop(() -> bus.request(RaftAddresses.RAFT_RECEIVED, envelope).otherwiseEmpty());
   }
 
   void close() throws Exception {

@@ -59,6 +59,7 @@ import io.gofka.schema.Registry;
 import io.gofka.schema.language.Languages;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,10 @@ final class NodeBroker {
   private volatile Optional<BrokerLifecycleVerticle> lifecycle = Optional.empty();
   private volatile Optional<Registry> registry = Optional.empty();
   private volatile Optional<ClusterFile> clusterFile = Optional.empty();
+  private volatile boolean servesAlone;
+
+  /** Whether this is a single node whose logs may have lost their ends since it last ran. */
+  private volatile boolean restartedWithoutElection;
 
   NodeBroker(
       NodeContext node,
@@ -104,7 +109,11 @@ final class NodeBroker {
   /** Completes when the broker serves clients. */
   Future<Void> start() {
     if (!config.opensNodePort()) {
-      return registration.registerOnlyBroker(listeners.brokers()).compose(this::startAlone);
+      restartedWithoutElection = directories.takeCleanEpoch().isEmpty();
+      return registration
+          .registerOnlyBroker(listeners.brokers())
+          .compose(this::startAlone)
+          .onSuccess(started -> servesAlone = true);
     }
     BrokerLifecycleVerticle broker =
         registration.broker(
@@ -230,7 +239,12 @@ final class NodeBroker {
             () ->
                 stages.control(
                     new TransactionCoordinatorVerticle(
-                        bus, brokerId, shards, TransactionSettings.of(kafka), node.clock())),
+                        bus,
+                        brokerId,
+                        shards,
+                        TransactionSettings.of(kafka),
+                        node.clock(),
+                        restartedWithoutElection)),
             () -> stages.control(new OrphanVerticle(bus, brokerId, shards, kafka, node.clock())),
             () ->
                 stages.data(
@@ -385,11 +399,26 @@ final class NodeBroker {
    * stop.
    */
   Future<OptionalLong> shutDown() {
+    if (servesAlone) {
+      return shutDownAlone();
+    }
     return lifecycle
         .filter(broker -> config.kafka().get(CONTROLLED_SHUTDOWN_ENABLE))
         .map(BrokerLifecycleVerticle::shutDown)
         .orElse(Future.succeededFuture(OptionalLong.empty()))
         .onFailure(cause -> LOG.error("This broker stops without a controlled shutdown", cause))
         .otherwise(OptionalLong.empty());
+  }
+
+  /** On a single node, only the transaction coordinator needs to know of a clean stop. */
+  private Future<OptionalLong> shutDownAlone() {
+    // Bound to no context, because the stop ends after Vert.x is closed.
+    Promise<OptionalLong> epoch = Promise.promise();
+    node.bus()
+        .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .map(image -> image.topic(TopicImage.TRANSACTION_STATE).isPresent())
+        .map(isUsed -> isUsed ? OptionalLong.of(NO_BROKER_EPOCH) : OptionalLong.empty())
+        .onComplete(epoch::complete, cause -> epoch.complete(OptionalLong.empty()));
+    return epoch.future();
   }
 }

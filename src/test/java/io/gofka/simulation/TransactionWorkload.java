@@ -199,7 +199,7 @@ final class TransactionWorkload extends ReplicationWorkload {
         .loop()
         .start(
             new TransactionCoordinatorVerticle(
-                bus, idOf(broker), new LogShards(1), transactionSettings, broker));
+                bus, idOf(broker), new LogShards(1), transactionSettings, broker, false));
   }
 
   private void onRequest(

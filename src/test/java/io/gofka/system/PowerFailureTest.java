@@ -2,6 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.common.MovableClock;
@@ -16,6 +17,7 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -113,6 +115,25 @@ class PowerFailureTest {
 
     commit(producer("shipping"), "later", 1);
     assertEquals(List.of("later"), committedUpTo("later"));
+  }
+
+  @Test
+  void newInstanceGetsTheNextEpochAfterACleanRestartAndANewProducerIdAfterAPowerFailure()
+      throws Exception {
+    TransactionDescription first = startInstance();
+    node.restart();
+    TransactionDescription second = startInstance();
+    assertEquals(first.producerId(), second.producerId());
+    assertEquals(first.producerEpoch() + 1, second.producerEpoch());
+
+    failPower();
+
+    assertNotEquals(second.producerId(), startInstance().producerId());
+  }
+
+  private TransactionDescription startInstance() throws Exception {
+    producer("billing").close();
+    return get(node.admin().describeTransactions(List.of("billing")).description("billing"));
   }
 
   @Test

@@ -42,6 +42,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
 
   private final TransactionSettings settings;
   private final CoordinatorHost host;
+  private final long firstSafeProducerId;
   private final TransactionalIds ids;
   private final MarkerDelivery markers;
   private final TransactionClaims claims;
@@ -49,8 +50,14 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
 
   /**
    * @param coordinatorEpoch the leader epoch of the partition
+   * @param firstSafeProducerId the log may have lost epochs of lower ids; see {@link LostEnds}
    */
-  TransactionCoordinator(TransactionSettings settings, CoordinatorHost host, int coordinatorEpoch) {
+  TransactionCoordinator(
+      TransactionSettings settings,
+      CoordinatorHost host,
+      int coordinatorEpoch,
+      long firstSafeProducerId) {
+    this.firstSafeProducerId = firstSafeProducerId;
     this.settings = settings;
     this.host = host;
     this.ids = new TransactionalIds(settings);
@@ -115,7 +122,9 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       retryWhenEnded(step, id, requestId, later -> initProducer(later, requestId, init, newId));
     } else if (repeated && metadata.state() == TransactionState.EMPTY) {
       reply(step, requestId, ProducerResult.of(metadata.producer()));
-    } else if (metadata.isExhausted() || isOutdated(metadata.producer().producerId())) {
+    } else if (metadata.isExhausted()
+        || isOutdated(metadata.producer().producerId())
+        || mayHaveLostEpochs(id, metadata)) {
       initWithNewId(step, requestId, init, newId);
     } else {
       initAs(step, requestId, init, metadata.withNextEpoch());
@@ -152,6 +161,22 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     return ProducerIds.isOutdated(producerId, host.image().nextProducerId());
   }
 
+  /**
+   * Another instance may have the next epoch already, or a later epoch. Two instances with the same
+   * producer id and epoch would commit each other's records, so InitProducerId replaces the id.
+   */
+  private boolean mayHaveLostEpochs(String id, TransactionMetadata metadata) {
+    long producerId = metadata.producer().producerId();
+    return producerId < firstSafeProducerId && ids.wasLoadedWith(id, producerId);
+  }
+
+  /** A producer id that may have been replaced because of lost epochs counts as fenced. */
+  private ErrorCode refusalOf(ProducerIdAndEpoch asking, TransactionMetadata metadata) {
+    return asking.producerId() >= 0 && asking.producerId() < firstSafeProducerId
+        ? ErrorCode.PRODUCER_FENCED
+        : metadata.refusalOf(asking);
+  }
+
   private void initAs(
       Step<TransactionRecord> step, long requestId, InitProducer init, ProducerIdAndEpoch as) {
     ids.write(
@@ -171,7 +196,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     if (known.isEmpty()) {
       reply(step, requestId, asked.forAll(ErrorCode.INVALID_PRODUCER_ID_MAPPING));
     } else if (!known.get().isCurrent(asked.producer())) {
-      reply(step, requestId, asked.forAll(known.get().refusalOf(asked.producer())));
+      reply(step, requestId, asked.forAll(refusalOf(asked.producer(), known.get())));
     } else if (!asked.partitions().stream().allMatch(this::exists)) {
       // Markers skip partitions that aren't in the image, so those of a newer image have to wait.
       step.answer(requestId, asked.forAll(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
@@ -268,7 +293,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     if (nextEpoch && metadata.isPrevious(end.producer()) && metadata.outcome().isPresent()) {
       endAgainWithEarlierEpoch(step, requestId, end, metadata);
     } else if (!metadata.isCurrent(end.producer())) {
-      refuse(step, requestId, metadata.refusalOf(end.producer()));
+      refuse(step, requestId, refusalOf(end.producer(), metadata));
     } else if (nextEpoch) {
       endWithNextEpoch(step, requestId, end, metadata, newId);
     } else if (metadata.state() == TransactionState.ONGOING) {

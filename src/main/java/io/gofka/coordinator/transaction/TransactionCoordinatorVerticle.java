@@ -31,13 +31,20 @@ public final class TransactionCoordinatorVerticle
   private final TransactionSettings settings;
   private final Clock clock;
   private final EndedTransactions ended = new EndedTransactions();
+  private final LostEnds lostEnds;
   private final Host host = new Host();
 
   /**
    * @param brokerId numeric id of this broker
+   * @param restartedWithoutElection whether it is a single node, and its last shutdown was unclean
    */
   public TransactionCoordinatorVerticle(
-      Bus bus, int brokerId, LogShards shards, TransactionSettings settings, Clock clock) {
+      Bus bus,
+      int brokerId,
+      LogShards shards,
+      TransactionSettings settings,
+      Clock clock,
+      boolean restartedWithoutElection) {
     super(
         bus,
         brokerId,
@@ -48,12 +55,19 @@ public final class TransactionCoordinatorVerticle
         clock);
     this.settings = settings;
     this.clock = clock;
+    this.lostEnds = new LostEnds(restartedWithoutElection);
+  }
+
+  @Override
+  protected void beforeLeadershipChanges(ClusterImage image) {
+    lostEnds.onImage(image);
   }
 
   @Override
   protected TransactionCoordinator newStateMachine(
       TopicIdPartition partition, int coordinatorEpoch) {
-    return new TransactionCoordinator(settings, host, coordinatorEpoch);
+    return new TransactionCoordinator(
+        settings, host, coordinatorEpoch, lostEnds.firstSafeProducerId(partition.partition()));
   }
 
   @Override

@@ -1,0 +1,151 @@
+package io.gofka.coordinator.transaction;
+
+import static io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch.NEXT;
+import static io.gofka.protocol.record.EndTxnMarker.Type.ABORT;
+import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.common.ProducerIdAndEpoch;
+import io.gofka.coordinator.transaction.CoordinatorFixture.Answer;
+import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Producers have epochs that the coordinator's log has lost. */
+class LostEpochsTest extends TransactionsTestBase {
+  private static final ProducerIdAndEpoch FRESH = producer(101, 0);
+
+  /** A running producer whose last commits are lost. */
+  private ProducerIdAndEpoch aheadBy(int numEpochs) {
+    ProducerIdAndEpoch producer = init().get().producer();
+    int numKept = world.log.size();
+    for (int i = 0; i < numEpochs; i++) {
+      assertEquals(FINE, add(producer, 0).get());
+      producer = ended(producer, COMMIT, NEXT).producer();
+    }
+    world.electUncleanly(numKept);
+    return producer;
+  }
+
+  private void assertFenced(ProducerIdAndEpoch old) {
+    assertEquals(List.of(ErrorCode.PRODUCER_FENCED), add(old, 0).get());
+    assertEquals(ErrorCode.PRODUCER_FENCED, end(old, COMMIT, NEXT).get().error());
+    assertEquals(ErrorCode.PRODUCER_FENCED, end(old, ABORT, NEXT).get().error());
+    assertEquals(ErrorCode.PRODUCER_FENCED, bump(old).get().error());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void newInstanceGetsANewProducerIdAndTheOldInstanceStaysFenced(int numLostEpochs) {
+    ProducerIdAndEpoch old = aheadBy(numLostEpochs);
+
+    ProducerIdAndEpoch successor = init().get().producer();
+    assertEquals(FRESH, successor);
+    for (int i = 0; i < 4; i++) {
+      assertFenced(old);
+      assertEquals(FINE, add(successor, 0).get());
+      successor = ended(successor, COMMIT, NEXT).producer();
+    }
+  }
+
+  @Test
+  void openTransactionIsAbortedUnderTheOldProducerIdFirst() {
+    ProducerIdAndEpoch old = begun();
+    int numKept = world.log.size();
+    old = ended(old, COMMIT, NEXT).producer();
+    world.electUncleanly(numKept);
+
+    Answer<ProducerResult> successor = init();
+    assertFalse(successor.isThere());
+    assertEquals(
+        List.of(100L, 100L), world.markers().stream().map(PartitionMarker::producerId).toList());
+    assertEquals(
+        List.of(ABORT, ABORT), world.markers().stream().map(PartitionMarker::type).toList());
+    world.writeMarkers();
+
+    assertEquals(FRESH, successor.get().producer());
+    assertFenced(old);
+  }
+
+  @Test
+  void runningProducerGoesOnAndItsSuccessorStillGetsANewProducerId() {
+    ProducerIdAndEpoch running = begun();
+    world.electUncleanly(world.log.size());
+
+    assertEquals(producer(100, 1), ended(running, COMMIT, NEXT).producer());
+    assertEquals(FRESH, init().get().producer());
+  }
+
+  @Test // KIP-360
+  void producerWhoseFencingIsLostDoesNotGetTheEpochOfItsSuccessor() {
+    ProducerIdAndEpoch zombie = init().get().producer();
+    int numKept = world.log.size();
+    ProducerIdAndEpoch successor = init().get().producer();
+    world.electUncleanly(numKept);
+
+    assertEquals(FRESH, bump(zombie).get().producer());
+    assertEquals(FRESH, bump(zombie).get().producer());
+    assertFenced(successor);
+  }
+
+  @Test
+  void producerIdIsReplacedOnce() {
+    aheadBy(1);
+
+    assertEquals(FRESH, init().get().producer());
+    assertEquals(producer(101, 1), init().get().producer());
+  }
+
+  @Test
+  void secondLossReplacesTheProducerIdAgain() {
+    aheadBy(1);
+    ProducerIdAndEpoch lost = init().get().producer();
+    world.electUncleanly(1);
+
+    assertEquals(producer(102, 0), init().get().producer());
+    assertFenced(lost);
+  }
+
+  @Test
+  void laterCoordinatorThatHasSeenTheElectionReplacesTheProducerId() {
+    ProducerIdAndEpoch old = aheadBy(1);
+    world.failOver();
+
+    assertEquals(FRESH, init().get().producer());
+    world.failOver();
+    assertFenced(old);
+  }
+
+  @Test
+  void producerIdFromALaterBlockIsKeptInAFailover() {
+    aheadBy(1);
+    world.takeNextBlock();
+    ProducerIdAndEpoch fresh = init().get().producer();
+    world.failOver();
+
+    assertEquals(producer(fresh.producerId(), 1), init().get().producer());
+  }
+
+  @Test
+  void newInstanceWaitsForAProducerId() {
+    aheadBy(1);
+
+    world.hasProducerIds = false;
+    assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, init().get().error());
+    world.hasProducerIds = true;
+    assertEquals(FRESH, init().get().producer());
+  }
+
+  @Test
+  void ordinaryFailoverKeepsTheProducerId() {
+    init();
+    world.failOver();
+
+    assertEquals(producer(100, 1), init().get().producer());
+    assertEquals(List.of(ErrorCode.INVALID_PRODUCER_ID_MAPPING), add(producer(99, 0), 0).get());
+  }
+}

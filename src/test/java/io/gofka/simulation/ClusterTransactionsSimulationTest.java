@@ -62,7 +62,6 @@ class ClusterTransactionsSimulationTest {
   }
 
   @Test
-  @InCi
   void seedsThatFailedOnceDoSoNoMore() {
     check(Seeds.kept("blackout-seeds.txt"), Blackouts.WITHOUT_FSYNC);
   }

@@ -18,6 +18,9 @@ import org.slf4j.Logger;
  * controllers know that the broker's logs are complete (KIP-966). It is stored in each log
  * directory and in the data directory, and deleted at the next start: a directory that was emptied,
  * or restored from a backup, has no epoch or another one.
+ *
+ * <p>A single node has no broker epoch. If it has transactions, it stores a placeholder, so that
+ * its transaction coordinator can tell a clean stop from a crash.
  */
 public final class FileCleanStop {
   static final String NAME = "clean-stop";

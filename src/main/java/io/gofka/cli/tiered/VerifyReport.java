@@ -12,7 +12,9 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The output of {@code gofka tiered verify}. As text, each problem is printed when it is found. */
 final class VerifyReport {
@@ -28,6 +30,7 @@ final class VerifyReport {
   /** By partition, the offset after its last missing or damaged piece. */
   private final Map<Integer, Long> lostEndOffsets = new TreeMap<>();
 
+  private final Set<Integer> partitionsWithoutLastMeta = new TreeSet<>();
   private boolean hasLostManifest;
   private boolean hasUnreadable;
   private long objectCount;
@@ -42,7 +45,7 @@ final class VerifyReport {
   }
 
   void add(int partition, VerifyTierResponse page) {
-    page.problems().forEach(problem -> addProblem(partition, problem));
+    page.problems().forEach(problem -> addProblem(partition, problem, page.endOffset()));
     long stepsBefore = sizeBytes / PROGRESS_BYTES;
     objectCount += page.objectCount();
     sizeBytes += page.sizeBytes();
@@ -54,7 +57,7 @@ final class VerifyReport {
     out.flush();
   }
 
-  private void addProblem(int partition, ObjectProblem problem) {
+  private void addProblem(int partition, ObjectProblem problem, long bucketEndOffset) {
     problemCount++;
     if (problem.state().equals(State.UNREADABLE.text())) {
       hasUnreadable = true;
@@ -62,6 +65,9 @@ final class VerifyReport {
       hasLostManifest = true;
     } else {
       lostEndOffsets.merge(partition, problem.endOffset(), Math::max);
+      if (problem.key().endsWith(".meta") && problem.endOffset() == bucketEndOffset) {
+        partitionsWithoutLastMeta.add(partition);
+      }
     }
     if (!isJson) {
       out.println(Printable.of(line(partition, problem)));
@@ -146,6 +152,11 @@ final class VerifyReport {
             remedies.add(
                 "To give up these records and all older ones: gofka records delete %s --partition %s --before %s"
                     .formatted(topic, partition, offset)));
+    for (int partition : partitionsWithoutLastMeta) {
+      remedies.add(
+          "Partition %s has lost its last .meta, which a new leader may wait for. If the partition is unavailable, its records can't be deleted: see \"Lost objects\" in docs/tiered.md."
+              .formatted(partition));
+    }
     return remedies;
   }
 }

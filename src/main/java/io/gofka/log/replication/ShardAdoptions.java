@@ -69,6 +69,10 @@ final class ShardAdoptions {
   private final Set<ShardPartition> preparing = new HashSet<>();
   private final WarningInterval warningInterval = new WarningInterval(FAILURE_LOG_INTERVAL_MS);
 
+  /** Separate, so that the warnings of followers don't hide an unavailable partition. */
+  private final WarningInterval leaderWarningInterval =
+      new WarningInterval(FAILURE_LOG_INTERVAL_MS);
+
   ShardAdoptions(
       LogShard shard, Loop loop, ShardLeading leading, Consumer<ShardPartition> updateRole) {
     this.shard = shard;
@@ -124,7 +128,13 @@ final class ShardAdoptions {
   }
 
   private void warnOfWait(ShardPartition partition, Throwable failure) {
-    if (warningInterval.tryBegin(loop.nowMs())) {
+    boolean leads = partition.image().leader() == shard.brokerId();
+    if (leads && leaderWarningInterval.tryBegin(loop.nowMs())) {
+      LOG.warn(
+          "{}: this replica waits until the bucket can be read: {} It is the leader, so the partition is unavailable. If an object is lost, put it back, or make a replica with the whole log the leader: see \"Lost objects\" in docs/tiered.md.",
+          partition.id(),
+          failure.getMessage());
+    } else if (!leads && warningInterval.tryBegin(loop.nowMs())) {
       LOG.warn(
           "{}: this replica waits until the bucket can be read: {}",
           partition.id(),

@@ -56,6 +56,20 @@ class VerifyReportTest {
   }
 
   @Test
+  void onlyALostLastMetaIsNamedAsACauseOfAnUnavailablePartition() {
+    var report = new VerifyReport("t", false, new PrintWriter(out), false);
+    report.add(0, page(List.of(problem("a.meta", "missing", 10))).endOffset(20));
+    report.add(1, page(List.of(problem("b.log", "missing", 20))).endOffset(20));
+    report.add(2, page(List.of(problem("c.meta", "unreadable", 20))).endOffset(20));
+    report.add(3, page(List.of(problem("d.meta", "missing", 20))).endOffset(20));
+    report.finish();
+    assertEquals(
+        List.of(
+            "Partition 3 has lost its last .meta, which a new leader may wait for. If the partition is unavailable, its records can't be deleted: see \"Lost objects\" in docs/tiered.md."),
+        out.toString().lines().filter(line -> line.contains("unavailable")).toList());
+  }
+
+  @Test
   void jsonCountsAllProblemsAndListsALimitedNumber() {
     int most = VerifyReport.MAX_JSON_PROBLEMS;
     var report = new VerifyReport("t", false, new PrintWriter(out), true);

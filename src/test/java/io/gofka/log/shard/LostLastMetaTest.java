@@ -1,9 +1,11 @@
 package io.gofka.log.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -113,9 +115,8 @@ class LostLastMetaTest extends UploadingShards {
     assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, produce(1));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void leaderWithoutTheMarkerOfUploadedRecordsWaitsUntilTheMetaIsBack(boolean isFirstDeleted) {
+  /** Broker 1 uploads the transaction's two records; only its own log has the marker. */
+  private void uploadRecordsWithoutTheirMarker() {
     assertEquals(ErrorCode.NONE, produce(1));
     cluster.connect(1, 2);
     runFor(2);
@@ -127,18 +128,72 @@ class LostLastMetaTest extends UploadingShards {
       runFor(1);
     }
     assertEquals(2, pointer(id).endOffset());
+  }
+
+  private void electBrokerThatWaits() {
+    lose("meta");
+    elect(2);
+    cluster.advance(70_000);
+    assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, produce(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leaderWithoutTheMarkerOfUploadedRecordsWaitsUntilTheMetaIsBack(boolean isFirstDeleted) {
+    uploadRecordsWithoutTheirMarker();
     if (isFirstDeleted) {
       cluster.tier(id, Optional.of(pointer(id).withStartAtLeast(1)));
     }
     String key = lastPiece().metaKey().toString();
     byte[] meta = bucket.bytes(key);
-    lose("meta");
-    elect(2);
-    cluster.advance(70_000);
-    assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, produce(2));
+    electBrokerThatWaits();
 
     bucket.put(key, meta);
     cluster.advance(70_000);
     assertEquals(1, leaderLog().reader().aborted(1, 2).size());
+  }
+
+  @Test
+  void waitingLeaderLogsTheObjectAndTheRemedy() throws ClassNotFoundException {
+    uploadRecordsWithoutTheirMarker();
+    String key = lastPiece().metaKey().toString();
+    try (var lines = new LogLines(Class.forName("io.gofka.log.replication.ShardAdoptions"))) {
+      electBrokerThatWaits();
+
+      long warnings = lines.count(key);
+      assertNotEquals(0, warnings);
+      assertEquals(warnings, lines.count("the partition is unavailable"));
+      assertEquals(warnings, lines.count("put it back, or make a replica with the whole log"));
+    }
+  }
+
+  @Test
+  void replicaWithTheMarkerKeepsItWhileTheLeaderWaitsAndRepairsOnceElected() {
+    uploadRecordsWithoutTheirMarker();
+    Piece lost = lastPiece();
+    electBrokerThatWaits();
+    cluster.connect(1, 2);
+    runFor(70);
+
+    cluster.cut(1, 2);
+    elect(1);
+    runFor(70);
+
+    assertEquals(1, leaderLog().reader().aborted(1, 2).size());
+    assertEquals(3, pointer(id).endOffset());
+    assertFalse(manifest().pieces().contains(lost));
+    assertEquals("", status().problem());
+  }
+
+  @Test
+  void waitingLeaderServesItsOwnLogOnceTieredStorageIsDisabled() {
+    uploadRecordsWithoutTheirMarker();
+    electBrokerThatWaits();
+
+    cluster.tier(id, Optional.empty());
+    cluster.advance(70_000);
+
+    assertEquals(2, leaderLog().logEndOffset(), "the leader guesses no marker");
+    assertEquals(ErrorCode.NONE, abort());
   }
 }

@@ -190,7 +190,7 @@ final class SimulatedNode extends SimulatedProcess {
     var loop = new SimulatedLoop(this, 0);
     loop.runPoolsBy(worker);
     loop.runTurnsBy(this::turn);
-    var empty = ReplicaIdentity.of(disk.key().directoryId());
+    var empty = ReplicaIdentity.of(disk.key().directoryId()).of("simulated");
     var identity =
         disk.formedWith()
             .map(voters -> empty.formed(voters, new TreeMap<>()))

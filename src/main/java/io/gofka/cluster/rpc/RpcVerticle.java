@@ -24,7 +24,9 @@ import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.raft.Hello;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.PeerAddresses;
+import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.ReplicatedLog.Leadership;
+import io.gofka.metadata.raft.core.RaftMessage;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
@@ -217,7 +219,8 @@ public final class RpcVerticle extends BusVerticle {
   }
 
   private void onRaft(GrpcServerRequest<RaftEnvelope, Nothing> stream) {
-    String sender = server.sender(stream).nodeId();
+    NodeStatus greeted = server.sender(stream);
+    String sender = greeted.nodeId();
     IncomingCall<RaftEnvelope, Nothing> call = new IncomingCall<>(server, stream);
     stream.endHandler(ended -> call.end());
     stream.handler(
@@ -227,9 +230,34 @@ public final class RpcVerticle extends BusVerticle {
             throw new IllegalArgumentException(
                 sender + " sent a message in the name of " + envelope.from().nodeId());
           }
-          bus.request(RaftAddresses.RAFT_RECEIVED, envelope)
-              .onFailure(cause -> LOG.debug("A message from {} was dropped: {}", sender, cause));
+          Future<Void> received =
+              envelope.message() instanceof RaftMessage.FollowRequest
+                  ? checkCluster(greeted)
+                      .compose(same -> bus.request(RaftAddresses.RAFT_RECEIVED, envelope))
+                  : bus.request(RaftAddresses.RAFT_RECEIVED, envelope);
+          received.onFailure(
+              cause -> LOG.debug("A message from {} was dropped: {}", sender, cause));
         });
+  }
+
+  /**
+   * A node with a cluster id gets the log only from that cluster. The greeting doesn't ensure that:
+   * a new quorum has no cluster id at first, and its log would replace the node's log.
+   */
+  private Future<Void> checkCluster(NodeStatus follower) {
+    return bus.request(RaftAddresses.NODE_STATUS, new NodeStatus.Asked())
+        .compose(
+            self ->
+                follower.clusterId().isEmpty()
+                        || (follower.clusterId().equals(self.clusterId())
+                            && follower.recovery().equals(self.recovery()))
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(
+                        "%s isn't known to be in its cluster %s, with %s"
+                            .formatted(
+                                self.nodeId(),
+                                follower.clusterId(),
+                                Recovery.describe(follower.recovery()))));
   }
 
   private Future<NodeStatus> hello(Hello hello) {

@@ -16,6 +16,7 @@ import io.gofka.support.InCi;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,39 @@ class RaftMessagesTest {
         TalkingNode.next(b.received);
       }
       assertEquals("b", TalkingNode.next(a.unreachable));
+    }
+  }
+
+  /** A greeting can't refuse a new quorum, which has no cluster id yet. */
+  @Test
+  void nodeOfAClusterCanAskOnlyThatClusterForItsLog() {
+    try (TalkingNode old = new TalkingNode("old", "one");
+        TalkingNode formed = new TalkingNode("formed", "")) {
+      old.knows(formed);
+      var request = new RaftMessage.FollowRequest(7, old.address(), false);
+      var next = new RaftMessage.TransferNow(7);
+      for (String clusterId : List.of("", "two")) {
+        formed.learnsClusterId(clusterId);
+        old.send(formed, request);
+        old.send(formed, next);
+        assertEquals(next, TalkingNode.next(formed.received).message());
+      }
+
+      formed.learnsClusterId("one");
+      var accepted = new RaftMessage.FollowRequest(8, old.address(), false);
+      old.send(formed, accepted);
+      assertEquals(accepted, TalkingNode.next(formed.received).message());
+    }
+  }
+
+  @Test
+  void nodeWithoutAClusterIdCanAskForTheLog() {
+    try (TalkingNode joining = new TalkingNode("joining", "");
+        TalkingNode member = new TalkingNode("member", "one")) {
+      joining.knows(member);
+      var request = new RaftMessage.FollowRequest(0, joining.address(), false);
+      joining.send(member, request);
+      assertEquals(request, TalkingNode.next(member.received).message());
     }
   }
 

@@ -162,6 +162,10 @@ public final class TalkingNode implements AutoCloseable {
     formedWith = directories;
   }
 
+  void learnsClusterId(String learnt) {
+    clusterId = learnt;
+  }
+
   public HostPort address() {
     return address;
   }

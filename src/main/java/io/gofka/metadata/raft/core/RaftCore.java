@@ -316,10 +316,18 @@ public final class RaftCore {
     return effects();
   }
 
-  /** Nodes that may know the leader; used by a replica that may not stand for election. */
+  /** Nodes that may know the leader. A replica that may not stand for election asks them. */
   public List<RaftEffect> onContacts(Set<String> nodeIds, long nowMs) {
     roles.addContacts(nodeIds, nowMs);
     return effects();
+  }
+
+  /**
+   * Nodes of other clusters refuse this node by its cluster id. So this replica may also ask its
+   * contacts as a voter, after each failed election: it may have been removed without learning it.
+   */
+  public void onClusterIdKnown() {
+    roles.onClusterIdKnown();
   }
 
   /** The state of the quorum as this replica sees it. */

@@ -37,6 +37,7 @@ final class Roles {
   private final Set<String> contacts = new TreeSet<>();
   private final ElectionHistory history;
   private Optional<Leader> leading = Optional.empty();
+  private boolean isClusterIdKnown;
   private long leaderHeardMs;
   private long silenceAtMs;
   private long introductionAtMs;
@@ -91,6 +92,7 @@ final class Roles {
       }
       case PRE_CANDIDATE, CANDIDATE -> {
         if (election.isOver(nowMs)) {
+          maybeAskContactsAsVoter();
           becomePreCandidate(nowMs);
         } else {
           election.onTick(nowMs);
@@ -141,6 +143,19 @@ final class Roles {
     for (String nodeId : asked) {
       askToFollow(nodeId);
     }
+  }
+
+  /** The voters need no request: their answers to an election lead to the leader. */
+  private void maybeAskContactsAsVoter() {
+    if (isClusterIdKnown) {
+      contacts.stream()
+          .filter(nodeId -> !state.log.voters().voters().containsKey(nodeId))
+          .forEach(this::askToFollow);
+    }
+  }
+
+  void onClusterIdKnown() {
+    isClusterIdKnown = true;
   }
 
   private void askToFollow(String nodeId) {
@@ -271,9 +286,13 @@ final class Roles {
   }
 
   void onFollowRequest(ReplicaKey from, FollowRequest request, long nowMs) {
-    leading.ifPresentOrElse(
-        leader -> leader.onFollowRequest(from, request.address(), request.formed(), nowMs),
-        () -> hintAtLeader(from.nodeId()));
+    if (leading.isPresent()) {
+      leading.get().onFollowRequest(from, request.address(), request.formed(), nowMs);
+    } else if (state.leader().isPresent() && !state.log.voters().isVoter(from, request.formed())) {
+      // A voter gets no hint, since the leader sends to every voter.
+      state.out.add(new RaftEffect.AddressLearnt(from.nodeId(), request.address()));
+      hintAtLeader(from.nodeId());
+    }
     maybeResign(nowMs);
   }
 

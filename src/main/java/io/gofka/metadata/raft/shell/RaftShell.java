@@ -55,7 +55,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -219,15 +218,16 @@ public final class RaftShell implements ReplicatedLog {
             identity.firstVoters());
     core = new RaftCore(settings, recovered, random, nowMs());
     perform(core.start(nowMs()));
-    boolean knowsNoOtherVoter =
-        Set.of(settings.self().nodeId()).containsAll(voters.voters().keySet());
+    tellAddresses();
+    if (!identity.clusterId().isEmpty()) {
+      core.onClusterIdKnown();
+    }
+    // The voters in the log may all have been replaced while this node was down.
+    perform(core.onContacts(peers.contacts(), nowMs()));
     // The node id doesn't suffice: the voter may be a directory that this node has lost.
     boolean isOnlyVoter =
-        knowsNoOtherVoter && voters.isVoter(settings.self(), identity.firstVoters().isPresent());
-    if (knowsNoOtherVoter && !isOnlyVoter) {
-      perform(core.onContacts(peers.contacts(), nowMs()));
-    }
-    tellAddresses();
+        voters.voters().size() == 1
+            && voters.isVoter(settings.self(), identity.firstVoters().isPresent());
     if (!isOnlyVoter) {
       // After the deliveries: the log counts as open when the listener has all entries known to be
       // committed.

@@ -402,4 +402,12 @@ class MembershipTest {
         List.of(new RaftEffect.AddressLearnt("d", address("d"))),
         all(effects, RaftEffect.AddressLearnt.class));
   }
+
+  /** Its request would count as contact, and keep a leader that can't reach it in office (§6.2). */
+  @Test
+  void followerSendsNoVoterToTheLeader() {
+    OneReplica a = new OneReplica(with(2, voters("a", "b", "c")));
+    a.append("b", 2, -1, 0, -1);
+    assertEquals(List.of(), a.from("c", new FollowRequest(2, address("c"), true)));
+  }
 }

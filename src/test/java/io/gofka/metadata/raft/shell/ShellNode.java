@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -48,9 +49,20 @@ final class ShellNode implements ReplicatedLog.Listener {
     /** Runs on the sender's loop, after each message that is not lost. */
     volatile Consumer<RaftSend> onSent = send -> {};
 
+    /** Runs on the sender's loop, for each message to a node that doesn't run. */
+    volatile Consumer<RaftSend> onUndeliverable = send -> {};
+
+    /** The contacts of the nodes that are created next; by default all nodes that exist then. */
+    Set<String> contacts = nodes.keySet();
+
+    /** Whether a message is lost when its sender doesn't know the address, as with gRPC. */
+    volatile boolean needsAddresses;
+
     private void deliver(RaftSend send) {
       ShellNode to = nodes.get(send.toNodeId());
-      if (to != null && !to.cut && !nodes.get(send.envelope().from().nodeId()).cut) {
+      if (to == null) {
+        onUndeliverable.accept(send);
+      } else if (!to.cut && !nodes.get(send.envelope().from().nodeId()).cut) {
         to.loop.runOnContext(
             v ->
                 to.bus.request(RaftAddresses.RAFT_RECEIVED, send.envelope()).onFailure(lost -> {}));
@@ -72,6 +84,7 @@ final class ShellNode implements ReplicatedLog.Listener {
   private volatile boolean cut;
   private volatile boolean leads;
   private volatile String leaderNodeId = "";
+  private Map<String, HostPort> addresses = Map.of();
   private long deliveredTerm;
   private long snapshotIndex = -1;
   private final SortedMap<Long, Integer> state = new TreeMap<>();
@@ -88,7 +101,7 @@ final class ShellNode implements ReplicatedLog.Listener {
             network.electionTimeoutMs,
             ELECTION_TIMEOUT_MS / 5);
     SortedMap<String, HostPort> contacts = new TreeMap<>();
-    network.nodes.keySet().forEach(name -> contacts.put(name, new HostPort(name, 1)));
+    network.contacts.forEach(name -> contacts.put(name, new HostPort(name, 1)));
     this.shell =
         new RaftShell(
             vertx,
@@ -120,10 +133,13 @@ final class ShellNode implements ReplicatedLog.Listener {
             bus.serve(
                 RaftAddresses.RAFT_SEND,
                 send -> {
-                  network.deliver(send);
+                  if (!network.needsAddresses || addresses.containsKey(send.toNodeId())) {
+                    network.deliver(send);
+                  }
                   return Future.succeededFuture();
                 }));
     onLoop(() -> bus.listen(RaftAddresses.METADATA_LOG_BROKEN, broken::tryComplete));
+    onLoop(() -> bus.listen(RaftAddresses.PEER_ADDRESSES, told -> addresses = told.addresses()));
     return onLoop(() -> Future.succeededFuture(Future.fromCompletionStage(shell.open(this))));
   }
 

@@ -16,6 +16,8 @@ import java.util.Optional;
  *       part in forming the quorum (KIP-853). This doesn't change the voters, since there was only
  *       one such directory for that node.
  *   <li>A voter whose address has changed gets the new one.
+ *   <li>The first configuration is in no log. It is appended if one of its voters has joined the
+ *       cluster without learning that configuration, because that voter can't stand for election.
  *   <li>A voter that was absent when the quorum was formed starts with a new directory. This can't
  *       be distinguished from a voter that has voted and lost its disk before its directory id was
  *       stored. So the voter is first replaced by a reserved seat, and added again with the new
@@ -45,12 +47,17 @@ final class VoterMaintenance {
   Optional<VoterSet> due(long nowMs) {
     VoterSet now = state.log.voters();
     VoterSet described = described(now);
-    if (!described.equals(now)) {
+    if (!described.equals(now) || isUnknownToAVoter()) {
       return Optional.of(described);
     }
     return withSeatTaken(now, nowMs)
         .or(() -> withSeatVacated(now, nowMs))
         .or(() -> withWantedVoter(now, nowMs));
+  }
+
+  private boolean isUnknownToAVoter() {
+    return state.log.votersIndex() < 0
+        && replicas.voters().stream().anyMatch(voter -> voter.heard() && !voter.formed());
   }
 
   private VoterSet described(VoterSet now) {

@@ -410,4 +410,34 @@ class MembershipTest {
     a.append("b", 2, -1, 0, -1);
     assertEquals(List.of(), a.from("c", new FollowRequest(2, address("c"), true)));
   }
+
+  /** Discovery chose b, but b restarted before it learned that, and first met a broker. */
+  @Test
+  void firstVoterThatHasOnlyJoinedGetsTheVotersFromTheLogAndCanStand() {
+    OneReplica a = new OneReplica(with(1, voters("a", "b", "c")));
+    a.lead("c");
+    OneReplica b = new OneReplica(RecoveredState.joining(), "b");
+
+    for (int heartbeat = 0; heartbeat < 5; heartbeat++) {
+      List<RaftEffect> fromLeader = a.pass(OneReplica.HEARTBEAT);
+      while (!fromLeader.isEmpty()) {
+        fromLeader = deliver(deliver(fromLeader, "a", "b", b), "b", "a", a);
+      }
+    }
+
+    assertEquals(voters("a", "b", "c"), b.state().voters());
+    assertEquals(2, a.core.nextIndex(), "the voters are appended once");
+    b.stand();
+    assertEquals(Role.PRE_CANDIDATE, b.state().role());
+  }
+
+  private static List<RaftEffect> deliver(
+      List<RaftEffect> effects, String from, String to, OneReplica receiver) {
+    List<RaftEffect> answers = new ArrayList<>();
+    for (RaftMessage message : sent(effects, to, RaftMessage.class)) {
+      answers.addAll(receiver.from(from, message));
+      answers.addAll(receiver.persisted());
+    }
+    return answers;
+  }
 }

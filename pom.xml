@@ -650,6 +650,8 @@
           <compilerArgs>
             <!-- Each shape of a concatenation otherwise costs a millisecond or more at the start. -->
             <arg>-XDstringConcat=inline</arg>
+            <!-- Without a new class file, an edited package-info.java is compiled by every later build. -->
+            <arg>-Xpkginfo:always</arg>
           </compilerArgs>
         </configuration>
         <executions>
@@ -2101,6 +2103,7 @@
               <!-- The last four: nothing may depend on the machine's language, charset or time zone. -->
               <compilerArgs combine.self="override">
                 <arg>-XDstringConcat=inline</arg>
+                <arg>-Xpkginfo:always</arg>
                 <arg>-Xlint:auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,exports,fallthrough,finally,missing-explicit-ctor,module,opens,options,overloads,overrides,path,preview,rawtypes,removal,requires-automatic,requires-transitive-automatic,static,strictfp,synchronization,text-blocks,try,unchecked,varargs</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>

@@ -88,9 +88,6 @@ final class NodeBroker {
   private volatile Optional<ClusterFile> clusterFile = Optional.empty();
   private volatile boolean servesAlone;
 
-  /** Whether this is a single node whose logs may have lost their ends since it last ran. */
-  private volatile boolean restartedWithoutElection;
-
   NodeBroker(
       NodeContext node,
       NodeDirectories directories,
@@ -109,9 +106,8 @@ final class NodeBroker {
   /** Completes when the broker serves clients. */
   Future<Void> start() {
     if (!config.opensNodePort()) {
-      restartedWithoutElection = directories.takeCleanEpoch().isEmpty();
       return registration
-          .registerOnlyBroker(listeners.brokers())
+          .registerOnlyBroker(listeners.brokers(), directories.takeCleanEpoch())
           .compose(this::startAlone)
           .onSuccess(started -> servesAlone = true);
     }
@@ -239,12 +235,7 @@ final class NodeBroker {
             () ->
                 stages.control(
                     new TransactionCoordinatorVerticle(
-                        bus,
-                        brokerId,
-                        shards,
-                        TransactionSettings.of(kafka),
-                        node.clock(),
-                        restartedWithoutElection)),
+                        bus, brokerId, shards, TransactionSettings.of(kafka), node.clock())),
             () -> stages.control(new OrphanVerticle(bus, brokerId, shards, kafka, node.clock())),
             () ->
                 stages.data(
@@ -410,14 +401,14 @@ final class NodeBroker {
         .otherwise(OptionalLong.empty());
   }
 
-  /** On a single node, only the transaction coordinator needs to know of a clean stop. */
+  /** A single node stores its clean stop only if it has transactions. */
   private Future<OptionalLong> shutDownAlone() {
     // Bound to no context, because the stop ends after Vert.x is closed.
     Promise<OptionalLong> epoch = Promise.promise();
     node.bus()
         .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .map(image -> image.topic(TopicImage.TRANSACTION_STATE).isPresent())
-        .map(isUsed -> isUsed ? OptionalLong.of(NO_BROKER_EPOCH) : OptionalLong.empty())
+        .map(isUsed -> isUsed ? registration.onlyBrokerEpoch() : OptionalLong.empty())
         .onComplete(epoch::complete, cause -> epoch.complete(OptionalLong.empty()));
     return epoch.future();
   }

@@ -83,7 +83,20 @@ final class NodeRegistration {
   /**
    * Registers the broker of a single-node cluster, which sends no heartbeats: its controller is in
    * the same process. Completes with the numeric id of this node.
+   *
+   * @param cleanEpoch epoch of its previous registration, if that ended with a clean shutdown
    */
+  Future<Integer> registerOnlyBroker(List<Listener> listeners, OptionalLong cleanEpoch) {
+    onlyBrokerEpoch = cleanEpoch;
+    return registerOnlyBroker(listeners);
+  }
+
+  /** Of that broker's latest registration. */
+  OptionalLong onlyBrokerEpoch() {
+    return onlyBrokerEpoch;
+  }
+
+  /** Registers that broker again while it runs. */
   Future<Integer> registerOnlyBroker(List<Listener> listeners) {
     var first =
         new RegisterBroker(

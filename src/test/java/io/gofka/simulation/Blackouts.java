@@ -6,5 +6,16 @@ enum Blackouts {
   /** The user's topic has fsync, and the internal ones have no setting: nothing may be lost. */
   WITH_FSYNC,
   /** Each log loses any part of its end; see {@link LossyTransactions} for what still holds. */
-  WITHOUT_FSYNC
+  WITHOUT_FSYNC,
+  /**
+   * The same at the worst times for epochs: new instances of producers start just before a power
+   * failure, and coordinators restart before the producers go on.
+   */
+  AMID_TAKEOVERS,
+  /** The same without eligible leader replicas, so that no election is unclean. */
+  AMID_TAKEOVERS_WITHOUT_ELR;
+
+  boolean hasTakeovers() {
+    return this == AMID_TAKEOVERS || this == AMID_TAKEOVERS_WITHOUT_ELR;
+  }
 }

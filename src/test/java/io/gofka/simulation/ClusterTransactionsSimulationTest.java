@@ -62,8 +62,17 @@ class ClusterTransactionsSimulationTest {
   }
 
   @Test
+  @InCi
+  void noTwoInstancesGetTheSameEpochWhenTakeoversAreLost() {
+    check(SEEDS_WITH_BLACKOUTS, Blackouts.AMID_TAKEOVERS);
+    check(SEEDS_WITH_BLACKOUTS, Blackouts.AMID_TAKEOVERS_WITHOUT_ELR);
+  }
+
+  @Test
   void seedsThatFailedOnceDoSoNoMore() {
     check(Seeds.kept("blackout-seeds.txt"), Blackouts.WITHOUT_FSYNC);
+    check(Seeds.kept("takeover-seeds.txt"), Blackouts.AMID_TAKEOVERS);
+    check(Seeds.kept("takeover-without-elr-seeds.txt"), Blackouts.AMID_TAKEOVERS_WITHOUT_ELR);
   }
 
   @CanIgnoreReturnValue

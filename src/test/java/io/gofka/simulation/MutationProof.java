@@ -108,6 +108,9 @@ public final class MutationProof {
     if (FormationMutants.all().contains(mutant)) {
       return "SimulateFormation";
     }
+    if (TransactionMutants.LOST_EPOCHS.contains(mutant)) {
+      return "SimulateLostEpochs";
+    }
     if (TransactionMutants.all().contains(mutant)) {
       return "SimulateTransactions";
     }

@@ -188,6 +188,11 @@ final class SimulatedBroker extends SimulatedProcess {
     }
   }
 
+  /** Its last stop counts as unclean, as if it had not yet synced its logs and stored its epoch. */
+  void forgetCleanStop() {
+    previousEpoch = OptionalLong.empty();
+  }
+
   /** It stops as soon as nobody needs it. */
   void stop() {
     if (!up || stopping) {

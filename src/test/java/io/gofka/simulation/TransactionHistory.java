@@ -47,6 +47,7 @@ final class TransactionHistory {
   private final Set<ClientTransaction> withOwnEpoch = new HashSet<>();
   private final Map<String, Stored> stored = new TreeMap<>();
   private final Map<ProducerIdAndEpoch, String> everStored = new HashMap<>();
+  private final Map<ProducerIdAndEpoch, TransactionalProducer> holders = new HashMap<>();
   private final Map<Writer, List<Unmarked>> open = new LinkedHashMap<>();
   private final Map<Place, EndTxnMarker.Type> outcomes = new HashMap<>();
   private final Map<String, List<Long>> committedInputs = new HashMap<>();
@@ -111,6 +112,15 @@ final class TransactionHistory {
 
   boolean isCurrent(String id, ProducerIdAndEpoch producer) {
     return stored(id).filter(state -> state.successor().equals(producer)).isPresent();
+  }
+
+  /** Holds even if logs lose their ends. */
+  void onGiven(TransactionalProducer instance, ProducerIdAndEpoch producer, String request) {
+    if (holders.computeIfAbsent(producer, unused -> instance) != instance) {
+      throw new Violation(
+          "an epoch belongs to one instance",
+          "%s gives %s to a second instance".formatted(request, producer));
+    }
   }
 
   /** A producer has been given this identity. */

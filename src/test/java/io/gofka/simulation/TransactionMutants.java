@@ -1,6 +1,7 @@
 package io.gofka.simulation;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Deliberate bugs that {@link TransactionSimulation} has to find. */
 final class TransactionMutants {
@@ -8,7 +9,30 @@ final class TransactionMutants {
 
   private TransactionMutants() {}
 
+  /** Found only if {@code __transaction_state} loses its end. */
+  static final List<Mutant> LOST_EPOCHS =
+      List.of(
+          new Mutant(
+              "an unclean election counts as losing no epochs",
+              "metadata/record/ImageUpdate.java",
+              "firstSafeProducerId = nextProducerId;",
+              ""),
+          new Mutant(
+              "an unclean restart without ELR counts as losing no epochs",
+              "metadata/decision/BrokerRegistration.java",
+              "staysInSyncWithLostEpochs = true;",
+              ""),
+          new Mutant(
+              "the end of a transaction gives an epoch that may have been lost",
+              COORDINATOR,
+              "hasNoEpochToGive(metadata) && newId.isEmpty()",
+              "metadata.isExhausted() && newId.isEmpty()"));
+
   static List<Mutant> all() {
+    return Stream.concat(withoutLosses().stream(), LOST_EPOCHS.stream()).toList();
+  }
+
+  private static List<Mutant> withoutLosses() {
     return List.of(
         new Mutant(
             "a partition accepts records that the coordinator has not verified",

@@ -16,11 +16,17 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.command.ProducerIdBlock;
+import io.gofka.metadata.command.UpgradeType;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.UpdateFeaturesRequest;
+import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.support.Requests;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -46,8 +52,8 @@ final class TransactionWorkload extends ReplicationWorkload {
   private static final int STATE_PARTITIONS = 2;
   private static final int JOBS = 4;
 
-  /** Far above those that the controllers hand out. */
-  private static final long OLD_PRODUCER_ID = 1L << 40;
+  /** The last id of the first block: it is allocated, and no run needs so many ids. */
+  private static final long OLD_PRODUCER_ID = ProducerIdBlock.SIZE - 1;
 
   private static final Map<String, Integer> TOPICS =
       new TreeMap<>(
@@ -132,7 +138,7 @@ final class TransactionWorkload extends ReplicationWorkload {
 
   /** Whether committed batches may be lost. Then the logs are only checked at the end. */
   boolean isLossy() {
-    return blackouts == Blackouts.WITHOUT_FSYNC;
+    return blackouts == Blackouts.WITHOUT_FSYNC || blackouts.hasTakeovers();
   }
 
   long lastBlackoutMicros() {
@@ -199,7 +205,7 @@ final class TransactionWorkload extends ReplicationWorkload {
         .loop()
         .start(
             new TransactionCoordinatorVerticle(
-                bus, idOf(broker), new LogShards(1), transactionSettings, broker, false));
+                bus, idOf(broker), new LogShards(1), transactionSettings, broker));
   }
 
   private void onRequest(
@@ -229,13 +235,61 @@ final class TransactionWorkload extends ReplicationWorkload {
     if (!isCalm()) {
       super.strike();
       if (blackouts != Blackouts.NONE && prepared && !isHealed() && world.chance(0.3)) {
-        lastBlackoutMicros = world.nowMicros();
-        losePowerEverywhere();
+        if (blackouts.hasTakeovers()) {
+          blackOutAfterTakeovers();
+        } else {
+          blackOut();
+        }
       }
       if (!isHealed() && world.chance(0.3)) {
         replaceCoordinatorUnnoticed((int) world.between(0, STATE_PARTITIONS - 1), 1);
       }
     }
+  }
+
+  private void blackOut() {
+    lastBlackoutMicros = world.nowMicros();
+    // A simulated broker doesn't sync its logs when it stops, so a stopped broker loses data, too.
+    brokers().forEach(SimulatedBroker::forgetCleanStop);
+    losePowerEverywhere();
+  }
+
+  private void blackOutAfterTakeovers() {
+    long sessionMicros = sessionTimeoutMs() * World.MILLIS;
+    long restartMicros = world.between(3 * sessionMicros, 6 * sessionMicros);
+    for (TransactionalJob job : jobs) {
+      if (world.chance(0.5)) {
+        job.takeOverUnnoticed(world.between(sessionMicros, restartMicros));
+      }
+    }
+    unlessHealed(
+        world.between(1, sessionMicros / 2),
+        () -> {
+          blackOut();
+          for (TransactionalJob job : jobs) {
+            if (world.chance(0.5)) {
+              job.pauseInstances(restartMicros + 3 * sessionMicros);
+              unlessHealed(restartMicros + 2 * sessionMicros, job::startInstance);
+            }
+          }
+          unlessHealed(restartMicros, this::restartCoordinators);
+        });
+  }
+
+  private void restartCoordinators() {
+    for (int index = 0; index < STATE_PARTITIONS; index++) {
+      leaderOf(TopicImage.TRANSACTION_STATE, index).ifPresent(SimulatedBroker::stop);
+    }
+  }
+
+  private void unlessHealed(long afterMicros, Runnable fault) {
+    world.after(
+        afterMicros,
+        () -> {
+          if (!isHealed()) {
+            fault.run();
+          }
+        });
   }
 
   /**
@@ -302,6 +356,23 @@ final class TransactionWorkload extends ReplicationWorkload {
     prepare(jobs.get(0).id(), (int) world.between(1, isCalm() ? 2 : 12));
     if (!isCalm()) {
       admin.start();
+    }
+    if (blackouts == Blackouts.AMID_TAKEOVERS_WITHOUT_ELR) {
+      disableElrUntilPrepared();
+    }
+  }
+
+  /** The command may get lost, and repeating it changes nothing. */
+  private void disableElrUntilPrepared() {
+    var off =
+        new FeatureUpdateKey()
+            .feature(Features.ELIGIBLE_LEADER_REPLICAS)
+            .maxVersionLevel((short) 0)
+            .upgradeType(UpgradeType.SAFE_DOWNGRADE.code());
+    admin.command(
+        Commands.UPDATE_FEATURES, new UpdateFeaturesRequest().featureUpdates(List.of(off)));
+    if (!prepared) {
+      world.after(sessionTimeoutMs() / 3 * World.MILLIS, this::disableElrUntilPrepared);
     }
   }
 

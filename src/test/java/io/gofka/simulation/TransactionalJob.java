@@ -61,7 +61,7 @@ final class TransactionalJob {
     strikeSoon();
   }
 
-  private void startInstance() {
+  void startInstance() {
     if (!stopped) {
       boolean version2 =
           workload.isCalm() ? workload.calmVersion() == 2 : !allowsLateEnds && world.chance(0.6);
@@ -101,13 +101,20 @@ final class TransactionalJob {
         killInstances();
         world.after(awayMicros, this::startUnlessRunning);
       }
-      case 1 -> instances.forEach(instance -> instance.pause(awayMicros));
-      case 2 -> {
-        instances.forEach(instance -> instance.pause(awayMicros));
-        startInstance();
-      }
+      case 1 -> pauseInstances(awayMicros);
+      case 2 -> takeOverUnnoticed(awayMicros);
       default -> startInstance();
     }
+  }
+
+  void pauseInstances(long micros) {
+    instances.forEach(instance -> instance.pause(micros));
+  }
+
+  /** A new instance starts while the running instances pause. */
+  void takeOverUnnoticed(long pauseMicros) {
+    pauseInstances(pauseMicros);
+    startInstance();
   }
 
   private void killInstances() {

@@ -103,14 +103,17 @@ final class TransactionalProducer {
   // ---- transactions
 
   private Future<?> init() {
-    return retried(() -> requests.init(identity), 0).map(this::use).compose(done -> rewind());
+    return retried(() -> requests.init(identity), 0)
+        .map(given -> use(given, "InitProducerId"))
+        .compose(done -> rewind());
   }
 
   private Future<?> rewind() {
     return retried(requests::fetchOffset, 0).map(offset -> position = offset);
   }
 
-  private Void use(ProducerIdAndEpoch given) {
+  private Void use(ProducerIdAndEpoch given, String request) {
+    workload.transactions().onGiven(this, given, request);
     if (!workload.isLossy()) {
       workload.transactions().requireStored(job.id(), given);
     }
@@ -176,7 +179,7 @@ final class TransactionalProducer {
         .map(
             next -> {
               transaction.onConfirmed();
-              return version2 ? use(next) : null;
+              return version2 ? use(next, "EndTxn") : null;
             });
   }
 

@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.Codec;
+import io.gofka.client.Gofka;
+import io.gofka.client.Topic;
 import io.gofka.common.MovableClock;
 import io.gofka.node.Machine;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
+import io.gofka.system.process.Ports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,15 +22,19 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node in memory loses everything that it has not synced. */
 @InCi
@@ -131,8 +140,63 @@ class PowerFailureTest {
     assertNotEquals(second.producerId(), startInstance().producerId());
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, true", "1, false"})
+  void runningProducerGoesOnAfterAKill(short transactionVersion, boolean getsNewProducerId)
+      throws Exception {
+    restartOnFixedPort();
+    var level = new FeatureUpdate(transactionVersion, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
+    get(node.admin().updateFeatures(Map.of("transaction.version", level)).all());
+    createTopic(ORDERS.topic(), Map.of());
+    try (var running =
+        KafkaClients.producer(node.address(), Map.of("transactional.id", "billing"))) {
+      running.initTransactions();
+      commit(running, "first", 1);
+      begin(running, "open");
+      long producerId = describe().producerId();
+
+      node.kill();
+      node.start();
+
+      running.commitTransaction();
+      begin(running, "aborted");
+      running.abortTransaction();
+      commit(running, "last", 2);
+      assertEquals(List.of("first", "open", "last"), committedUpTo("last"));
+      assertEquals(getsNewProducerId, describe().producerId() != producerId);
+    }
+  }
+
+  @Test
+  void runningProducerOfGofkasClientGoesOnWithANewProducerIdAfterAKill() throws Exception {
+    restartOnFixedPort();
+    createTopic(ORDERS.topic(), Map.of());
+    var orders = Topic.of(ORDERS.topic(), Codec.string(), Codec.string());
+    try (Gofka kafka = Gofka.builder(node.address()).connect()) {
+      Hang.await(kafka.transaction("billing", tx -> tx.send(orders.record("k", "first"))));
+      long producerId = describe().producerId();
+
+      node.kill();
+      node.start();
+
+      Hang.await(kafka.transaction("billing", tx -> tx.send(orders.record("k", "second"))));
+      Hang.await(kafka.transaction("billing", tx -> tx.send(orders.record("k", "last"))));
+      assertEquals(List.of("first", "second", "last"), committedUpTo("last"));
+      assertNotEquals(producerId, describe().producerId());
+    }
+  }
+
+  /** Running producers find the node again after its next start. */
+  private void restartOnFixedPort() {
+    node.with("kafka.listeners", "PLAINTEXT://127.0.0.1:" + Ports.free()).restart();
+  }
+
   private TransactionDescription startInstance() throws Exception {
     producer("billing").close();
+    return describe();
+  }
+
+  private TransactionDescription describe() throws Exception {
     return get(node.admin().describeTransactions(List.of("billing")).description("billing"));
   }
 
@@ -186,13 +250,13 @@ class PowerFailureTest {
     return producer;
   }
 
-  private static void begin(KafkaProducer<String, String> producer, String value) throws Exception {
+  private static void begin(Producer<String, String> producer, String value) throws Exception {
     producer.beginTransaction();
     producer.send(new ProducerRecord<>(ORDERS.topic(), value)).get();
   }
 
   @SuppressWarnings("removal") // There is no consumer that could give the group's metadata.
-  private static void commit(KafkaProducer<String, String> producer, String value, long offset)
+  private static void commit(Producer<String, String> producer, String value, long offset)
       throws Exception {
     begin(producer, value);
     producer.sendOffsetsToTransaction(

@@ -127,9 +127,6 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
    */
   protected abstract M newStateMachine(TopicIdPartition partition, int coordinatorEpoch);
 
-  /** Gets each image, before state machines are created or closed because of that image. */
-  protected void beforeLeadershipChanges(ClusterImage image) {}
-
   /** Calls {@link #serve} and its like for each kind of request. */
   protected abstract void serveRequests();
 
@@ -352,7 +349,6 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
 
   @Override
   protected final void onImage(ClusterImage image) {
-    beforeLeadershipChanges(image);
     Optional<TopicImage> topic = image.topic(settings.topic());
     numPartitions = topic.map(known -> known.partitions().size()).orElse(0);
     for (Led<R, M> one : List.copyOf(led.values())) {

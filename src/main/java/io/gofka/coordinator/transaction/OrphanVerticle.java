@@ -67,7 +67,7 @@ public final class OrphanVerticle extends BusVerticle {
   private final Suspects suspects = new Suspects();
   private final Set<Writer> ahead = new LinkedHashSet<>();
 
-  /** The transactions that have held up a commit marker since the last round. */
+  /** The transactions that have held up a marker since the last round. */
   private final Set<Writer> blocking = new HashSet<>();
 
   private boolean busy;
@@ -102,7 +102,7 @@ public final class OrphanVerticle extends BusVerticle {
       return Future.succeededFuture();
     }
     return look()
-        .map(open -> suspects.onLook(open, clock.nowMs()))
+        .map(open -> suspects.onLook(open, blocking, clock.nowMs()))
         .compose(due -> orphansAmong(due, image))
         .compose(orphans -> end(orphans, image))
         .compose(ended -> catchUp(image));

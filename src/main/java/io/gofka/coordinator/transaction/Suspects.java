@@ -2,9 +2,11 @@ package io.gofka.coordinator.transaction;
 
 import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.FindDoubtfulTransactions.Unended;
+import io.gofka.log.message.FindDoubtfulTransactions.Writer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Decides when the coordinators are asked about a transaction that stays open in a partition. That
@@ -20,12 +22,15 @@ final class Suspects {
   /**
    * The transactions to ask about now. One from before this broker's leadership may have lived
    * through a power failure, and is due when it is seen for the second time.
+   *
+   * @param blocking their transactions hold up a marker, and are due at once
    */
-  List<Unended> onLook(List<Unended> open, long nowMs) {
+  List<Unended> onLook(List<Unended> open, Set<Writer> blocking, long nowMs) {
     Map<Unended, Long> before = dueMs;
     dueMs = new HashMap<>();
     for (Unended each : open) {
-      dueMs.put(each, before.getOrDefault(each, nowMs + (each.inherited() ? 1 : LONG_OPEN_MS)));
+      long usualMs = before.getOrDefault(each, nowMs + (each.inherited() ? 1 : LONG_OPEN_MS));
+      dueMs.put(each, blocking.contains(each.writer()) ? Math.min(usualMs, nowMs) : usualMs);
     }
     return open.stream()
         .filter(each -> dueMs.get(each) <= nowMs)

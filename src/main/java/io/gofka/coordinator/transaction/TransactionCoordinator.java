@@ -33,6 +33,11 @@ import java.util.function.BiConsumer;
  * refusal, nor a marker. While markers are being written, the state of that id doesn't change, and
  * requests that would change it wait.
  *
+ * <p>Two instances with the same producer id and epoch would commit each other's records. So once
+ * the log may have lost epochs of a producer id, the coordinator gives no new epoch of that id to a
+ * producer. Markers still carry the next epoch: a partition refuses them if it has an open
+ * transaction of that epoch.
+ *
  * <p>Source: KIP-98, KIP-360 (new epochs), KIP-664 (descriptions), KIP-890 (an epoch for each
  * transaction).
  */
@@ -42,7 +47,6 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
 
   private final TransactionSettings settings;
   private final CoordinatorHost host;
-  private final long firstSafeProducerId;
   private final TransactionalIds ids;
   private final MarkerDelivery markers;
   private final TransactionClaims claims;
@@ -50,14 +54,8 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
 
   /**
    * @param coordinatorEpoch the leader epoch of the partition
-   * @param firstSafeProducerId the log may have lost epochs of lower ids; see {@link LostEnds}
    */
-  TransactionCoordinator(
-      TransactionSettings settings,
-      CoordinatorHost host,
-      int coordinatorEpoch,
-      long firstSafeProducerId) {
-    this.firstSafeProducerId = firstSafeProducerId;
+  TransactionCoordinator(TransactionSettings settings, CoordinatorHost host, int coordinatorEpoch) {
     this.settings = settings;
     this.host = host;
     this.ids = new TransactionalIds(settings);
@@ -122,9 +120,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       retryWhenEnded(step, id, requestId, later -> initProducer(later, requestId, init, newId));
     } else if (repeated && metadata.state() == TransactionState.EMPTY) {
       reply(step, requestId, ProducerResult.of(metadata.producer()));
-    } else if (metadata.isExhausted()
-        || isOutdated(metadata.producer().producerId())
-        || mayHaveLostEpochs(id, metadata)) {
+    } else if (hasNoEpochToGive(metadata) || isOutdated(metadata.producer().producerId())) {
       initWithNewId(step, requestId, init, newId);
     } else {
       initAs(step, requestId, init, metadata.withNextEpoch());
@@ -161,18 +157,19 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     return ProducerIds.isOutdated(producerId, host.image().nextProducerId());
   }
 
-  /**
-   * Another instance may have the next epoch already, or a later epoch. Two instances with the same
-   * producer id and epoch would commit each other's records, so InitProducerId replaces the id.
-   */
-  private boolean mayHaveLostEpochs(String id, TransactionMetadata metadata) {
-    long producerId = metadata.producer().producerId();
-    return producerId < firstSafeProducerId && ids.wasLoadedWith(id, producerId);
+  /** Another instance may then have the next epoch already, or a later epoch. */
+  private boolean mayHaveLostEpochs(long producerId) {
+    return producerId >= 0 && producerId < host.image().firstSafeProducerId();
+  }
+
+  /** Whether the producer gets a new producer id where it would get the next epoch. */
+  private boolean hasNoEpochToGive(TransactionMetadata metadata) {
+    return metadata.isExhausted() || mayHaveLostEpochs(metadata.producer().producerId());
   }
 
   /** A producer id that may have been replaced because of lost epochs counts as fenced. */
   private ErrorCode refusalOf(ProducerIdAndEpoch asking, TransactionMetadata metadata) {
-    return asking.producerId() >= 0 && asking.producerId() < firstSafeProducerId
+    return mayHaveLostEpochs(asking.producerId())
         ? ErrorCode.PRODUCER_FENCED
         : metadata.refusalOf(asking);
   }
@@ -291,7 +288,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     TransactionMetadata metadata = known.get();
     boolean nextEpoch = end.markerEpoch() == MarkerEpoch.NEXT;
     if (nextEpoch && metadata.isPrevious(end.producer()) && metadata.outcome().isPresent()) {
-      endAgainWithEarlierEpoch(step, requestId, end, metadata);
+      endAgainWithEarlierEpoch(step, requestId, end, metadata, newId);
     } else if (!metadata.isCurrent(end.producer())) {
       refuse(step, requestId, refusalOf(end.producer(), metadata));
     } else if (nextEpoch) {
@@ -309,14 +306,47 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
 
   /** The answer was lost, or the coordinator has aborted the transaction after its timeout. */
   private void endAgainWithEarlierEpoch(
-      Step<TransactionRecord> step, long requestId, EndTransaction end, TransactionMetadata ended) {
+      Step<TransactionRecord> step,
+      long requestId,
+      EndTransaction end,
+      TransactionMetadata ended,
+      OptionalLong newId) {
     boolean same = ended.outcome().equals(Optional.of(end.outcome()));
     if (same && ended.isCurrent(ended.successor())) {
-      confirm(step, requestId, end.transactionalId(), ended);
+      confirmAgain(step, requestId, end, ended, newId);
     } else if (same || end.outcome() == EndTxnMarker.Type.COMMIT) {
       refuse(step, requestId, ErrorCode.PRODUCER_FENCED);
     } else {
       refuse(step, requestId, ErrorCode.INVALID_TXN_STATE);
+    }
+  }
+
+  /**
+   * A commit has stored an identity that belongs to this producer. An abort after a timeout has
+   * only raised the epoch, and another instance may have that epoch.
+   */
+  private void confirmAgain(
+      Step<TransactionRecord> step,
+      long requestId,
+      EndTransaction end,
+      TransactionMetadata ended,
+      OptionalLong newId) {
+    String id = end.transactionalId();
+    long producerId = end.producer().producerId();
+    boolean needsNewId =
+        end.outcome() == EndTxnMarker.Type.ABORT
+            && ended.successor().producerId() == producerId
+            && mayHaveLostEpochs(producerId);
+    if (!needsNewId) {
+      confirm(step, requestId, id, ended);
+    } else if (ended.state().isEnding()) {
+      retryWhenEnded(step, id, requestId, later -> end(later, requestId, end, newId));
+    } else if (newId.isEmpty()) {
+      retryWithNewId(step, requestId, (later, fresh) -> end(later, requestId, end, fresh));
+    } else {
+      TransactionMetadata continuing = ended.continuingWith(newId.getAsLong(), step.timestampMs());
+      ids.write(step, id, continuing);
+      confirm(step, requestId, id, continuing);
     }
   }
 
@@ -336,7 +366,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     } else if (metadata.state() != TransactionState.ONGOING
         && end.outcome() == EndTxnMarker.Type.COMMIT) {
       refuse(step, requestId, ErrorCode.INVALID_TXN_STATE);
-    } else if (metadata.isExhausted() && newId.isEmpty()) {
+    } else if (hasNoEpochToGive(metadata) && newId.isEmpty()) {
       retryWithNewId(step, requestId, (later, fresh) -> end(later, requestId, end, fresh));
     } else {
       TransactionMetadata ending =

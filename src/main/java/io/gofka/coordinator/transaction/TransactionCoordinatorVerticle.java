@@ -31,20 +31,13 @@ public final class TransactionCoordinatorVerticle
   private final TransactionSettings settings;
   private final Clock clock;
   private final EndedTransactions ended = new EndedTransactions();
-  private final LostEnds lostEnds;
   private final Host host = new Host();
 
   /**
    * @param brokerId numeric id of this broker
-   * @param restartedWithoutElection whether it is a single node, and its last shutdown was unclean
    */
   public TransactionCoordinatorVerticle(
-      Bus bus,
-      int brokerId,
-      LogShards shards,
-      TransactionSettings settings,
-      Clock clock,
-      boolean restartedWithoutElection) {
+      Bus bus, int brokerId, LogShards shards, TransactionSettings settings, Clock clock) {
     super(
         bus,
         brokerId,
@@ -55,19 +48,12 @@ public final class TransactionCoordinatorVerticle
         clock);
     this.settings = settings;
     this.clock = clock;
-    this.lostEnds = new LostEnds(restartedWithoutElection);
-  }
-
-  @Override
-  protected void beforeLeadershipChanges(ClusterImage image) {
-    lostEnds.onImage(image);
   }
 
   @Override
   protected TransactionCoordinator newStateMachine(
       TopicIdPartition partition, int coordinatorEpoch) {
-    return new TransactionCoordinator(
-        settings, host, coordinatorEpoch, lostEnds.firstSafeProducerId(partition.partition()));
+    return new TransactionCoordinator(settings, host, coordinatorEpoch);
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param previous the identity that the same producer had before its epoch was last raised. It may
  *     have missed the answer, and repeat its request. Empty once it has used the new one.
  * @param nextProducerId replaces the producer id when the transaction has ended, because its epochs
- *     are used up
+ *     are used up or may have been lost
  * @param markerEpoch of the latest markers
  * @param startTimestampMs wall clock; -1 before the first transaction of this producer
  * @param updateTimestampMs wall clock
@@ -187,6 +187,21 @@ record TransactionMetadata(
             ? TransactionState.COMPLETE_COMMIT
             : TransactionState.COMPLETE_ABORT,
         Collections.emptySortedSet(),
+        markerEpoch,
+        startTimestampMs,
+        timestampMs);
+  }
+
+  /** The producer of the completed transaction continues with another producer id. */
+  TransactionMetadata continuingWith(long newProducerId, long timestampMs) {
+    require(!state.isOpen());
+    return new TransactionMetadata(
+        new ProducerIdAndEpoch(newProducerId, (short) 0),
+        previous,
+        OptionalLong.empty(),
+        timeoutMs,
+        state,
+        partitions,
         markerEpoch,
         startTimestampMs,
         timestampMs);

@@ -13,6 +13,7 @@ import java.util.Optional;
  * ONGOING            → PREPARE_COMMIT  the producer commits
  * ONGOING            → PREPARE_ABORT   it aborts, is replaced, or the transaction times out
  * PREPARE_*          → COMPLETE_*      all markers are written
+ * COMPLETE_ABORT     → COMPLETE_ABORT  the producer gets a new producer id after lost epochs
  * </pre>
  *
  * <p>The last two states are never stored; clients may name them in filters.

@@ -38,13 +38,10 @@ final class TransactionalIds {
   /** A partition of an open transaction, without the characters of its topic. */
   private static final int PARTITION_BYTES = 110;
 
-  private static final long NOT_LOADED = -1;
-
   private static final class Entry {
     private TransactionMetadata metadata;
     private long updatedMs = Retention.BEFORE_LOADING;
     private String client = "";
-    private long loadedProducerId = NOT_LOADED;
   }
 
   private final TransactionSettings settings;
@@ -93,9 +90,6 @@ final class TransactionalIds {
   }
 
   void onLoaded(Moment moment) {
-    for (Entry entry : entries.values()) {
-      entry.loadedProducerId = entry.metadata.successor().producerId();
-    }
     retention.onLoaded(moment.nowMs());
     nextExpiryCheckMs = OptionalLong.of(moment.nowMs() + settings.idExpiryCheckIntervalMs());
     for (String id : open) {
@@ -120,11 +114,6 @@ final class TransactionalIds {
   /** Those whose transaction is ongoing or ending, sorted. */
   Set<String> open() {
     return open;
-  }
-
-  /** Whether the transactional id had this producer id when the log was loaded. */
-  boolean wasLoadedWith(String id, long producerId) {
-    return entries.get(id).loadedProducerId == producerId;
   }
 
   String client(String id) {

@@ -26,8 +26,8 @@ public record FindDoubtfulTransactions() {
    * @param unended the oldest of each partition
    * @param ahead producers whose transactional batches were refused since the last question,
    *     because the log has a later epoch; with that epoch
-   * @param blocking producers whose open transaction has held up the commit marker of a later
-   *     transaction since the last question
+   * @param blocking producers whose open transaction has held up the marker of a later transaction
+   *     since the last question
    */
   public record Found(List<Unended> unended, List<Writer> ahead, List<Writer> blocking) {
     public Found {

@@ -190,7 +190,7 @@ public final class ProducerState {
    *     records (KIP-890); otherwise it is the same
    * @throws ApiException INVALID_PRODUCER_EPOCH when it would end another transaction than its own,
    *     TRANSACTION_COORDINATOR_FENCED when a newer coordinator has written already,
-   *     CONCURRENT_TRANSACTIONS when it would commit an orphaned transaction
+   *     CONCURRENT_TRANSACTIONS when it could give an orphaned transaction the wrong outcome
    */
   public void checkMarker(RecordBatch batch, EndTxnMarker marker, boolean epochBumped) {
     ProducerEntry producer = producers.get(batch.producerId());
@@ -219,10 +219,12 @@ public final class ProducerState {
               + " is outdated, the latest one is "
               + producer.coordinatorEpoch);
     }
-    // A transaction of an earlier epoch is open only if its marker was lost, which may have been an
-    // abort. The coordinator repeats this marker, and the orphan is ended meanwhile.
+    // A transaction of an earlier epoch is open only if its marker was lost, which may have had the
+    // other outcome. The coordinator repeats this marker, and the orphan is ended meanwhile. An
+    // abort
+    // of the old protocol needn't wait: no coordinator remembers the commits of that protocol.
     int epochOfRecords = epochBumped ? epoch - 1 : epoch;
-    if (marker.type() == EndTxnMarker.Type.COMMIT
+    if ((epochBumped || marker.type() == EndTxnMarker.Type.COMMIT)
         && producer.isInTransaction()
         && producer.epoch < epochOfRecords) {
       throw new ApiException(

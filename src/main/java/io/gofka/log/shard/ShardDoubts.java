@@ -38,7 +38,10 @@ final class ShardDoubts {
     }
   }
 
-  /** A batch was refused because an earlier transaction of its producer is open. */
+  /**
+   * A batch was refused because an earlier transaction of its producer is open. Only a marker
+   * proves that the coordinator has moved on: a batch may have skipped verification.
+   */
   void onBlocked(ShardPartition partition, RecordBatch batch) {
     if (batch.isControl() && blocking.size() < MOST_BLOCKING) {
       partition

@@ -3,12 +3,14 @@ package io.gofka.metadata.decision;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
+import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.PartitionSweep.Wish;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerLogKeys;
@@ -32,11 +34,16 @@ import java.util.TreeMap;
  * epoch; if it sends its current epoch, to change its endpoints, it keeps that.
  *
  * <p>The only broker of a single node is never fenced, and stays the leader of its partitions.
+ *
+ * <p>After an unclean shutdown, a broker may lead {@code __transaction_state} without an unclean
+ * election: on a single node, and without ELR if it is among the last replicas in the ISR. Its
+ * registration then raises {@link ClusterImage#firstSafeProducerId}.
  */
 public final class BrokerRegistration implements Steps<Registration> {
   private final RegisterBroker command;
   private final TopicRules topicRules;
   private Optional<PartitionSweep> sweep = Optional.empty();
+  private boolean staysInSyncWithLostEpochs;
 
   public BrokerRegistration(RegisterBroker command, TopicRules topicRules) {
     this.command = command;
@@ -55,7 +62,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (sweep.isEmpty()) {
       FeatureDecisions.checkSupported(image, command.nodeId(), command.features());
       checkBucket(image);
-      if (needsNewLeaderEpochs(image)) {
+      if (needsNewLeaderEpochs(image, id)) {
         sweep = Optional.of(new PartitionSweep(topicRules, newLeaderEpochs(id)));
         return next(image, index);
       }
@@ -103,10 +110,17 @@ public final class BrokerRegistration implements Steps<Registration> {
    * get their offsets. The group finds that out by where the former leader epoch ends. In a cluster
    * every restart ends the epochs; a single node does that work only if it has share groups.
    */
-  private boolean needsNewLeaderEpochs(ClusterImage image) {
-    return command.incarnationId().isEmpty()
-        && command.previousBrokerEpoch().isEmpty()
+  private boolean needsNewLeaderEpochs(ClusterImage image, int id) {
+    return isUncleanStartOfSingleNode(image, id)
         && image.topic(TopicImage.SHARE_GROUP_STATE).isPresent();
+  }
+
+  /** A running single node that was unregistered has an epoch, and the image has none. */
+  private boolean isUncleanStartOfSingleNode(ClusterImage image, int id) {
+    OptionalLong previous = command.previousBrokerEpoch();
+    return command.incarnationId().isEmpty()
+        && (previous.isEmpty()
+            || image.broker(id).filter(known -> known.epoch() != previous.getAsLong()).isPresent());
   }
 
   private static Wish newLeaderEpochs(int id) {
@@ -132,6 +146,18 @@ public final class BrokerRegistration implements Steps<Registration> {
     // A recovery lists the replicas with the longest log as the last known ELR, or else as the ISR.
     boolean hasLostRecoveredLogs =
         known != null && !command.logDirs().containsAll(known.logDirs()) && isOnHold(image);
+    Wish unclean = afterUncleanRestart(id, hasLostRecoveredLogs);
+    return (topic, partition, rules) -> {
+      Optional<PartitionImage> next = unclean.next(topic, partition, rules);
+      if (topic.name().equals(TopicImage.TRANSACTION_STATE)
+          && next.orElse(topic.partitions().get(partition)).isr().contains(id)) {
+        staysInSyncWithLostEpochs = true;
+      }
+      return next;
+    };
+  }
+
+  private static Wish afterUncleanRestart(int id, boolean hasLostRecoveredLogs) {
     return (topic, partition, rules) -> {
       var state = topic.partitions().get(partition);
       if (hasLostRecoveredLogs
@@ -160,6 +186,11 @@ public final class BrokerRegistration implements Steps<Registration> {
         sameProcess && command.previousBrokerEpoch().equals(OptionalLong.of(known.epoch()));
     if (!image.nodeIds().containsKey(command.nodeId())) {
       records.add(new NodeIdRecord().nodeId(command.nodeId()).numericId(id));
+    }
+    if (staysInSyncWithLostEpochs
+        || (isUncleanStartOfSingleNode(image, id)
+            && image.topic(TopicImage.TRANSACTION_STATE).isPresent())) {
+      records.add(ToRecord.lostEpochs(image.nextProducerId() + ProducerIdBlock.SIZE));
     }
     records.add(
         ToRecord.broker(

@@ -25,6 +25,8 @@ import org.pcollections.TreePMap;
  * @param configs overrides by resource; a resource without any is absent
  * @param featureLevels finalized level of each feature; a feature at level 0 is absent
  * @param nextProducerId the first producer id that is not allocated yet
+ * @param firstSafeProducerId {@code __transaction_state} may have lost epochs of lower ids; 0 if it
+ *     has never been at risk
  * @param nodeIds numeric ids by node name, also of nodes that have left
  * @param clientQuotas by quota name
  * @param scramCredentials not only passwords: read it through {@link ScramCredentialImage#users}
@@ -42,6 +44,7 @@ public record ClusterImage(
     PSortedMap<ConfigResource, PMap<String, String>> configs,
     PSortedMap<String, Short> featureLevels,
     long nextProducerId,
+    long firstSafeProducerId,
     PSortedMap<String, Integer> nodeIds,
     PSortedMap<Integer, ControllerImage> controllers,
     PSortedMap<QuotaEntity, PMap<String, Double>> clientQuotas,
@@ -76,6 +79,7 @@ public record ClusterImage(
         configs,
         TreePMap.empty(),
         0,
+        0,
         TreePMap.empty(),
         TreePMap.empty(),
         TreePMap.empty(),
@@ -107,6 +111,7 @@ public record ClusterImage(
         configs,
         featureLevels,
         nextProducerId,
+        firstSafeProducerId,
         nodeIds,
         controllers,
         clientQuotas,

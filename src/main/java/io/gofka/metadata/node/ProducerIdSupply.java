@@ -12,7 +12,8 @@ import java.util.Optional;
  * Assigns producer ids, each only once, from blocks that the controller allocates to this broker.
  * The next block is requested before the current one is used up, so that producers rarely wait.
  * When the broker stops, the rest of its block is never used; nor is a block from before the first
- * mirror ({@link ProducerIds}).
+ * mirror ({@link ProducerIds}), or from before {@code __transaction_state} may have lost epochs:
+ * transaction coordinators would replace each of its ids again.
  *
  * <p>Confined to one thread, without I/O or clock.
  *
@@ -43,6 +44,7 @@ final class ProducerIdSupply<W> {
   private Optional<ProducerIdBlock> following = Optional.empty();
   private boolean asking;
   private long firstUnallocated;
+  private long firstSafe;
 
   /**
    * The broker has started. It asks for its first block at once: so it can give ids to new
@@ -86,9 +88,11 @@ final class ProducerIdSupply<W> {
     return effects;
   }
 
-  /** The image has changed; {@code nextProducerId} is its first id that is not allocated. */
-  List<Effect<W>> onImage(long nextProducerId) {
-    boolean jumped = ProducerIds.isOutdated(firstUnallocated, nextProducerId);
+  /** The image has changed, and has these values now. */
+  List<Effect<W>> onImage(long nextProducerId, long firstSafeProducerId) {
+    boolean jumped =
+        ProducerIds.isOutdated(firstUnallocated, nextProducerId) || firstSafeProducerId > firstSafe;
+    firstSafe = firstSafeProducerId;
     firstUnallocated = nextProducerId;
     List<Effect<W>> effects = new ArrayList<>(1);
     if (jumped) {
@@ -108,12 +112,16 @@ final class ProducerIdSupply<W> {
     }
   }
 
-  /** A block that was requested before the first mirror may arrive after it. */
+  /** A block may be outdated already when it arrives. */
   private void dropOutdated() {
-    following = following.filter(block -> !ProducerIds.isOutdated(block.first(), firstUnallocated));
-    if (ProducerIds.isOutdated(next, firstUnallocated)) {
+    following = following.filter(block -> !isOutdated(block.first()));
+    if (isOutdated(next)) {
       next = end;
     }
+  }
+
+  private boolean isOutdated(long producerId) {
+    return producerId < firstSafe || ProducerIds.isOutdated(producerId, firstUnallocated);
   }
 
   private boolean hasNext() {

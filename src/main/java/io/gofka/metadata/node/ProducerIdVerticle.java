@@ -38,7 +38,10 @@ public final class ProducerIdVerticle extends BusVerticle {
     return handlers
         .listen(
             ImageAddresses.METADATA_CHANGED,
-            change -> perform(supply.onImage(change.image().nextProducerId())))
+            change ->
+                perform(
+                    supply.onImage(
+                        change.image().nextProducerId(), change.image().firstSafeProducerId())))
         .compose(listening -> serve());
   }
 

@@ -7,6 +7,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirrorsImage;
@@ -89,6 +90,7 @@ public final class ImageUpdate {
   private PSortedMap<ConfigResource, PMap<String, String>> configs;
   private PSortedMap<String, Short> featureLevels;
   private long nextProducerId;
+  private long firstSafeProducerId;
   private PSortedMap<String, Integer> nodeIds;
   private PSortedMap<Integer, ControllerImage> controllers;
   private PSortedMap<QuotaEntity, PMap<String, Double>> clientQuotas;
@@ -134,6 +136,7 @@ public final class ImageUpdate {
     configs = image.configs();
     featureLevels = image.featureLevels();
     nextProducerId = image.nextProducerId();
+    firstSafeProducerId = image.firstSafeProducerId();
     nodeIds = image.nodeIds();
     controllers = image.controllers();
     clientQuotas = image.clientQuotas();
@@ -195,6 +198,7 @@ public final class ImageUpdate {
     } else if (record instanceof ProducerIdsRecord ids) {
       require(ids.nextProducerId() > nextProducerId, record, "producer ids go back");
       nextProducerId = ids.nextProducerId();
+      firstSafeProducerId = Math.max(firstSafeProducerId, ids.firstSafeProducerId());
     } else if (record instanceof FeatureLevelRecord feature) {
       onFeatureLevel(feature);
     } else if (record instanceof ClusterRecord cluster) {
@@ -416,6 +420,17 @@ public final class ImageUpdate {
     if (!forward) {
       throw unfit(changed, "epochs go back from " + old);
     }
+    // The election needs no second record, so it counts even if an earlier release has decided it.
+    if (topic.name.equals(TopicImage.TRANSACTION_STATE) && isUncleanElection(old, state)) {
+      firstSafeProducerId = nextProducerId;
+    }
+  }
+
+  /** Also true if a partition gets another leader before it has recovered from such an election. */
+  private static boolean isUncleanElection(PartitionImage before, PartitionImage after) {
+    return after.leaderRecoveryState() == LeaderRecoveryState.RECOVERING
+        && after.hasLeader()
+        && after.leaderEpoch() > before.leaderEpoch();
   }
 
   private void onTopicRemoval(TopicRemovalRecord gone) {
@@ -486,6 +501,7 @@ public final class ImageUpdate {
             configs,
             featureLevels,
             nextProducerId,
+            firstSafeProducerId,
             nodeIds,
             controllers,
             clientQuotas,

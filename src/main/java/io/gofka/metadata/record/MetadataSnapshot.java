@@ -69,7 +69,11 @@ public final class MetadataSnapshot {
                     (key, value) ->
                         records.add(ToRecord.config(resource, key, Optional.of(value)))));
     if (image.nextProducerId() > 0) {
-      records.add(new ProducerIdsRecord().brokerId(-1).nextProducerId(image.nextProducerId()));
+      records.add(
+          new ProducerIdsRecord()
+              .brokerId(-1)
+              .nextProducerId(image.nextProducerId())
+              .firstSafeProducerId(image.firstSafeProducerId()));
     }
     image
         .clientQuotas()

@@ -32,6 +32,7 @@ import io.gofka.protocol.message.MirrorRecord.MirrorRecordConfig;
 import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
 import io.gofka.protocol.message.TierPointerRecord;
 import io.netty.buffer.Unpooled;
@@ -49,6 +50,18 @@ public final class ToRecord {
   public static final long EPOCH_OF_ENTRY = -1;
 
   private ToRecord() {}
+
+  /**
+   * Says that {@code __transaction_state} may have lost epochs of all producer ids so far.
+   *
+   * @param nextProducerId above the image's: every release requires that of this record
+   */
+  public static ProducerIdsRecord lostEpochs(long nextProducerId) {
+    return new ProducerIdsRecord()
+        .brokerId(-1)
+        .nextProducerId(nextProducerId)
+        .firstSafeProducerId(nextProducerId);
+  }
 
   public static PartitionRecord partition(UUID topicId, int partition, PartitionImage state) {
     return new PartitionRecord()

@@ -21,7 +21,6 @@ import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.NodeIdRecord;
-import io.gofka.protocol.message.ProducerIdsRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -348,7 +347,7 @@ public final class RecoveryPlanner {
 
   private static List<MetadataRecord> clusterRecords(Recovery recovery) {
     List<MetadataRecord> records = new ArrayList<>();
-    records.add(new ProducerIdsRecord().brokerId(-1).nextProducerId(recovery.producerId()));
+    records.add(ToRecord.lostEpochs(recovery.producerId()));
     records.add(
         new FeatureLevelRecord()
             .feature(Features.GOFKA_VERSION)

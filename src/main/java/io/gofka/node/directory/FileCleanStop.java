@@ -19,8 +19,8 @@ import org.slf4j.Logger;
  * directory and in the data directory, and deleted at the next start: a directory that was emptied,
  * or restored from a backup, has no epoch or another one.
  *
- * <p>A single node has no broker epoch. If it has transactions, it stores a placeholder, so that
- * its transaction coordinator can tell a clean stop from a crash.
+ * <p>A single node stores the epoch only if it has transactions. Their producers then keep their
+ * producer ids after a clean stop.
  */
 public final class FileCleanStop {
   static final String NAME = "clean-stop";

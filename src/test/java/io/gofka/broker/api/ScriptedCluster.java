@@ -89,6 +89,7 @@ public final class ScriptedCluster {
         TreePMap.empty(),
         TreePMap.from(Map.of("metadata.version", (short) 29)),
         0,
+        0,
         TreePMap.empty(),
         TreePMap.from(Map.of(2, controller(2), 4, controller(4))),
         TreePMap.empty(),

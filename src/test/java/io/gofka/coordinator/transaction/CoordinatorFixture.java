@@ -18,10 +18,10 @@ import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
-import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -80,7 +80,6 @@ final class CoordinatorFixture implements CoordinatorHost {
 
   private final Deque<Effect.Append<TransactionRecord>> uncommitted = new ArrayDeque<>();
   private final Map<Long, Answer<?>> answers = new HashMap<>();
-  private final LostEnds lostEnds = new LostEnds(false);
   private CoordinatorCore<TransactionRecord, TransactionCoordinator> core;
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean holdsLog;
@@ -104,8 +103,7 @@ final class CoordinatorFixture implements CoordinatorHost {
     holdsLog = false;
     core =
         new CoordinatorCore<>(
-            new TransactionCoordinator(
-                SETTINGS, this, ++coordinatorEpoch, lostEnds.firstSafeProducerId(0)),
+            new TransactionCoordinator(SETTINGS, this, ++coordinatorEpoch),
             COMMIT_TIMEOUT_MS,
             new CoordinatorMemory(limitBytes, () -> core.machine().heapUse()));
     log.forEach(core::replay);
@@ -115,26 +113,10 @@ final class CoordinatorFixture implements CoordinatorHost {
   /** A coordinator takes over with only the first records of the log. */
   void electUncleanly(int numKept) {
     log.subList(numKept, log.size()).clear();
-    var allocated = new ProducerIdsRecord().nextProducerId(endOfBlock());
-    for (var state : List.of(LeaderRecoveryState.RECOVERING, LeaderRecoveryState.RECOVERED)) {
-      List<Integer> none = List.of();
-      var partition =
-          new PartitionImage(List.of(1), List.of(1), none, none, 1, 1, 1, none, none, state);
-      var topic = new TopicImage(new UUID(2, 0), TopicImage.TRANSACTION_STATE, List.of(partition));
-      ClusterImage elected = Images.with(image, topic);
-      lostEnds.onImage(
-          ImageUpdate.apply(elected, elected.metadataOffset() + 1, List.of(allocated)).image());
-    }
+    nextProducerId = (nextProducerId / ProducerIdBlock.SIZE + 1) * ProducerIdBlock.SIZE;
+    var loss = ToRecord.lostEpochs(nextProducerId);
+    image = ImageUpdate.apply(image, image.metadataOffset() + 1, List.of(loss)).image();
     failOver();
-  }
-
-  /** The broker's block of producer ids is used up. */
-  void takeNextBlock() {
-    nextProducerId = endOfBlock();
-  }
-
-  private long endOfBlock() {
-    return (nextProducerId / ProducerIdBlock.SIZE + 1) * ProducerIdBlock.SIZE;
   }
 
   TransactionCoordinator coordinator() {

@@ -1,6 +1,7 @@
 package io.gofka.coordinator.transaction;
 
 import static io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch.NEXT;
+import static io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch.SAME;
 import static io.gofka.protocol.record.EndTxnMarker.Type.ABORT;
 import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,14 +11,17 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.transaction.CoordinatorFixture.Answer;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
+import io.gofka.protocol.record.EndTxnMarker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Producers have epochs that the coordinator's log has lost. */
 class LostEpochsTest extends TransactionsTestBase {
-  private static final ProducerIdAndEpoch FRESH = producer(101, 0);
+  private static final ProducerIdAndEpoch FRESH = producer(1000, 0);
+  private static final ProducerIdAndEpoch LOST_SUCCESSOR = producer(100, 1);
 
   /** A running producer whose last commits are lost. */
   private ProducerIdAndEpoch aheadBy(int numEpochs) {
@@ -71,13 +75,113 @@ class LostEpochsTest extends TransactionsTestBase {
     assertFenced(old);
   }
 
+  /** The log has lost the start of a second instance, which has the next epoch. */
+  private ProducerIdAndEpoch zombieWithOpenTransaction() {
+    ProducerIdAndEpoch zombie = init().get().producer();
+    int numKept = world.log.size();
+    assertEquals(LOST_SUCCESSOR, init().get().producer());
+    world.electUncleanly(numKept);
+    assertEquals(FINE, add(zombie, 0).get());
+    return zombie;
+  }
+
+  @ParameterizedTest
+  @EnumSource(EndTxnMarker.Type.class)
+  void endOfATransactionGivesANewProducerIdInsteadOfTheNextEpoch(EndTxnMarker.Type outcome) {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+
+    Answer<ProducerResult> answer = end(zombie, outcome, NEXT);
+    assertEquals(List.of(100L), world.markers().stream().map(PartitionMarker::producerId).toList());
+    assertFenced(LOST_SUCCESSOR);
+    world.writeMarkers();
+
+    assertEquals(FRESH, answer.get().producer());
+    assertFenced(LOST_SUCCESSOR);
+    world.failOver();
+    assertEquals(FRESH, ended(zombie, outcome, NEXT).producer(), "the answer was lost");
+    assertEquals(FINE, add(FRESH, 0).get());
+    assertEquals(producer(1000, 1), ended(FRESH, COMMIT, NEXT).producer());
+  }
+
   @Test
-  void runningProducerGoesOnAndItsSuccessorStillGetsANewProducerId() {
+  void abortAfterATimeoutGivesANewProducerId() {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+    world.pass(TIMEOUT_MS);
+
+    Answer<ProducerResult> answer = end(zombie, ABORT, NEXT);
+    world.writeMarkers();
+
+    assertEquals(FRESH, answer.get().producer());
+    world.failOver();
+    assertEquals(FRESH, ended(zombie, ABORT, NEXT).producer(), "the answer was lost");
+    assertFenced(LOST_SUCCESSOR);
+    assertEquals(FINE, add(FRESH, 0).get());
+  }
+
+  @Test
+  void abortAfterATimeoutGetsNoEpochWhileMarkersAreMissing() {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+    world.pass(TIMEOUT_MS);
+
+    Answer<ProducerResult> answer = end(zombie, ABORT, NEXT);
+    world.pass(WaitingRequests.MAX_WAIT_MS);
+
+    assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, answer.get().error());
+  }
+
+  @Test // KIP-360
+  void requestForANewEpochAfterATimeoutGivesANewProducerId() {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+    world.pass(TIMEOUT_MS);
+    world.writeMarkers();
+
+    assertEquals(FRESH, bump(zombie).get().producer());
+    assertFenced(LOST_SUCCESSOR);
+  }
+
+  @Test
+  void commitThatWasStoredBeforeTheLossIsConfirmedWithItsStoredEpoch() {
     ProducerIdAndEpoch running = begun();
+    ProducerIdAndEpoch next = ended(running, COMMIT, NEXT).producer();
     world.electUncleanly(world.log.size());
 
-    assertEquals(producer(100, 1), ended(running, COMMIT, NEXT).producer());
-    assertEquals(FRESH, init().get().producer());
+    assertEquals(next, ended(running, COMMIT, NEXT).producer());
+    assertEquals(FINE, add(next, 0).get());
+  }
+
+  @Test
+  void runningProducerOfTheOldProtocolKeepsItsProducerIdAndEpoch() {
+    ProducerIdAndEpoch running = begun();
+    world.electUncleanly(world.log.size());
+    world.hasProducerIds = false;
+
+    assertEquals(running, ended(running, COMMIT, SAME).producer());
+    assertEquals(FINE, add(running, 0).get());
+  }
+
+  @Test
+  void commitIsRetriedUntilAProducerIdIsAvailable() {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+
+    world.hasProducerIds = false;
+    assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, ended(zombie, COMMIT, NEXT).error());
+    world.hasProducerIds = true;
+    assertEquals(FRESH, ended(zombie, COMMIT, NEXT).producer());
+  }
+
+  @Test
+  void secondLossFencesTheProducerIdThatTheEndOfATransactionGave() {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+    int numKept = world.log.size();
+    ProducerIdAndEpoch lost = ended(zombie, COMMIT, NEXT).producer();
+    world.electUncleanly(numKept);
+
+    Answer<ProducerResult> successor = init();
+    world.writeMarkers();
+
+    assertEquals(producer(2000, 0), successor.get().producer());
+    assertFenced(lost);
+    assertFenced(LOST_SUCCESSOR);
   }
 
   @Test // KIP-360
@@ -97,7 +201,7 @@ class LostEpochsTest extends TransactionsTestBase {
     aheadBy(1);
 
     assertEquals(FRESH, init().get().producer());
-    assertEquals(producer(101, 1), init().get().producer());
+    assertEquals(producer(1000, 1), init().get().producer());
   }
 
   @Test
@@ -106,12 +210,12 @@ class LostEpochsTest extends TransactionsTestBase {
     ProducerIdAndEpoch lost = init().get().producer();
     world.electUncleanly(1);
 
-    assertEquals(producer(102, 0), init().get().producer());
+    assertEquals(producer(2000, 0), init().get().producer());
     assertFenced(lost);
   }
 
   @Test
-  void laterCoordinatorThatHasSeenTheElectionReplacesTheProducerId() {
+  void laterCoordinatorReplacesTheProducerId() {
     ProducerIdAndEpoch old = aheadBy(1);
     world.failOver();
 
@@ -121,9 +225,8 @@ class LostEpochsTest extends TransactionsTestBase {
   }
 
   @Test
-  void producerIdFromALaterBlockIsKeptInAFailover() {
+  void newProducerIdIsKeptInAFailover() {
     aheadBy(1);
-    world.takeNextBlock();
     ProducerIdAndEpoch fresh = init().get().producer();
     world.failOver();
 

@@ -59,7 +59,7 @@ class OrphanVerticleTest {
   }
 
   @Test
-  void withoutVerificationOnlyAnOrphanThatHoldsUpACommitMarkerIsAborted() throws Exception {
+  void withoutVerificationOnlyAnOrphanThatHoldsUpAMarkerIsAborted() throws Exception {
     var metadata = new CoordinatorDriver();
     metadata.topic(TopicImage.TRANSACTION_STATE, 1);
     var found =

@@ -13,6 +13,7 @@ import io.gofka.log.message.ClaimTransactions.Claim;
 import io.gofka.log.message.ClaimTransactions.Mode;
 import io.gofka.log.message.FindDoubtfulTransactions.Writer;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
+import io.gofka.protocol.record.EndTxnMarker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +83,46 @@ class TransactionClaimsTest extends TransactionsTestBase {
     world.failOver();
     assertEquals(Claim.COMMITTED, claim(producer, 0, Mode.FENCE));
     assertEquals(Claim.NONE, claim(producer, 1, Mode.FENCE));
+  }
+
+  private ProducerIdAndEpoch transact(
+      ProducerIdAndEpoch producer, int partition, EndTxnMarker.Type outcome) {
+    assertEquals(FINE, add(producer, partition).get());
+    return ended(producer, outcome, MarkerEpoch.NEXT).producer();
+  }
+
+  @Test
+  void commitIsRememberedWhileItsProducerCommitsInOtherPartitions() {
+    ProducerIdAndEpoch first = init().get().producer();
+    ProducerIdAndEpoch producer = transact(first, 0, COMMIT);
+    for (int i = 0; i < 100; i++) {
+      producer = transact(producer, 1, COMMIT);
+    }
+    assertEquals(Claim.COMMITTED, claim(first, 0, Mode.FENCE));
+  }
+
+  @Test
+  void commitsOfTheLast64EpochsInAPartitionAreToldFromAborts() {
+    ProducerIdAndEpoch producer = init().get().producer();
+    for (int epoch = 0; epoch <= 66; epoch++) {
+      producer = transact(producer, 0, epoch % 3 == 0 ? COMMIT : ABORT);
+    }
+    world.failOver();
+    for (int epoch = 0; epoch <= 67; epoch++) {
+      assertEquals(
+          epoch > 66 - 64 && epoch % 3 == 0 ? Claim.COMMITTED : Claim.NONE,
+          claim(producer(producer.producerId(), epoch), 0, Mode.ASK),
+          "epoch " + epoch);
+    }
+  }
+
+  @Test
+  void abortsBetweenTwoDistantCommitsDoNotCountAsCommits() {
+    ProducerIdAndEpoch producer = init().get().producer();
+    for (int epoch = 0; epoch <= 65; epoch++) {
+      producer = transact(producer, 0, epoch % 65 == 0 ? COMMIT : ABORT);
+    }
+    assertEquals(Claim.NONE, claim(producer(producer.producerId(), 64), 0, Mode.ASK));
   }
 
   @Test

@@ -95,12 +95,32 @@ class ProducerTransactionsTest {
     assertEquals(Optional.empty(), end(marker(EndTxnMarker.Type.COMMIT, 7, 7, 0), BUMPED_EPOCH));
   }
 
+  /** The log has lost its end, with the commit marker of the open transaction. */
   @Test
-  void abortOfALaterTransactionEndsTheOrphan() {
+  void abortOfALaterTransactionWaitsUntilTheOrphanHasEnded() {
     append(data(7, 5, 0));
+    RecordBatch later = marker(EndTxnMarker.Type.ABORT, 7, 7, 0);
     assertEquals(
-        100,
-        end(marker(EndTxnMarker.Type.ABORT, 7, 9, 0), BUMPED_EPOCH).orElseThrow().firstOffset());
+        ErrorCode.CONCURRENT_TRANSACTIONS,
+        assertThrows(ApiException.class, () -> end(later, BUMPED_EPOCH)).errorCode());
+
+    assertEquals(Optional.empty(), end(marker(EndTxnMarker.Type.COMMIT, 7, 6, 0), BUMPED_EPOCH));
+    assertEquals(Optional.empty(), end(later, BUMPED_EPOCH));
+  }
+
+  /** No coordinator remembers a commit of the old protocol, so waiting would change nothing. */
+  @Test
+  void laterAbortOfTheOldProtocolEndsTheOrphan() {
+    append(data(7, 5, 0));
+    assertEquals(100, abort(7, 9).orElseThrow().firstOffset());
+  }
+
+  /** The coordinator has lost the start of the instance with epoch 6. */
+  @Test
+  void commitMarkerOfAnEarlierInstanceLeavesTheRecordsOfItsEpochOpen() {
+    append(data(7, 6, 0));
+    assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, markerRefusal(6, 0, BUMPED_EPOCH));
+    assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, markerRefusal(5, 0, SAME_EPOCH));
   }
 
   @Test

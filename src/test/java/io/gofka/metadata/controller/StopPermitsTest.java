@@ -75,6 +75,7 @@ class StopPermitsTest {
         TreePMap.empty(),
         TreePMap.empty(),
         0,
+        0,
         TreePMap.from(ids),
         TreePMap.empty(),
         TreePMap.empty(),

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.Steps.Step;
@@ -24,6 +25,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BrokerRegistrationTest {
   private static final TopicRules RULES = new TopicRules(new ClusterConfig(BrokerConfig.DEFAULTS));
@@ -240,6 +244,104 @@ class BrokerRegistrationTest {
     register(command("a", OptionalInt.empty(), 2, OptionalLong.of(1)));
     assertEquals(List.of(2, 3), partition("t").elr());
     assertFalse(partition("t").isr().contains(1));
+  }
+
+  // ---- lost epochs of producers
+
+  private static final long ALLOCATED = 3_000;
+
+  private void withTransactions(Integer... replicas) {
+    image = withTopic(image, TopicImage.TRANSACTION_STATE, 1, replicas);
+    image = Images.apply(image, new ProducerIdsRecord().nextProducerId(ALLOCATED));
+  }
+
+  private void threeBrokersWithTransactions(boolean elr) {
+    if (elr) {
+      withElr();
+    }
+    for (String node : List.of("a", "b", "c")) {
+      register(first(node, OptionalInt.empty()));
+    }
+    activate(1, 2, 3);
+    withTransactions(1, 2, 3);
+  }
+
+  private void restart(int id, boolean clean) {
+    OptionalLong epoch = clean ? OptionalLong.of(broker(id).epoch()) : OptionalLong.empty();
+    register(command(broker(id).nodeId(), OptionalInt.empty(), 2, epoch));
+  }
+
+  private void restartAll(boolean clean) {
+    for (int id = 1; id <= 3; id++) {
+      restart(id, clean);
+    }
+    activate(1, 2, 3);
+    sweep();
+    assertTrue(partition(TopicImage.TRANSACTION_STATE).hasLeader());
+  }
+
+  private void assertAllProducerIdsMayHaveLostEpochs() {
+    assertTrue(image.firstSafeProducerId() >= ALLOCATED, "from " + image.firstSafeProducerId());
+    assertEquals(image.nextProducerId(), image.firstSafeProducerId());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void uncleanRestartOfAllReplicasMayLoseEpochs(boolean elr) {
+    threeBrokersWithTransactions(elr);
+    restartAll(false);
+    assertAllProducerIdsMayHaveLostEpochs();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void cleanRestartOfAllReplicasLosesNoEpochs(boolean elr) {
+    threeBrokersWithTransactions(elr);
+    restartAll(true);
+    assertEquals(0, image.firstSafeProducerId());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void failoverToAnInSyncReplicaLosesNoEpochs(boolean elr) {
+    threeBrokersWithTransactions(elr);
+    restart(1, false);
+    activate(1);
+    sweep();
+    assertEquals(2, partition(TopicImage.TRANSACTION_STATE).leader());
+    assertEquals(0, image.firstSafeProducerId());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void lostEndOfAnotherTopicLosesNoEpochs(boolean elr) {
+    threeBrokersWithTransactions(elr);
+    image = withTopic(image, "t", 1, 3);
+    restart(3, false);
+    activate(3);
+    sweep();
+    assertEquals(3, partition("t").leader());
+    assertEquals(0, image.firstSafeProducerId());
+  }
+
+  @Test
+  void onlyAnUncleanStartOfASingleNodeMayLoseEpochs() {
+    var start = new RegisterBroker("a", OptionalInt.empty(), List.of(), Optional.empty());
+    register(start);
+    long staleEpoch = register(start).brokerEpoch();
+    assertEquals(0, image.firstSafeProducerId(), "without transactions");
+    withTransactions(1);
+
+    register(start.after(staleEpoch));
+    assertEquals(0, image.firstSafeProducerId(), "after a clean stop");
+
+    register(start.after(staleEpoch));
+    assertAllProducerIdsMayHaveLostEpochs();
+
+    image = Images.apply(image, new ProducerIdsRecord().nextProducerId(3 * ALLOCATED));
+    assertEquals(ALLOCATED + ProducerIdBlock.SIZE, image.firstSafeProducerId());
+    register(start);
+    assertAllProducerIdsMayHaveLostEpochs();
   }
 
   @Test

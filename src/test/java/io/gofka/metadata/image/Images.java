@@ -112,6 +112,7 @@ public final class Images {
         image.configs(),
         image.featureLevels(),
         image.nextProducerId(),
+        image.firstSafeProducerId(),
         image.nodeIds(),
         image.controllers(),
         image.clientQuotas(),

@@ -61,14 +61,27 @@ class ProducerIdSupplyTest {
   }
 
   @Test
+  void blocksFromBeforeLostEpochsAreDropped() {
+    supply.onStart();
+    supply.onBlock(new ProducerIdBlock(0, 1000));
+
+    assertEquals(List.of(new BlockWanted<>()), supply.onImage(2000, 2000));
+    assertEquals(List.of(), supply.onAsked("a"));
+    assertEquals(List.of(new BlockWanted<>()), supply.onBlock(new ProducerIdBlock(1000, 1000)));
+    assertEquals(List.of(new Given<>("a", 2000)), supply.onBlock(new ProducerIdBlock(2000, 1000)));
+    assertEquals(List.of(), supply.onImage(3000, 2000));
+    assertEquals(List.of(new Given<>("b", 2001)), supply.onAsked("b"));
+  }
+
+  @Test
   void bothBlocksAreDroppedWithTheFirstMirror() {
     supply.onStart();
     supply.onBlock(new ProducerIdBlock(0, 10));
     assertEquals(List.of(new Given<>("a", 0), new BlockWanted<>()), supply.onAsked("a"));
     supply.onBlock(new ProducerIdBlock(1000, 1000));
-    assertEquals(List.of(), supply.onImage(2000));
+    assertEquals(List.of(), supply.onImage(2000, 0));
 
-    assertEquals(List.of(new BlockWanted<>()), supply.onImage(FIRST_HIGH_ID));
+    assertEquals(List.of(new BlockWanted<>()), supply.onImage(FIRST_HIGH_ID, 0));
     assertEquals(List.of(), supply.onAsked("b"));
     assertEquals(
         List.of(new Given<>("b", FIRST_HIGH_ID)),
@@ -78,7 +91,7 @@ class ProducerIdSupplyTest {
   @Test
   void blockFromBeforeTheFirstMirrorIsDroppedWhenItArrivesLater() {
     supply.onAsked("a");
-    assertEquals(List.of(), supply.onImage(FIRST_HIGH_ID));
+    assertEquals(List.of(), supply.onImage(FIRST_HIGH_ID, 0));
     assertEquals(List.of(new BlockWanted<>()), supply.onBlock(new ProducerIdBlock(0, 1000)));
     assertEquals(
         List.of(new Given<>("a", FIRST_HIGH_ID)),
@@ -89,7 +102,7 @@ class ProducerIdSupplyTest {
   void highBlockThatArrivesBeforeTheImageIsKept() {
     supply.onStart();
     supply.onBlock(new ProducerIdBlock(FIRST_HIGH_ID, 1000));
-    assertEquals(List.of(), supply.onImage(FIRST_HIGH_ID + 1000));
+    assertEquals(List.of(), supply.onImage(FIRST_HIGH_ID + 1000, 0));
     assertEquals(List.of(new Given<>("a", FIRST_HIGH_ID)), supply.onAsked("a"));
   }
 

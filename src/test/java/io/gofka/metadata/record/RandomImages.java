@@ -171,7 +171,9 @@ final class RandomImages {
       }
     }
     if (random.nextBoolean()) {
-      records.add(new ProducerIdsRecord().brokerId(1).nextProducerId(1 + random.nextInt(9_000)));
+      int next = 1 + random.nextInt(9_000);
+      records.add(
+          new ProducerIdsRecord().brokerId(1).nextProducerId(next).firstSafeProducerId(next / 2));
     }
     TreeMap<String, Optional<String>> names = new TreeMap<>();
     names.put("user", maybe("u"));

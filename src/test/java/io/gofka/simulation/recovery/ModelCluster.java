@@ -97,6 +97,7 @@ final class ModelCluster {
   /** The new quorum begins with its snapshot, and with a sweep like every active controller. */
   void continueFrom(Snapshot snapshot) {
     image = MetadataSnapshot.decode(snapshot.meta().index(), snapshot.content().slice());
+    assertTrue(image.firstSafeProducerId() >= producerIdEnd, "a recovery may lose epochs");
     term = snapshot.meta().term() + 1;
     entries.clear();
     images.clear();

@@ -175,6 +175,7 @@ final class ReplicatingNode implements AutoCloseable {
         TreePMap.empty(),
         TreePMap.empty(),
         0,
+        0,
         ids,
         empty.controllers(),
         empty.clientQuotas(),

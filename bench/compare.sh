@@ -2,19 +2,27 @@
 # Measures Gofka against Apache Kafka (from its Maven jars), alternating in one run, and prints a table of medians.
 # Both have the same JDK, -Xms1g -Xmx1g and G1. Without arguments it names the benchmarks there are.
 #
-#   bench/compare.sh table                each short benchmark once, in one table; about a quarter of an hour
-#   bench/compare.sh BENCHMARK [rounds]   a round of a short one takes a minute or two, of others up to ten
+#   bench/compare.sh all > page.md        the tables of docs/performance.md, most from three rounds; about 80 minutes on two cores
+#   bench/compare.sh table                the basic benchmarks once; about a quarter of an hour
+#   bench/compare.sh BENCHMARK [rounds]   a round of a short one takes one to four minutes, of others up to ten
 #   bench/compare.sh tenfold-* [size]     this build alone, at ten times the usual size; fails if a check does
 #
-#   JAVA_HOME               the JDK of brokers and clients; default: the one on the PATH
-#   GOFKA_BENCH_JAR         another build in Apache Kafka's place; its script is bin/gofka beside it, or else ./gofka
-#   GOFKA_BENCH_ALONE       if set, only this build is measured
-#   GOFKA_BENCH_OPTS        further options for the JVMs of this build's nodes, such as a profiler's -agentpath
-#   GOFKA_BENCH_NO_SCRIPT   if set, 'java -jar' starts the nodes, not the script 'gofka'
-#   GOFKA_BENCH_GB          what fresh, requests-*, mirror, tiered and validation write, in place of their defaults
-#   GOFKA_BENCH_KEEP_CACHE  if set, the machine's page cache is not dropped between passes; for shared machines
+# all and table print each section when it is measured. They go on after a failed benchmark, and then exit with 1.
+# all needs Linux, openssl, weed, rclone, and 15 GB of disk.
 #
-# library, streams and tiered compare other things, and follow neither GOFKA_BENCH_ALONE nor GOFKA_BENCH_NO_SCRIPT.
+#   JAVA_HOME                 the JDK of brokers and clients; default: the one on the PATH
+#   GOFKA_BENCH_JAR           another build in Apache Kafka's place; its script is bin/gofka beside it, or else ./gofka
+#   GOFKA_BENCH_ALONE         if set, only this build is measured
+#   GOFKA_BENCH_OPTS          further options for the JVMs of this build's nodes, such as a profiler's -agentpath
+#   GOFKA_BENCH_NO_SCRIPT     if set, 'java -jar' starts the nodes, not the script 'gofka'
+#   GOFKA_BENCH_SCALE         a factor for the sizes and durations of the benchmarks in all and table; 0.02 for a quick trial
+#   GOFKA_BENCH_GB            what fresh*, requests-*, cold-fetch, mirror*, tiered* and validation write, in place of their defaults
+#   GOFKA_BENCH_WARM_SECONDS  how long replication* and low-rate wait for the JIT compilers' share to fall below a tenth
+#   GOFKA_BENCH_KEEP_CACHE    if set, the machine's page cache is not dropped between passes; for shared machines
+#   BENCH_ONLY                a regular expression for the parts of library* or streams*, such as lz4-100 or COUNT-heap
+#
+# library* measures the jar gofka-client that lies beside gofka.jar, or beside GOFKA_BENCH_JAR.
+# streams* and tiered* don't follow GOFKA_BENCH_ALONE. They and library* start their nodes by 'java -jar'.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,8 +1,11 @@
 package io.gofka.bench;
 
+import io.gofka.bench.Report.Section;
 import io.gofka.system.process.GofkaProcess;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 
@@ -20,58 +23,150 @@ public final class Benchmark {
   /** A program, what its number counts, and the default of that. */
   private record Entry(Program program, String counted, int number) {}
 
-  private record Row(Launch launch, Round round) implements Program {
-    Row(Round round) {
-      this(Launch.CHOSEN, round);
-    }
-
-    @Override
-    public void run(int rounds) throws Exception {
-      Comparison.asChosen().run(rounds, launch, round).print();
-    }
+  private static Measurement inTurn(Round round) {
+    return inTurn(Launch.CHOSEN, round);
   }
 
-  /** What takes a minute or two, in the order of the table. */
-  private static Map<String, Row> rows() {
-    var rows = new LinkedHashMap<String, Row>();
-    rows.put("start", new Row(Launch.JAR, new StartRound(Launch.JAR)));
-    rows.put("start-script", new Row(Launch.SCRIPT, new StartRound(Launch.SCRIPT)));
-    rows.put("fresh", new Row(FreshClusterRound::run));
-    rows.put("requests-1mb", new Row(Round.of(new RequestsRound("1 MB", 1_000, 0.5))));
-    rows.put("requests-16kb", new Row(Round.of(new RequestsRound("16 KB", 16, 0.3))));
-    rows.put("first-records", new Row(Round.of(ScaleRound::runWithoutRestarts)));
-    rows.put("latency", new Row(Round.of(ClientsRound::runLatency)));
-    rows.put("tls-short", new Row(TlsRound::runShort));
-    rows.put("killed-leader", new Row(FailoverRound::runShort));
-    return rows;
+  private static Measurement inTurn(Launch launch, Round round) {
+    return rounds -> Comparison.asChosen().run(rounds, launch, round).table();
   }
 
-  private static Map<String, Program> longOnes() {
-    var all = new LinkedHashMap<String, Program>();
+  private static Measurement alone(Round round) {
+    return rounds -> Comparison.alone().run(rounds, Launch.CHOSEN, round).table();
+  }
+
+  private static Measurement inOneTable(Measurement... parts) {
+    return rounds -> {
+      var tables = new ArrayList<Table>();
+      for (Measurement part : parts) {
+        tables.add(part.measure(rounds));
+      }
+      return Table.join(tables);
+    };
+  }
+
+  /** A round of this build alone takes about a minute, or two minutes at most. */
+  private static Map<String, Measurement> shortBenchmarks() {
+    var all = new LinkedHashMap<String, Measurement>();
+    all.put("start", inTurn(Launch.JAR, new StartRound(Launch.JAR)));
+    all.put("start-script", inTurn(Launch.SCRIPT, new StartRound(Launch.SCRIPT)));
+    all.put("requests-1mb", inTurn(new RequestsRound("1 MB", 1_000, 0.5)));
+    all.put("requests-16kb", inTurn(new RequestsRound("16 KB", 16, 0.3)));
+    all.put("cold-fetch", inTurn(new ColdFetchRound()));
+    all.put("first-records", withFiles(Round.of(ScaleRound::runWithoutRestarts)));
+    all.put("deletion", withFiles(ScaleRound::runWithDeletion));
+    all.put("latency", inTurn(Round.of(ClientsRound::runLatency)));
+    all.put("many-groups", inTurn(Round.of(GroupsRound::runMany)));
+    all.put("tls-short", withCipher(TlsRound::runShort));
+    all.put("tls-records", withCipher(TlsRound::runRecords));
+    all.put("scrape", inTurn(Round.of(ScrapeRound::run)));
+    all.put("fresh", inTurn(FreshClusterRound.DEFAULT_BATCHES));
+    all.put("fresh-256kb", inTurn(FreshClusterRound.LARGE_BATCHES));
+    all.put("replication-16kb", throughput(FreshClusterRound.DEFAULT_BATCHES));
+    all.put("replication-256kb", throughput(FreshClusterRound.LARGE_BATCHES));
+    all.put("low-rate", inTurn(new LowRateRound()));
+    all.put("killed-leader", inTurn(FailoverRound::runShort));
+    all.put("restart", inTurn(restartWith(5_000)));
+    all.put("library-short", LibraryRound::runWithoutLatency);
+    all.put("streams-short", streams("(COUNT_FEW|TUMBLING|TABLE_JOIN)-rocksdb|LATENCY-KEY_BY", 50));
+    all.put("mirror-short", inTurn(new MirrorRound(Comparison.gigabytes(1), Scale.of(10))));
+    var small = new TieredRound.Size(Comparison.gigabytes(1), 0.4 * Comparison.gigabytes(1), 4);
+    all.put("tiered-short", rounds -> TieredRound.runAll(small, rounds));
+    all.put("queue-short", inTurn(new QueueRound(Scale.of(1_000_000))));
+    return all;
+  }
+
+  private static Measurement withFiles(Round round) {
+    return inTurn(round.withLimits(ScaleRound::limits));
+  }
+
+  private static Measurement withCipher(Round round) {
+    return inTurn(round.withLimits(TlsRound::limits));
+  }
+
+  private static Measurement throughput(FreshClusterRound first) {
+    return inTurn(new ThroughputRound(first));
+  }
+
+  private static Round restartWith(int partitions) {
+    return new ManyLeadersRound(new ManyTopics(Scale.hundreds(partitions)))::runRestart;
+  }
+
+  private static Measurement streams(String parts, int percent) {
+    return rounds -> StreamsRound.runAll(StreamsRound.Choice.of(parts, percent), rounds);
+  }
+
+  private static Map<String, Measurement> longOnes() {
+    var all = new LinkedHashMap<String, Measurement>();
     all.put("clients", ClientsRound::runAll);
-    all.put("scale", inTurn(Round.of(ScaleRound::run)));
+    all.put("scale", withFiles(Round.of(ScaleRound::run)));
     all.put("fsync", inTurn(Round.of(FsyncRound::run)));
     all.put("recovery", inTurn(Round.of(RecoveryRound::run)));
     all.put("controllers", inTurn(ControllersRound::run));
     all.put("metadata", inTurn(ControllersRound::runMany));
     all.put("failover", inTurn(FailoverRound::run));
-    all.put("replication", inTurn(ReplicationRound::run));
+    all.put(
+        "replication",
+        inOneTable(
+            throughput(FreshClusterRound.DEFAULT_BATCHES),
+            throughput(FreshClusterRound.LARGE_BATCHES),
+            inTurn(ReplicationRound::runLatency)));
     all.put("rolling", inTurn(ReplicationRound::runRolling));
-    all.put("leaders", inTurn(new ManyLeadersRound(new ManyTopics(5_000))));
+    all.put("leaders", inTurn(new ManyLeadersRound(new ManyTopics(Scale.hundreds(5_000)))));
     all.put("transactions", inTurn(TransactionsRound::run));
     all.put("groups", inTurn(GroupsRound::run));
-    all.put("queue", inTurn(QueueRound::run));
-    all.put("tls", inTurn(TlsRound::run));
-    all.put("mirror", inTurn(MirrorRound::run));
-    all.put("tiered", TieredRound::runAll);
-    all.put(
-        "validation",
-        rounds ->
-            Comparison.alone().run(rounds, Launch.CHOSEN, Round.of(ValidationRound::run)).print());
+    all.put("queue", inTurn(new QueueRound(Scale.of(3_000_000))));
+    all.put("tls", withCipher(TlsRound::run));
+    all.put("mirror", inTurn(new MirrorRound(Comparison.gigabytes(5), Scale.of(30))));
+    var large = TieredRound.Size.of(Comparison.gigabytes(10));
+    all.put("tiered", rounds -> TieredRound.runAll(large, rounds));
+    all.put("validation", alone(Round.of(ValidationRound::run)));
     all.put("jars", ClientsRound::runTwoJars);
     all.put("library", LibraryRound::runAll);
-    all.put("streams", StreamsRound::runAll);
+    all.put("streams", streams(".*", 100));
+    // Kafka maps two index files for each partition; Linux's default allows 65,530 mappings.
+    all.put("restart-50000", alone(restartWith(50_000)));
     return all;
+  }
+
+  /** What {@code docs/performance.md} shows. */
+  private static List<Section> page(int rounds) {
+    return List.of(
+        new Section(
+            "One node",
+            rounds,
+            "start-script",
+            "requests-1mb",
+            "cold-fetch",
+            "tls-records",
+            "deletion",
+            "many-groups",
+            "scrape"),
+        new Section("Three nodes", rounds, "replication-256kb", "low-rate"),
+        new Section("Client", rounds, "library-short"),
+        new Section("Streams", rounds, "streams-short"),
+        new Section("Mirror", rounds, "mirror-short"),
+        new Section("Tiered storage", rounds, "tiered-short"),
+        new Section("Share groups", rounds, "queue-short"),
+        new Section("Stop and start with many partitions", 1, "restart"),
+        new Section("Ten times the usual", 1, "restart-50000"),
+        new Section(
+            "Small batches, and a killed leader", 1, "requests-16kb", "fresh", "killed-leader"));
+  }
+
+  private static List<Section> table(int rounds) {
+    return List.of(
+        new Section(
+            "One node",
+            rounds,
+            "start",
+            "start-script",
+            "requests-1mb",
+            "requests-16kb",
+            "first-records",
+            "latency",
+            "tls-short"),
+        new Section("Three nodes", rounds, "fresh", "killed-leader"));
   }
 
   /** Ten times the usual, for this build alone. */
@@ -94,34 +189,29 @@ public final class Benchmark {
     return new Entry(program, counted, byDefault);
   }
 
-  private static Program inTurn(Round round) {
-    return new Row(round);
+  private static Entry report(IntFunction<List<Section>> sections, int byDefault) {
+    Program program =
+        rounds -> {
+          var benchmarks = new LinkedHashMap<>(shortBenchmarks());
+          benchmarks.putAll(longOnes());
+          System.out.println(Comparison.method());
+          Report.print(sections.apply(rounds), benchmarks, System.out, System.err);
+        };
+    return new Entry(program, "rounds", byDefault);
   }
 
-  /** A row that fails costs the others nothing: its failure is thrown after the table. */
-  private static void table(int rounds) {
-    var comparison = Comparison.asChosen();
-    var failed = new IllegalStateException("the table is incomplete");
-    for (Row row : rows().values()) {
-      try {
-        comparison.run(rounds, row.launch(), row.round());
-      } catch (Exception | AssertionError failure) {
-        failed.addSuppressed(failure);
-      }
-    }
-    comparison.printWithoutGoals();
-    if (failed.getSuppressed().length > 0) {
-      throw failed;
-    }
+  private static Entry printing(Measurement measurement, int byDefault) {
+    return new Entry(rounds -> measurement.measure(rounds).print(), "rounds", byDefault);
   }
 
   /** {@code NAME [number]}. */
-  public static void main(String[] args) throws Exception {
+  public static void main(String[] args) {
     System.setProperty(GofkaProcess.NO_TEST_ARCHIVE, "true"); // Users don't have it.
     var all = new LinkedHashMap<String, Entry>();
-    all.put("table", new Entry(Benchmark::table, "rounds", 1));
-    rows().forEach((name, row) -> all.put(name, new Entry(row, "rounds", 1)));
-    longOnes().forEach((name, program) -> all.put(name, new Entry(program, "rounds", ROUNDS)));
+    all.put("all", report(Benchmark::page, ROUNDS));
+    all.put("table", report(Benchmark::table, 1));
+    shortBenchmarks().forEach((name, measurement) -> all.put(name, printing(measurement, 1)));
+    longOnes().forEach((name, measurement) -> all.put(name, printing(measurement, ROUNDS)));
     all.putAll(tenfold());
     Entry entry = args.length == 1 || args.length == 2 ? all.get(args[0]) : null;
     if (entry == null || (args.length == 2 && !args[1].matches("[1-9]\\d{0,8}"))) {
@@ -130,6 +220,11 @@ public final class Benchmark {
           (name, it) -> System.err.printf("  %-22s%s: %d%n", name, it.counted(), it.number()));
       System.exit(2);
     }
-    entry.program().run(args.length == 2 ? Integer.parseInt(args[1]) : entry.number());
+    try {
+      entry.program().run(args.length == 2 ? Integer.parseInt(args[1]) : entry.number());
+    } catch (Exception | AssertionError failure) {
+      failure.printStackTrace();
+      System.exit(1); // A failed benchmark may have left threads behind.
+    }
   }
 }

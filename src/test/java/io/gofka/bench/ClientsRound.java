@@ -1,7 +1,6 @@
 package io.gofka.bench;
 
 import io.gofka.system.process.Broker;
-import io.gofka.system.process.ProcessStats;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +28,9 @@ final class ClientsRound {
   private static final double GB = 1e9;
   private static final int SMALL_BATCH = 16_384;
   private static final int LARGE_BATCH = 262_144;
-  private static final long PASS_BYTES = 400 * MIB;
+  private static final long PASS_BYTES = Scale.of(400 * MIB);
   private static final double PASS_GB = PASS_BYTES / GB;
-  private static final int PASS_REQUESTS = 200_000;
+  private static final int PASS_REQUESTS = Scale.of(200_000);
 
   /** Until both brokers' compilers have little left to do. */
   private static final int WARM_UP_PASSES = 12;
@@ -39,9 +38,9 @@ final class ClientsRound {
   private static final int PASSES = 5;
 
   /** Neither should be judged by a compiler that happens to run, or by a single pause. */
-  private static final int LATENCY_WARM_UP_SECONDS = 30;
+  private static final int LATENCY_WARM_UP_SECONDS = Scale.of(30);
 
-  private static final int LATENCY_SECONDS = 30;
+  private static final int LATENCY_SECONDS = Scale.of(30);
 
   private final List<Side> sides;
 
@@ -49,23 +48,23 @@ final class ClientsRound {
     this.sides = sides;
   }
 
-  static void runAll(int rounds) throws Exception {
-    compare(rounds, ClientsRound::run);
+  static Table runAll(int rounds) throws Exception {
+    return compare(rounds, ClientsRound::run);
   }
 
   /** The produce path of this build against that of the jar in {@code GOFKA_BENCH_JAR}. */
-  static void runTwoJars(int rounds) throws Exception {
+  static Table runTwoJars(int rounds) throws Exception {
     if (Comparison.OTHER_JAR.isEmpty()) {
       throw new IllegalArgumentException("set GOFKA_BENCH_JAR");
     }
-    compare(rounds, ClientsRound::produceOnly);
+    return compare(rounds, ClientsRound::produceOnly);
   }
 
   private interface Steps {
     void run(ClientsRound round) throws Exception;
   }
 
-  private static void compare(int rounds, Steps steps) throws Exception {
+  private static Table compare(int rounds, Steps steps) throws Exception {
     var comparison = Comparison.asChosen();
     List<Comparison.Side> kinds = comparison.sides(Launch.CHOSEN);
     for (int i = 1; i <= rounds; i++) {
@@ -74,7 +73,7 @@ final class ClientsRound {
         steps.run(new ClientsRound(other == null ? List.of(ours) : List.of(ours, other)));
       }
     }
-    comparison.print();
+    return comparison.table();
   }
 
   /** Only the latency with {@code acks=all}, of a broker that has done nothing else. */
@@ -145,6 +144,7 @@ final class ClientsRound {
           side.load().produce(topic, PASS_BYTES, batchBytes, codec);
         });
     for (Side side : sides) {
+      side.load().checkStored(topic, (WARM_UP_PASSES + PASSES) * Load.recordsOf(PASS_BYTES));
       side.load().deleteTopic(topic);
     }
   }
@@ -178,9 +178,9 @@ final class ClientsRound {
   private void inTurn(Measure measure, double factor, Consumer<Side> pass) {
     for (int i = 0; i < WARM_UP_PASSES + PASSES; i++) {
       for (Side side : sides) {
-        double value = side.cpuSeconds(pass) * factor;
+        CpuTime cpu = side.cpuTime(pass).times(factor);
         if (i >= WARM_UP_PASSES) {
-          side.add(measure, value);
+          cpu.as(measure).forEach(side::add);
         }
       }
     }
@@ -199,8 +199,7 @@ final class ClientsRound {
   }
 
   private static double p99(Load load, String acks) throws Exception {
-    long[] sorted = load.latencies("latency", acks, LATENCY_WARM_UP_SECONDS, LATENCY_SECONDS);
-    return sorted[(int) (sorted.length * 0.99)] / 1e6;
+    return Load.p99Ms(load.latencies("latency", acks, LATENCY_WARM_UP_SECONDS, LATENCY_SECONDS));
   }
 
   /** One of the two brokers, and where its values go. */
@@ -244,15 +243,17 @@ final class ClientsRound {
       return requests;
     }
 
-    double cpuSeconds(Consumer<Side> pass) {
-      double before = ProcessStats.cpuSeconds(broker.pid());
+    CpuTime cpuTime(Consumer<Side> pass) {
+      CpuTime before = CpuTime.of(broker);
       pass.accept(this);
-      return ProcessStats.cpuSeconds(broker.pid()) - before;
+      return CpuTime.of(broker).minus(before);
     }
 
     void add(Measure measure, double value) {
       contender.add(measure, value);
-      System.err.println(name + ": " + measure.title() + ": " + Comparison.value(measure, value));
+      if (measure.part() == Measure.Part.VALUE) {
+        System.err.println(name + ": " + measure.title() + ": " + Comparison.value(measure, value));
+      }
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,14 +14,15 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /**
- * Rounds of this build and of another broker in turn, and a table of their medians in Markdown. The
+ * Rounds of this build and of another broker in turn, and a {@link Table} of their medians. The
  * other one is Apache Kafka, unless the variables of {@code bench/compare.sh} say otherwise.
  */
 final class Comparison {
   private static final List<String> OPTIONS =
       variable("GOFKA_BENCH_OPTS").stream().flatMap(all -> Stream.of(all.split("\\s+"))).toList();
-  private static final String APACHE_KAFKA = "Apache Kafka " + AppInfoParser.getVersion();
 
+  static final String KAFKA_VERSION = AppInfoParser.getVersion();
+  static final boolean IS_ALONE = variable("GOFKA_BENCH_ALONE").isPresent();
   static final Optional<Path> OTHER_JAR =
       variable("GOFKA_BENCH_JAR").map(jar -> Path.of(jar).toAbsolutePath());
   static final BrokerSettings GOFKA = settings("bench-gofka", OPTIONS);
@@ -37,6 +37,7 @@ final class Comparison {
 
   private final Contender ours = new Contender();
   private final Contender others = new Contender();
+  private final Contender limits = new Contender();
   private final Optional<String> other;
 
   private Comparison(Optional<String> other) {
@@ -44,9 +45,10 @@ final class Comparison {
   }
 
   static Comparison asChosen() {
-    return variable("GOFKA_BENCH_ALONE").isPresent()
+    return IS_ALONE
         ? alone()
-        : new Comparison(Optional.of(OTHER_JAR.map(Path::toString).orElse(APACHE_KAFKA)));
+        : new Comparison(
+            Optional.of(OTHER_JAR.map(Path::toString).orElse("Apache Kafka " + KAFKA_VERSION)));
   }
 
   static Comparison alone() {
@@ -60,14 +62,26 @@ final class Comparison {
         .filter(it -> !it.isEmpty());
   }
 
-  /** What a benchmark writes: {@code GOFKA_BENCH_GB}, or its own default. */
+  static Optional<Double> positiveNumber(String name) {
+    Optional<String> text = variable(name);
+    if (text.isPresent()
+        && !(text.get().matches("\\d*\\.?\\d+") && Double.parseDouble(text.get()) > 0)) {
+      throw new IllegalArgumentException(name + " must be a number above 0, not " + text.get());
+    }
+    return text.map(Double::valueOf);
+  }
+
+  /** What a benchmark writes: {@code GOFKA_BENCH_GB}, or its own default at the {@link Scale}. */
   static double gigabytes(double byDefault) {
-    return variable("GOFKA_BENCH_GB").map(Double::valueOf).orElse(byDefault);
+    return positiveNumber("GOFKA_BENCH_GB").orElse(byDefault * Scale.FACTOR);
   }
 
   private static BrokerSettings settings(String name, List<String> options) {
     var settings =
-        BrokerSettings.plain(name, "1g").withJvmOption("-Xms1g").withJvmOption("-XX:+UseG1GC");
+        BrokerSettings.plain(name, "1g")
+            .withJvmOption("-Xms1g")
+            .withJvmOption("-XX:+UseG1GC")
+            .withJvmOption(CpuTime.KEEP_COMPILER_THREADS);
     for (String option : options) {
       settings = settings.withJvmOption(option);
     }
@@ -91,57 +105,49 @@ final class Comparison {
     for (int i = 1; i <= rounds; i++) {
       for (Side side : sides) {
         Map<Measure, Double> results = round.run(side.settings(), side.process());
-        var text = new LinkedHashMap<String, String>();
         results.forEach(side.values()::add);
-        results.forEach((measure, value) -> text.put(measure.title(), value(measure, value)));
-        System.err.println("round " + i + " " + side.name() + "  " + text);
+        log("round " + i + " " + side.name(), results);
       }
+      Map<Measure, Double> bare = round.limits();
+      bare.forEach(limits::add);
+      log("round " + i + " limit", bare);
     }
     return this;
   }
 
+  private static void log(String source, Map<Measure, Double> results) {
+    var values = new Contender();
+    results.forEach(values::add);
+    results.keySet().stream()
+        .filter(measure -> measure.part() == Measure.Part.VALUE)
+        .forEach(
+            it -> System.err.println(source + ": " + it.title() + ": " + Table.cell(values, it)));
+  }
+
+  Table table() {
+    return Table.of("Gofka", ours, other.orElse(""), others, limits);
+  }
+
   void print() {
-    print(ours, others, other, true);
+    table().print();
   }
 
-  /** As {@code docs/performance.md} has its tables. */
-  void printWithoutGoals() {
-    print(ours, others, other, false);
-  }
-
-  static void print(Contender ours, Contender kafkas) {
-    print(ours, kafkas, APACHE_KAFKA);
-  }
-
-  static void print(Contender ours, Contender others, String other) {
-    print(ours, others, Optional.of(other), true);
-  }
-
-  private static void print(
-      Contender ours, Contender others, Optional<String> other, boolean withGoals) {
-    System.out.println(Machine.describe());
-    System.out.printf(
-        "Gofka with -Xmx%s %s, by `%s` unless a row says otherwise%n%n",
-        GOFKA.heap(), String.join(" ", GOFKA.jvmOptions()), Launch.CHOSEN.command());
-    int columns = other.isEmpty() ? 2 : withGoals ? 5 : 4;
-    printRow(columns, "", "Gofka", other.orElse(""), "Ratio", "Goal against Kafka");
-    System.out.println("| --- ".repeat(columns) + "|");
-    for (Measure measure : ours.measures()) {
-      double our = ours.median(measure);
-      double their = others.measures().contains(measure) ? others.median(measure) : Double.NaN;
-      String ratio = String.format(Locale.ROOT, "%.2f", our / their);
-      printRow(
-          columns,
-          measure.title(),
-          value(measure, our),
-          value(measure, their),
-          ratio,
-          measure.goal());
-    }
-  }
-
-  private static void printRow(int columns, String... cells) {
-    System.out.println("| " + String.join(" | ", List.of(cells).subList(0, columns)) + " |");
+  /** What stands above all tables. */
+  static String method() {
+    return """
+        %s.
+        Gofka with `-Xmx%s %s`, by `%s` unless a row says otherwise.%s
+        “JIT” is the compilers' share of a processor time, and “kernel” the share that all other threads spend in the kernel.
+        “Limit” is the figure of the same bytes through a bare socket, file, codec or cipher.
+        """
+        .formatted(
+            Machine.describe(),
+            GOFKA.heap(),
+            String.join(" ", GOFKA.jvmOptions()),
+            Launch.CHOSEN.command(),
+            Scale.FACTOR == 1
+                ? ""
+                : " **Sizes and durations are multiplied by " + Scale.FACTOR + ".**");
   }
 
   static String value(Measure measure, double value) {

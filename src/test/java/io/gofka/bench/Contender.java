@@ -18,6 +18,15 @@ final class Contender {
     return values.keySet();
   }
 
+  boolean has(Measure measure) {
+    return values.containsKey(measure);
+  }
+
+  /** One value for each round; none if the measure is unknown. */
+  List<Double> all(Measure measure) {
+    return values.getOrDefault(measure, List.of());
+  }
+
   double median(Measure measure) {
     double[] sorted =
         values.get(measure).stream().mapToDouble(Double::doubleValue).sorted().toArray();

@@ -7,6 +7,7 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,57 +18,94 @@ import java.util.regex.Pattern;
 
 /**
  * A user's first minute: three nodes start, and {@code kafka-producer-perf-test} writes to a topic
- * with three partitions and three replicas. The tool has a new JVM for each kind of broker.
+ * with three replicas. The tool has a new JVM for each kind of broker.
  */
-final class FreshClusterRound {
-  private static final long MB = Math.round(Comparison.gigabytes(0.25) * 1_000);
-  private static final int RECORD_BYTES = 1_000;
-  private static final long RECORDS = MB * 1_000_000 / RECORD_BYTES;
+record FreshClusterRound(Batching batching, long megabytes) implements Round {
+  static final FreshClusterRound DEFAULT_BATCHES =
+      new FreshClusterRound(Batching.DEFAULT, megabytesOf(0.25));
+  static final FreshClusterRound LARGE_BATCHES =
+      new FreshClusterRound(Batching.LARGE, megabytesOf(0.2));
 
+  private static final int RECORD_BYTES = 1_000;
   private static final Measure START =
       Measure.atMost("Three fresh nodes until all answer", "ms", 0.3);
-  private static final String FIRST = "Their first " + MB + " MB with `acks=all`: ";
-  private static final Measure RATE = Measure.atLeast(FIRST + "rate", "records/s", 2);
-  private static final Measure CPU = Measure.atMost(FIRST + "processor time of all", "s", 0.4);
-  private static final Measure P99 = Measure.forInformation(FIRST + "p99", "ms");
 
-  /** The tool's last line, which counts only acknowledged records. */
-  private static final Pattern SUMMARY =
-      Pattern.compile("(?m)^" + RECORDS + " records sent, ([\\d.]+) records/sec.* (\\d+) ms 99th");
+  private static long megabytesOf(double usualGb) {
+    return Math.max(1, Math.round(Comparison.gigabytes(usualGb) * 1_000));
+  }
 
-  private FreshClusterRound() {}
+  long records() {
+    return megabytes * 1_000_000 / RECORD_BYTES;
+  }
 
-  static Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+  private String title() {
+    return "Three nodes, " + batching.title() + ", their first " + megabytes + " MB: ";
+  }
+
+  private Measure rate() {
+    return Measure.atLeast(title() + "rate", "records/s", 2);
+  }
+
+  private Measure cost() {
+    return Measure.atMost(title() + "processor time of all", "s", 0.4);
+  }
+
+  @Override
+  public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
     try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
       PageCache.touch();
       results.put(START, StartRound.launchMs(cluster.nodes()));
-      var topic = ReplicatedTopic.create(cluster, "first");
+      var topic = ReplicatedTopic.create(cluster, "first", batching.partitions(), Map.of());
       topic.awaitWhole();
-      double before = ReplicationRound.cpuSeconds(cluster);
-      var tool = ForkedProcess.run(perfTest(cluster.bootstrap(), topic.name()), LONG_LIMIT);
-      double cpuSeconds = ReplicationRound.cpuSeconds(cluster) - before;
-      Matcher summary = SUMMARY.matcher(tool.out());
-      if (!summary.find()) {
-        throw new IllegalStateException("not all records were acknowledged: " + tool.all());
-      }
-      results.put(RATE, Double.valueOf(summary.group(1)));
-      results.put(CPU, cpuSeconds);
-      results.put(P99, Double.valueOf(summary.group(2)));
+      results.putAll(produce(cluster, topic));
     }
     return results;
   }
 
+  /** The topic must be empty. */
+  Map<Measure, Double> produce(Cluster cluster, ReplicatedTopic topic) throws Exception {
+    CpuTime before = CpuTime.of(cluster.nodes());
+    var tool = ForkedProcess.run(perfTest(cluster.bootstrap(), topic.name()), LONG_LIMIT);
+    CpuTime cpu = CpuTime.of(cluster.nodes()).minus(before);
+    // The tool's last line, which counts only acknowledged records.
+    Matcher summary =
+        Pattern.compile(
+                "(?m)^" + records() + " records sent, ([\\d.]+) records/sec.* (\\d+) ms 99th")
+            .matcher(tool.out());
+    if (!summary.find()) {
+      throw new IllegalStateException("not all records were acknowledged: " + tool.all());
+    }
+    topic.check(records());
+    Map<Measure, Double> results = new LinkedHashMap<>();
+    results.put(rate(), Double.valueOf(summary.group(1)));
+    results.putAll(cpu.as(cost()));
+    results.put(Measure.forInformation(title() + "p99", "ms"), Double.valueOf(summary.group(2)));
+    return results;
+  }
+
+  @Override
+  public Map<Measure, Double> limits() throws IOException {
+    return limits(batching.limit());
+  }
+
+  Map<Measure, Double> limits(BareCost bare) {
+    return Map.of(
+        rate(), bare.megabytesPerSecond() * 1e6 / RECORD_BYTES,
+        cost(), bare.serverCpuPerGb() * megabytes / 1e3);
+  }
+
   /** With the heap and the collector that Kafka's script gives it. */
-  private static List<String> perfTest(String bootstrap, String topic) {
+  private List<String> perfTest(String bootstrap, String topic) {
     var words = new ArrayList<>(List.of("-XX:+UseG1GC", "-Duser.language=en"));
     words.add("-Dlogback.configurationFile=" + System.getProperty("logback.configurationFile"));
     words.addAll(
         List.of("-cp", Java.testClassPath(), "org.apache.kafka.tools.ProducerPerformance"));
     words.addAll(List.of("--bootstrap-server", bootstrap, "--topic", topic, "--throughput", "-1"));
-    words.addAll(List.of("--num-records", "" + RECORDS, "--record-size", "" + RECORD_BYTES));
-    words.addAll(List.of("--command-property", "acks=all"));
+    words.addAll(List.of("--num-records", "" + records(), "--record-size", "" + RECORD_BYTES));
+    words.addAll(List.of("--command-property", "acks=all", "batch.size=" + batching.bytes()));
+    words.add("linger.ms=" + Batching.LINGER_MS);
     return Java.command("512m", words);
   }
 }

@@ -8,6 +8,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
 import io.smallrye.mutiny.Multi;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.LongConsumer;
 
@@ -15,8 +16,8 @@ import java.util.function.LongConsumer;
 final class GofkaLibrary implements Library {
   private final Gofka kafka;
 
-  GofkaLibrary(String bootstrap) {
-    kafka = Gofka.connect(bootstrap);
+  GofkaLibrary(String bootstrap, String codec) {
+    kafka = Gofka.builder(bootstrap).properties(Map.of("compression.type", codec)).connect();
   }
 
   private static Topic<byte[], byte[]> topic(String name) {
@@ -24,10 +25,11 @@ final class GofkaLibrary implements Library {
   }
 
   @Override
-  public void produce(String topic, int records, byte[] value) {
+  public void produce(String topic, int records, byte[][] values) {
     Topic<byte[], byte[]> to = topic(topic);
     kafka
-        .sendAll(Multi.createFrom().range(0, records).map(i -> to.record(value)))
+        .sendAll(
+            Multi.createFrom().range(0, records).map(i -> to.record(values[i % values.length])))
         .onItem()
         .ignoreAsUni()
         .await()
@@ -35,7 +37,7 @@ final class GofkaLibrary implements Library {
   }
 
   @Override
-  public void consume(String topic, int records) {
+  public long consume(String topic, int records) {
     long[] bytes = {0};
     kafka
         .read(topic(topic), earliest())
@@ -47,9 +49,7 @@ final class GofkaLibrary implements Library {
         .ignoreAsUni()
         .await()
         .indefinitely();
-    if (bytes[0] == 0) {
-      throw new IllegalStateException("nothing was read");
-    }
+    return bytes[0];
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -27,7 +29,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class GroupsRound {
   private static final int MEMBERS = 50;
   private static final int PARTITIONS = 100;
-  private static final int MANY_GROUPS = 10_000;
+  private static final int MANY_GROUPS = Scale.of(10_000);
   private static final int RUNS = 3;
 
   /** Long enough for members to be back at their usual heartbeat interval. */
@@ -39,13 +41,7 @@ final class GroupsRound {
       throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
     try (Broker broker = process.apply(settings)) {
-      broker.prepare();
-      broker.start();
-      FsyncLoad.createTopic(broker.bootstrap(), "wide", PARTITIONS, Map.of());
-      FsyncLoad.createTopic(broker.bootstrap(), "narrow", 10, Map.of());
-      try (Members warm = new Members(broker.bootstrap(), "warm")) {
-        warm.add(MEMBERS);
-      }
+      start(broker, MEMBERS);
       double[] together = new double[RUNS];
       double[] oneMore = new double[RUNS];
       for (int i = 0; i < RUNS; i++) {
@@ -66,12 +62,42 @@ final class GroupsRound {
     return results;
   }
 
+  /** Only the many groups. */
+  static Map<Measure, Double> runMany(Broker fresh) throws Exception {
+    Map<Measure, Double> results = new LinkedHashMap<>();
+    try (Broker broker = fresh) {
+      start(broker, 1);
+      measureMany(broker, results);
+    }
+    return results;
+  }
+
+  /** A first group makes the broker create its offsets topic. */
+  private static void start(Broker broker, int firstMembers) throws Exception {
+    broker.prepare();
+    broker.start();
+    FsyncLoad.createTopic(broker.bootstrap(), "wide", PARTITIONS, Map.of());
+    FsyncLoad.createTopic(broker.bootstrap(), "narrow", 10, Map.of());
+    try (Members warm = new Members(broker.bootstrap(), "warm")) {
+      warm.add(firstMembers);
+    }
+    Await.until("the coordinator has loaded all partitions", () -> countMany(broker) == 0);
+  }
+
+  private static long countMany(Broker broker) throws Exception {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
+      var groups = admin.listGroups().all().get();
+      return groups.stream().filter(group -> group.groupId().startsWith("many-")).count();
+    }
+  }
+
   private static double median(double[] values) {
     return Arrays.stream(values).sorted().toArray()[values.length / 2];
   }
 
   /** Each group has one member with ten partitions. */
-  private static void measureMany(Broker broker, Map<Measure, Double> results) throws IOException {
+  private static void measureMany(Broker broker, Map<Measure, Double> results) throws Exception {
+    String groups = String.format(Locale.ROOT, "%,d groups", MANY_GROUPS);
     long beforeBytes = ProcessStats.residentBytes(broker.pid());
     long beganNs = System.nanoTime();
     int[] epochs = new int[MANY_GROUPS];
@@ -81,14 +107,19 @@ final class GroupsRound {
           epochs[group] = heartbeat(client, "many-" + group, epochs[group]);
         }
         results.putIfAbsent(
-            Measure.forInformation("Creating 10,000 groups, one after the other", "ms"),
+            Measure.forInformation("Creating " + groups + ", one after the other", "ms"),
             (System.nanoTime() - beganNs) / 1e6);
       }
     }
     long afterBytes = ProcessStats.residentBytes(broker.pid());
-    results.put(Measure.forInformation("Resident memory with them", "MB"), afterBytes / 1e6);
+    results.put(Measure.atMost("Resident memory with " + groups, "MB", 0.5), afterBytes / 1e6);
     results.put(
         Measure.forInformation("… more than before", "MB"), (afterBytes - beforeBytes) / 1e6);
+    results.put(Measure.forInformation("… live heap", "MB"), Footprint.of(broker).heapMb());
+    long listed = countMany(broker);
+    if (listed != MANY_GROUPS) {
+      throw new AssertionError("the broker lists " + listed + " of " + groups);
+    }
   }
 
   private static int heartbeat(WireClient client, String groupId, int epoch) throws IOException {

@@ -22,21 +22,21 @@ final class KafkaLibrary implements Library {
   private final String bootstrap;
   private final KafkaProducer<byte[], byte[]> producer;
 
-  KafkaLibrary(String bootstrap) {
+  KafkaLibrary(String bootstrap, String codec) {
     this.bootstrap = bootstrap;
     this.producer =
         new KafkaProducer<>(
-            Map.of("bootstrap.servers", bootstrap),
+            Map.of("bootstrap.servers", bootstrap, "compression.type", codec),
             new ByteArraySerializer(),
             new ByteArraySerializer());
   }
 
   @Override
-  public void produce(String topic, int records, byte[] value) {
+  public void produce(String topic, int records, byte[][] values) {
     AtomicReference<Exception> failed = new AtomicReference<>();
     for (int i = 0; i < records; i++) {
       producer.send(
-          new ProducerRecord<>(topic, value),
+          new ProducerRecord<>(topic, values[i % values.length]),
           (sent, failure) -> {
             if (failure != null) {
               failed.set(failure);
@@ -64,7 +64,7 @@ final class KafkaLibrary implements Library {
   }
 
   @Override
-  public void consume(String topic, int records) {
+  public long consume(String topic, int records) {
     try (KafkaConsumer<byte[], byte[]> consumer = consumer(topic)) {
       consumer.seekToBeginning(consumer.assignment());
       long bytes = 0;
@@ -74,9 +74,7 @@ final class KafkaLibrary implements Library {
           read++;
         }
       }
-      if (bytes == 0) {
-        throw new IllegalStateException("nothing was read");
-      }
+      return bytes;
     }
   }
 

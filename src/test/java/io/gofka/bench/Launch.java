@@ -10,6 +10,7 @@ import io.gofka.system.process.GofkaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ enum Launch {
       Comparison.variable("GOFKA_BENCH_NO_SCRIPT").isPresent() ? JAR : SCRIPT;
 
   private static final long MIN_ARCHIVE_BYTES = 1 << 20;
+  private static final Map<Path, Function<BrokerSettings, Broker>> INSTALLED = new HashMap<>();
 
   String command() {
     return this == JAR ? "java -jar" : "gofka";
@@ -38,7 +40,10 @@ enum Launch {
       throw new IllegalArgumentException("there is no jar " + jar);
     }
     if (this == SCRIPT) {
-      return byScript(jar);
+      if (!INSTALLED.containsKey(jar)) {
+        INSTALLED.put(jar, byScript(jar));
+      }
+      return INSTALLED.get(jar);
     }
     return settings -> {
       var node = new GofkaProcess(settings);

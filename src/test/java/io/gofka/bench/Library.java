@@ -2,13 +2,13 @@ package io.gofka.bench;
 
 import java.util.function.LongConsumer;
 
-/** A Kafka client for Java, used as its users would, with its default settings. */
+/** A Kafka client for Java, used as its users would, with default settings except for the codec. */
 interface Library extends AutoCloseable {
-  /** Sends records without a key, and returns when all are acknowledged. */
-  void produce(String topic, int records, byte[] value);
+  /** Sends records without a key, the values in turn, and returns when all are acknowledged. */
+  void produce(String topic, int records, byte[][] values);
 
-  /** Reads so many records from the beginning of the topic. */
-  void consume(String topic, int records);
+  /** Reads so many records from the beginning of the topic, and returns their values' bytes. */
+  long consume(String topic, int records);
 
   /**
    * Reads the topic's new records until the last one has come.
@@ -25,7 +25,9 @@ interface Library extends AutoCloseable {
   void close();
 
   /** Both, by their names on the command line. */
-  static Library open(String name, String bootstrap) {
-    return name.equals("gofka") ? new GofkaLibrary(bootstrap) : new KafkaLibrary(bootstrap);
+  static Library open(String name, String bootstrap, String codec) {
+    return name.equals("gofka")
+        ? new GofkaLibrary(bootstrap, codec)
+        : new KafkaLibrary(bootstrap, codec);
   }
 }

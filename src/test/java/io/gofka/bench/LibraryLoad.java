@@ -3,86 +3,126 @@ package io.gofka.bench;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * Uses one library in a process of its own, and prints what it has cost that process: {@code
- * LIBRARY BOOTSTRAP produce|consume|latency TOPIC}.
+ * LIBRARY BOOTSTRAP produce|consume|latency TOPIC CODEC RECORD_BYTES RECORDS_PER_PASS WARM_UP_MS}.
  */
 public final class LibraryLoad {
-  private static final int RECORD_BYTES = 1_024;
-  private static final int PASS_RECORDS = 250_000;
+  private static final int MIN_WARM_UP_PASSES = 3;
+  private static final int PASSES = 3;
+  static final int MIN_PASSES = MIN_WARM_UP_PASSES + PASSES;
 
-  /** Of what the passes of a producer have left. */
-  private static final int CONSUMED_RECORDS = 1_000_000;
-
-  private static final int WARM_UP_PASSES = 8;
-  private static final int PASSES = 7;
   private static final long INTERVAL_NANOS = 1_000_000;
-  private static final int LATENCY_RECORDS = 60_000;
+
+  /**
+   * Of the passes after the {@link WarmUp}.
+   *
+   * @param allRecords with those of the warm-up
+   */
+  record Cost(long allRecords, double recordsPerSecond, CpuTime microsPerRecord) {
+    static Cost parse(String line) {
+      double[] numbers = Arrays.stream(line.split(" ")).mapToDouble(Double::parseDouble).toArray();
+      return new Cost(
+          (long) numbers[0], numbers[1], new CpuTime(numbers[2], numbers[3], numbers[4]));
+    }
+
+    String line() {
+      CpuTime cpu = microsPerRecord;
+      return String.format(
+          Locale.ROOT,
+          "%d %.0f %.4f %.4f %.4f",
+          allRecords,
+          recordsPerSecond,
+          cpu.user(),
+          cpu.kernel(),
+          cpu.compilers());
+    }
+  }
 
   private LibraryLoad() {}
 
   public static void main(String[] args) {
-    byte[] value = new byte[RECORD_BYTES];
-    new Random(1).nextBytes(value);
-    try (Library library = Library.open(args[0], args[1])) {
-      String topic = args[3];
+    String topic = args[3];
+    int recordBytes = Integer.parseInt(args[5]);
+    int records = Integer.parseInt(args[6]);
+    long warmUpMs = Long.parseLong(args[7]);
+    byte[][] values = Payloads.of(recordBytes);
+    try (Library library = Library.open(args[0], args[1], args[4])) {
       switch (args[2]) {
-        case "produce" -> measure(PASS_RECORDS, () -> library.produce(topic, PASS_RECORDS, value));
-        case "consume" -> measure(CONSUMED_RECORDS, () -> library.consume(topic, CONSUMED_RECORDS));
-        default -> latency(library, topic);
+        case "produce" -> measure(records, warmUpMs, () -> library.produce(topic, records, values));
+        case "consume" ->
+            measure(records, warmUpMs, () -> consume(library, topic, records, recordBytes));
+        default -> latency(library, topic, records, recordBytes);
       }
+    } catch (Exception | AssertionError failure) {
+      failure.printStackTrace();
+      System.exit(1);
     }
     System.exit(0);
   }
 
-  /** Prints records per second, and processor microseconds per record: medians of the passes. */
-  private static void measure(int records, Runnable pass) {
-    double[] rates = new double[PASSES];
-    double[] costs = new double[PASSES];
-    for (int i = -WARM_UP_PASSES; i < PASSES; i++) {
-      long begunNanos = System.nanoTime();
-      long cpuNanos = cpuNanos();
-      pass.run();
-      if (i >= 0) {
-        rates[i] = records * 1e9 / (System.nanoTime() - begunNanos);
-        costs[i] = (cpuNanos() - cpuNanos) / 1e3 / records;
-      }
+  private static void consume(Library library, String topic, int records, int recordBytes) {
+    long bytes = library.consume(topic, records);
+    if (bytes != (long) records * recordBytes) {
+      throw new AssertionError(
+          bytes + " bytes were read, and not " + records + " records of " + recordBytes + " bytes");
     }
-    Arrays.sort(rates);
-    Arrays.sort(costs);
-    System.out.printf(Locale.ROOT, "%.0f %.3f%n", rates[PASSES / 2], costs[PASSES / 2]);
   }
 
-  private static long cpuNanos() {
-    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+  private static void measure(int records, long warmUpMs, Runnable pass) throws Exception {
+    long begin = System.nanoTime();
+    WarmUp warmUp =
+        WarmUp.run(
+            () -> ReplicatedTopic.sinceMs(begin) >= warmUpMs,
+            MIN_WARM_UP_PASSES,
+            () -> window(records, 1, pass));
+    WarmUp.Window warm = window(records, PASSES, pass);
+    var cost =
+        new Cost(
+            (long) warmUp.windows().size() * records + warm.records(),
+            warm.records() / warm.seconds(),
+            warm.cpu().per(warm.records() / 1e6));
+    System.out.println(cost.line());
+  }
+
+  private static WarmUp.Window window(int recordsPerPass, int passes, Runnable pass) {
+    long pid = ProcessHandle.current().pid();
+    CpuTime before = CpuTime.of(pid);
+    long begin = System.nanoTime();
+    for (int i = 0; i < passes; i++) {
+      pass.run();
+    }
+    return new WarmUp.Window(
+        (long) passes * recordsPerPass,
+        ReplicatedTopic.sinceMs(begin) / 1e3,
+        CpuTime.of(pid).minus(before));
   }
 
   /** Prints the 99th percentile of the time from when a record was due to its arrival, in ms. */
-  private static void latency(Library library, String topic) {
-    long[] took = new long[LATENCY_RECORDS];
+  private static void latency(Library library, String topic, int records, int recordBytes) {
+    long[] took = new long[records];
     AtomicInteger arrived = new AtomicInteger();
     // Half of them warm it up.
     Runnable end =
         library.follow(
             topic,
-            LATENCY_RECORDS,
+            records,
             dueNanos -> took[arrived.getAndIncrement()] = System.nanoTime() - dueNanos);
     LockSupport.parkNanos(1_000_000_000); // Until it reads: nothing says when that is.
     long begun = System.nanoTime();
-    for (int i = 0; i < LATENCY_RECORDS; i++) {
+    for (int i = 0; i < records; i++) {
       long due = begun + i * INTERVAL_NANOS;
       for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
         LockSupport.parkNanos(left);
       }
-      library.send(topic, ByteBuffer.allocate(RECORD_BYTES).putLong(due).array());
+      library.send(topic, ByteBuffer.allocate(recordBytes).putLong(due).array());
     }
     end.run();
-    long[] measured = Arrays.copyOfRange(took, LATENCY_RECORDS / 2, LATENCY_RECORDS);
+    long[] measured = Arrays.copyOfRange(took, records / 2, records);
     Arrays.sort(measured);
-    System.out.printf(Locale.ROOT, "%.3f%n", measured[(int) (measured.length * 0.99)] / 1e6);
+    System.out.printf(Locale.ROOT, "%.3f%n", Load.p99Ms(measured));
   }
 }

@@ -1,6 +1,5 @@
 package io.gofka.bench;
 
-import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.support.Hang.LONG_LIMIT;
 
 import io.gofka.system.process.Broker;
@@ -8,85 +7,229 @@ import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 
-/** Compares {@code io.gofka.client} with kafka-clients, both against the same Gofka broker. */
+/**
+ * Compares the jar {@code gofka-client} with kafka-clients, both against the same Gofka broker. The
+ * environment variable {@code BENCH_ONLY} is a regular expression that chooses among names such as
+ * {@code lz4-100}, {@code none-1024} and {@code latency}.
+ */
 final class LibraryRound {
+  private static final String ONLY = System.getenv().getOrDefault("BENCH_ONLY", ".*");
+  private static final String TOPIC = "records";
   private static final int PARTITIONS = 3;
+  private static final int DEFAULT_BATCH_BYTES = 16_384;
+  private static final int WARM_UP_LIMIT_MS = Scale.of(4_000);
+  private static final long BARE_BYTES = Scale.of(50_000_000L);
 
-  private static final Measure PRODUCE_RATE =
-      Measure.atLeast("Client: records of 1 KB produced per second", "", 1);
-  private static final Measure PRODUCE_CPU =
-      Measure.atMost("Client: processor time per record produced", "µs", 0.7);
-  private static final Measure CONSUME_RATE =
-      Measure.atLeast("Client: records of 1 KB consumed per second", "", 1);
-  private static final Measure CONSUME_CPU =
-      Measure.atMost("Client: processor time per record consumed", "µs", 0.7);
   private static final Measure LATENCY =
-      Measure.atMost("Client: end-to-end p99 at 1,000 records/s", "ms", 0.7);
+      Measure.atMost("End-to-end p99 at 1,000 records/s", "ms", 0.7);
+  private static final Records LATENCY_RECORDS = new Records("none", 1_024, Scale.of(60_000));
 
-  private LibraryRound() {}
+  /**
+   * @param perPass of a producer; a consumer is faster, and each of its passes reads several times
+   *     as many
+   */
+  private record Records(String codec, int bytes, int perPass) {
+    String name() {
+      return codec + "-" + bytes;
+    }
 
-  static void runAll(int rounds) throws Exception {
-    Map<String, Contender> contenders = Map.of("gofka", new Contender(), "kafka", new Contender());
-    try (Broker broker = new GofkaProcess(Comparison.GOFKA);
-        Admin admin = startAndConnect(broker)) {
+    int perConsumerPass() {
+      return perPass * LibraryLoad.MIN_PASSES;
+    }
+
+    String title(String role) {
+      String size = bytes == 1_024 ? "1 KB" : bytes + " B";
+      return role + ", " + size + ", " + (codec.equals("none") ? "uncompressed" : codec) + ": ";
+    }
+
+    Measure producerCost() {
+      return Measure.atMost(title("Producer") + "processor time per record", "µs", 0.9);
+    }
+
+    Measure consumerCost() {
+      return Measure.atMost(title("Consumer") + "processor time per record", "µs", 0.8);
+    }
+
+    Measure rate(String role) {
+      return Measure.atLeast(title(role) + "rate", "records/s", 1);
+    }
+  }
+
+  private static final List<Records> RECORDS =
+      List.of(
+          new Records("none", 100, Scale.of(400_000)),
+          new Records("lz4", 100, Scale.of(400_000)),
+          new Records("none", 1_024, Scale.of(80_000)),
+          new Records("lz4", 1_024, Scale.of(80_000)));
+
+  /**
+   * @param library as {@link Library#open} names it
+   */
+  private record Client(String title, String library, String classPath, Contender values) {}
+
+  private final Broker broker;
+  private final Load load;
+  private final List<Client> clients;
+  private final Contender limits = new Contender();
+  private int topics;
+
+  private LibraryRound(Broker broker, List<Client> clients) {
+    this.broker = broker;
+    this.load = new Load(broker.bootstrap());
+    this.clients = clients;
+  }
+
+  static Table runAll(int rounds) throws Exception {
+    return run(rounds, ONLY);
+  }
+
+  static Table runWithoutLatency(int rounds) throws Exception {
+    return run(rounds, "(?!latency)(?:" + ONLY + ")");
+  }
+
+  private static Table run(int rounds, String chosen) throws Exception {
+    List<Records> kinds = RECORDS.stream().filter(it -> it.name().matches(chosen)).toList();
+    boolean hasLatency = "latency".matches(chosen);
+    if (kinds.isEmpty() && !hasLatency) {
+      throw new IllegalArgumentException(
+          "BENCH_ONLY matches none of " + RECORDS.stream().map(Records::name).toList());
+    }
+    List<Client> clients = clients();
+    try (Broker broker =
+        new GofkaProcess(Comparison.GOFKA.with("log.segment.delete.delay.ms", "0"))) {
+      broker.start();
+      var round = new LibraryRound(broker, clients);
       for (int i = 0; i < rounds; i++) {
-        for (String library : List.of("gofka", "kafka")) {
-          Contender contender = contenders.get(library);
-          String produced = freshTopic(admin, library + "-produce-" + i);
-          double[] produce = load(library, broker, "produce", produced);
-          contender.add(PRODUCE_RATE, produce[0]);
-          contender.add(PRODUCE_CPU, produce[1]);
-          double[] consume = load(library, broker, "consume", produced);
-          contender.add(CONSUME_RATE, consume[0]);
-          contender.add(CONSUME_CPU, consume[1]);
-          String followed = freshTopic(admin, library + "-latency-" + i);
-          contender.add(LATENCY, load(library, broker, "latency", followed)[0]);
-          admin.deleteTopics(List.of(produced, followed)).all().get();
+        for (Records records : kinds) {
+          round.produceAndConsume(records);
+        }
+        round.addLimits(kinds);
+        if (hasLatency) {
+          round.latency();
         }
       }
+      Client ours = clients.get(0);
+      Client other = clients.get(clients.size() - 1);
+      Contender others = clients.size() > 1 ? other.values() : new Contender();
+      return Table.of(ours.title(), ours.values(), other.title(), others, round.limits);
     }
-    Comparison.print(contenders.get("gofka"), contenders.get("kafka"));
   }
 
-  private static Admin startAndConnect(Broker broker) {
-    broker.start();
-    return Admin.create(Map.of("bootstrap.servers", broker.bootstrap()));
+  private static List<Client> clients() throws IOException {
+    Client ours = gofkaClient("`gofka-client`", GofkaProcess.jar());
+    if (Comparison.IS_ALONE) {
+      return List.of(ours);
+    }
+    if (Comparison.OTHER_JAR.isPresent()) {
+      Path other = Comparison.OTHER_JAR.get();
+      return List.of(ours, gofkaClient(other.getParent().toString(), other));
+    }
+    String title = "kafka-clients " + Comparison.KAFKA_VERSION;
+    return List.of(ours, new Client(title, "kafka", Java.testClassPath(), new Contender()));
   }
 
-  private static String freshTopic(Admin admin, String name) throws Exception {
-    admin
-        .createTopics(List.of(new NewTopic(name, PARTITIONS, (short) 1)))
-        .all()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+  /** The client in the node's jar would have the node's codecs and transport, which users don't. */
+  private static Client gofkaClient(String title, Path nodeJar) throws IOException {
+    try (var files = Files.list(nodeJar.getParent())) {
+      List<Path> jars =
+          files
+              .filter(it -> it.toString().matches(".*/gofka-client-[\\d.]+(-SNAPSHOT)?\\.jar"))
+              .toList();
+      if (jars.size() != 1) {
+        throw new IllegalStateException(
+            "exactly one gofka-client-VERSION.jar must be beside %s, but there are %s; run ./mvnw -DskipTests clean package"
+                .formatted(nodeJar, jars));
+      }
+      String classPath = jars.get(0) + File.pathSeparator + Java.testClassPath();
+      return new Client(title, "gofka", classPath, new Contender());
+    }
+  }
+
+  /** All consumers read the last producer's topic, so that they get the same batches. */
+  private void produceAndConsume(Records records) throws Exception {
+    var written = new ArrayList<String>();
+    for (Client client : clients) {
+      String topic = freshTopic();
+      written.add(topic);
+      PageCache.empty();
+      var cost = LibraryLoad.Cost.parse(fork(client, "produce", topic, records, records.perPass()));
+      load.checkStored(topic, cost.allRecords());
+      add(client, records.rate("Producer"), records.producerCost(), cost);
+    }
+    for (Client client : clients) {
+      String topic = written.get(written.size() - 1);
+      String line = fork(client, "consume", topic, records, records.perConsumerPass());
+      add(client, records.rate("Consumer"), records.consumerCost(), LibraryLoad.Cost.parse(line));
+    }
+    for (String topic : written) {
+      load.deleteTopic(topic);
+    }
+  }
+
+  private static void add(Client client, Measure rate, Measure cpu, LibraryLoad.Cost cost) {
+    client.values().add(rate, cost.recordsPerSecond());
+    cost.microsPerRecord().as(cpu).forEach(client.values()::add);
+  }
+
+  /** The limit of uncompressed records is the socket alone. With lz4, it is the codec alone. */
+  private void addLimits(List<Records> kinds) throws Exception {
+    double send = BareProduce.atFullRate(1, DEFAULT_BATCH_BYTES, BARE_BYTES).clientCpuPerGb();
+    double receive;
+    try (var file = new BareFetch(BARE_BYTES)) {
+      receive = file.fromPageCache().clientCpuPerGb();
+    }
+    for (Records records : kinds) {
+      if (records.codec().equals("none")) {
+        addLimits(records, send, receive);
+      } else {
+        BareLz4 lz4 = BareLz4.of(Payloads.of(records.bytes()));
+        addLimits(records, lz4.compressPerGb(), lz4.decompressPerGb());
+      }
+    }
+  }
+
+  private void addLimits(Records records, double producerPerGb, double consumerPerGb) {
+    limits.add(records.producerCost(), producerPerGb * records.bytes() / 1e3);
+    limits.add(records.consumerCost(), consumerPerGb * records.bytes() / 1e3);
+  }
+
+  private void latency() throws Exception {
+    for (Client client : clients) {
+      String topic = freshTopic();
+      String p99 = fork(client, "latency", topic, LATENCY_RECORDS, LATENCY_RECORDS.perPass());
+      load.checkStored(topic, LATENCY_RECORDS.perPass());
+      client.values().add(LATENCY, Double.parseDouble(p99));
+      load.deleteTopic(topic);
+    }
+  }
+
+  private String freshTopic() throws Exception {
+    String name = TOPIC + "-" + topics++;
+    FsyncLoad.createTopic(broker.bootstrap(), name, PARTITIONS, Map.of());
     return name;
   }
 
-  private static double[] load(String library, Broker broker, String task, String topic) {
-    List<String> command = new ArrayList<>(Java.command("512m", List.of()));
-    String classPath =
-        System.getProperty("java.class.path")
-            + File.pathSeparator
-            + System.getProperty("gofka.jar");
-    command.addAll(List.of("-cp", classPath, LibraryLoad.class.getName()));
-    command.addAll(List.of(library, broker.bootstrap(), task, topic));
+  /** Returns the last line that {@link LibraryLoad} has printed. */
+  private String fork(Client client, String task, String topic, Records records, int count) {
+    List<String> command = Java.command("512m", List.of(CpuTime.KEEP_COMPILER_THREADS));
+    command.addAll(List.of("-cp", client.classPath(), LibraryLoad.class.getName()));
+    command.addAll(List.of(client.library(), broker.bootstrap(), task, topic, records.codec()));
+    command.addAll(List.of(Integer.toString(records.bytes()), Integer.toString(count)));
+    command.add(Integer.toString(WARM_UP_LIMIT_MS));
     ForkedProcess.Result result = ForkedProcess.run(command, LONG_LIMIT);
     if (result.exitCode() != 0) {
-      throw new IllegalStateException(result.all());
+      throw new IllegalStateException(client.title() + " has failed: " + result.all());
     }
-    System.err.println(library + " " + task + ": " + result.out().strip());
-    String[] lines = result.out().strip().split("\n");
-    String[] numbers = lines[lines.length - 1].split(" ");
-    double[] values = new double[numbers.length];
-    for (int i = 0; i < numbers.length; i++) {
-      values[i] = Double.parseDouble(numbers[i]);
-    }
-    return values;
+    List<String> lines = result.out().strip().lines().toList();
+    String last = lines.get(lines.size() - 1);
+    System.err.println(client.title() + " " + task + " " + records.name() + ": " + last);
+    return last;
   }
 }

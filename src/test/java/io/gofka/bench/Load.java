@@ -1,7 +1,6 @@
 package io.gofka.bench;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,29 +26,14 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** What the clients do: unmodified clients of the newest line, in this JVM. */
 final class Load {
-  private static final int RECORD_BYTES = 1_024;
-  private static final int PAYLOADS = 1_000;
-  private static final List<String> WORDS =
-      List.of(
-          "\"customer\":",
-          "\"order\":",
-          "\"amount\":",
-          "\"currency\":\"EUR\",",
-          "\"state\":",
-          "shipped ",
-          "waiting ",
-          "returned ",
-          "street ",
-          "north ",
-          "south ",
-          "article ");
+  static final int RECORD_BYTES = 1_024;
   static final int PARTITIONS = 4;
   private static final int RATE_PER_SECOND = 1_000;
   private static final long LIMIT_NANOS = Duration.ofMinutes(2).toNanos();
 
   private final String bootstrap;
   private final Map<String, Object> common;
-  private final byte[][] payloads = new byte[PAYLOADS][];
+  private final byte[][] payloads = Payloads.of(RECORD_BYTES);
 
   Load(String bootstrap) {
     this(bootstrap, Map.of());
@@ -62,19 +45,6 @@ final class Load {
   Load(String bootstrap, Map<String, Object> common) {
     this.bootstrap = bootstrap;
     this.common = common;
-    var random = new Random(1);
-    for (int i = 0; i < PAYLOADS; i++) {
-      payloads[i] = text(random);
-    }
-  }
-
-  /** Words of a small vocabulary and numbers: codecs make about a third of it. */
-  private static byte[] text(Random random) {
-    var text = new StringBuilder(RECORD_BYTES + WORDS.get(0).length());
-    while (text.length() < RECORD_BYTES) {
-      text.append(WORDS.get(random.nextInt(WORDS.size()))).append(random.nextInt(10_000));
-    }
-    return Arrays.copyOf(text.toString().getBytes(StandardCharsets.UTF_8), RECORD_BYTES);
   }
 
   /** Returns when its partitions are led: a producer that comes earlier may never get through. */
@@ -115,14 +85,34 @@ final class Load {
     }
   }
 
+  /** Fails unless exactly so many records were appended to the topic. */
+  void checkStored(String topic, long records) throws Exception {
+    try (Admin admin = Admin.create(with(Map.of()))) {
+      var latest = new HashMap<TopicPartition, OffsetSpec>();
+      var description = admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic);
+      for (var partition : description.partitions()) {
+        latest.put(new TopicPartition(topic, partition.partition()), OffsetSpec.latest());
+      }
+      var ends = admin.listOffsets(latest).all().get().values();
+      long stored = ends.stream().mapToLong(end -> end.offset()).sum();
+      if (stored != records) {
+        throw new AssertionError(topic + " has " + stored + " records, and not " + records);
+      }
+    }
+  }
+
   void deleteTopic(String topic) throws Exception {
     try (Admin admin = Admin.create(with(Map.of()))) {
       admin.deleteTopics(List.of(topic)).all().get();
     }
   }
 
-  /** As fast as it goes, acks=all; so many bytes before compression. */
-  void produce(String topic, long bytes, int batchBytes, String codec) {
+  /**
+   * As fast as it goes, acks=all; so many bytes before compression.
+   *
+   * @return the number of records, which are all acknowledged
+   */
+  long produce(String topic, long bytes, int batchBytes, String codec) {
     var settings =
         Map.<String, Object>of(
             "compression.type",
@@ -136,16 +126,22 @@ final class Load {
             "buffer.memory",
             64 * 1024 * 1024);
     var failure = new AtomicReference<Exception>();
+    long records = recordsOf(bytes);
     try (var producer = producer(settings)) {
-      for (long sent = 0; sent < bytes; sent += RECORD_BYTES) {
-        int next = (int) (sent / RECORD_BYTES % payloads.length);
-        send(producer, new ProducerRecord<>(topic, payloads[next]), failure);
+      for (long i = 0; i < records; i++) {
+        send(producer, new ProducerRecord<>(topic, payloads[(int) (i % payloads.length)]), failure);
       }
     }
     check(failure);
+    return records;
   }
 
-  /** Reads all of a topic. */
+  /** How many records {@link #produce} sends for so many bytes. */
+  static long recordsOf(long bytes) {
+    return (bytes + RECORD_BYTES - 1) / RECORD_BYTES;
+  }
+
+  /** Reads so many bytes from offset 0 on. Fails if an offset is left out or repeated. */
   void consume(String topic, long bytes) {
     consume(topic, bytes, Map.of("max.poll.records", 10_000));
   }
@@ -173,8 +169,15 @@ final class Load {
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);
       long deadline = System.nanoTime() + LIMIT_NANOS;
+      long[] next = new long[partitions.size()];
       for (long read = 0; read < bytes; ) {
         for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
+          long expected = next[record.partition()]++;
+          if (record.offset() != expected) {
+            throw new AssertionError(
+                "%s-%d gave offset %d, and not %d"
+                    .formatted(topic, record.partition(), record.offset(), expected));
+          }
           read += record.value().length;
         }
         if (System.nanoTime() > deadline) {
@@ -228,7 +231,7 @@ final class Load {
         for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
           LockSupport.parkNanos(left);
         }
-        byte[] value = payloads[i % PAYLOADS].clone();
+        byte[] value = payloads[i % payloads.length].clone();
         ByteBuffer.wrap(value).putInt(i).putLong(System.nanoTime());
         send(producer, new ProducerRecord<>(topic, value), failure);
       }
@@ -238,6 +241,10 @@ final class Load {
     long[] measured = Arrays.copyOfRange(taken, warmUpSeconds * RATE_PER_SECOND, count);
     Arrays.sort(measured);
     return measured;
+  }
+
+  static double p99Ms(long[] sortedNanos) {
+    return sortedNanos[(int) (sortedNanos.length * 0.99)] / 1e6;
   }
 
   private void readLatencies(String topic, long[] taken, CountDownLatch ready) {
@@ -253,7 +260,11 @@ final class Load {
         long now = System.nanoTime();
         for (ConsumerRecord<byte[], byte[]> record : records) {
           ByteBuffer value = ByteBuffer.wrap(record.value());
-          taken[value.getInt()] = now - value.getLong();
+          int number = value.getInt();
+          if (taken[number] != 0) {
+            throw new IllegalStateException("record " + number + " came twice");
+          }
+          taken[number] = now - value.getLong();
           read++;
         }
         if (now > deadline) {

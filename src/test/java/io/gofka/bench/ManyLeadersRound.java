@@ -6,6 +6,7 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,15 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
   private static final Measure RETURN =
       Measure.forInformation("Its start to all replicas in sync again", "ms");
   private static final Measure STOP = Measure.forInformation("Stop of all nodes at once", "ms");
+  private static final Measure UNCLEAN =
+      Measure.forInformation("Share of the nodes that end as if killed in that stop", "%");
   private static final Measure RESTART =
       Measure.forInformation("Their start to all replicas in sync", "ms");
+
+  private static final String LATE_STOP = "did not stop within";
+
+  /** A Kafka broker waits for minutes when the other nodes have taken the quorum with them. */
+  private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
 
   private static final int TOPICS_PER_REQUEST = 10;
 
@@ -37,20 +45,14 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
-    BrokerSettings patient = settings.allowingInLog("did not stop within"); // The table shows it.
-    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, patient, process)) {
+    try (var cluster = nodes(settings, process)) {
       cluster.start();
       int victim = cluster.activeController() % ReplicatedTopic.NODES + 1;
       String witness = cluster.node(victim % ReplicatedTopic.NODES + 1).bootstrap();
       try (Admin admin = Admin.create(Map.of("bootstrap.servers", witness))) {
-        long begin = System.nanoTime();
-        topics.create(admin, ReplicatedTopic.NODES, TOPICS_PER_REQUEST);
-        awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
-        String title = "Creating " + topics.partitions() + " partitions, three replicas in sync";
-        results.put(Measure.forInformation(title, "ms"), ReplicatedTopic.sinceMs(begin));
-        results.put(FIRST, topics.fill(witness));
+        results.putAll(createAndFill(admin, witness));
 
-        begin = System.nanoTime();
+        long begin = System.nanoTime();
         cluster.node(victim).kill();
         awaitAll(admin, partition -> isLedByOther(partition.leader(), victim));
         results.put(MOVE, ReplicatedTopic.sinceMs(begin));
@@ -58,24 +60,88 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
 
         begin = System.nanoTime();
         cluster.start();
-        awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
+        awaitInSync(admin);
         results.put(RETURN, ReplicatedTopic.sinceMs(begin));
         topics.awaitEnds(admin, 2);
       }
       results.putAll(Footprint.largest(cluster.nodes()).measures("of a node with them"));
-      long begin = System.nanoTime();
-      cluster.stop();
-      results.put(STOP, ReplicatedTopic.sinceMs(begin));
-
-      begin = System.nanoTime();
-      cluster.start();
-      try (Admin admin = Admin.create(Map.of("bootstrap.servers", witness))) {
-        awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
-        results.put(RESTART, ReplicatedTopic.sinceMs(begin));
-        topics.awaitEnds(admin, 2);
-      }
+      results.putAll(restart(cluster, 2));
     }
     return results;
+  }
+
+  /** Without the death of a broker. */
+  Map<Measure, Double> runRestart(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+      throws Exception {
+    Map<Measure, Double> results = new LinkedHashMap<>();
+    try (var cluster = nodes(settings, process)) {
+      cluster.start();
+      try (Admin admin = ReplicatedTopic.admin(cluster)) {
+        results.putAll(createAndFill(admin, cluster.bootstrap()));
+        topics.awaitEnds(admin, 1);
+      }
+      results.putAll(restart(cluster, 1));
+    }
+    return results;
+  }
+
+  private static Cluster nodes(BrokerSettings settings, Function<BrokerSettings, Broker> process) {
+    BrokerSettings patient = settings.allowingInLog(LATE_STOP); // The table shows it.
+    return Cluster.combined(ReplicatedTopic.NODES, patient, process);
+  }
+
+  private Map<Measure, Double> createAndFill(Admin admin, String bootstrap) throws Exception {
+    Map<Measure, Double> results = new LinkedHashMap<>();
+    long begin = System.nanoTime();
+    topics.create(admin, ReplicatedTopic.NODES, TOPICS_PER_REQUEST);
+    awaitInSync(admin);
+    String title = "Creating " + topics.inWords() + ", three replicas in sync";
+    results.put(Measure.forInformation(title, "ms"), ReplicatedTopic.sinceMs(begin));
+    results.put(FIRST, topics.fill(bootstrap));
+    return results;
+  }
+
+  /** The start ends when the leader of each partition has answered with its end offset. */
+  private Map<Measure, Double> restart(Cluster cluster, long endOffset) throws Exception {
+    Map<Measure, Double> results = new LinkedHashMap<>();
+    long begin = System.nanoTime();
+    int unclean = stop(cluster);
+    results.put(STOP, ReplicatedTopic.sinceMs(begin));
+    results.put(UNCLEAN, 100.0 * unclean / ReplicatedTopic.NODES);
+
+    begin = System.nanoTime();
+    cluster.start();
+    try (Admin admin = ReplicatedTopic.admin(cluster)) {
+      awaitInSync(admin);
+      topics.awaitEnds(admin, endOffset);
+      results.put(RESTART, ReplicatedTopic.sinceMs(begin));
+    }
+    return results;
+  }
+
+  /** Kills the nodes that are late, and returns how many nodes have not stopped cleanly. */
+  private static int stop(Cluster cluster) {
+    long endNanos = System.nanoTime() + STOP_LIMIT.toNanos();
+    cluster.nodes().forEach(Broker::terminate);
+    Await.until(
+        "the nodes have ended",
+        () ->
+            System.nanoTime() > endNanos || cluster.nodes().stream().noneMatch(Broker::isRunning));
+    int unclean = 0;
+    for (Broker node : cluster.nodes()) {
+      if (node.isRunning()) {
+        node.kill();
+        unclean++;
+      } else {
+        node.stop(); // Checks the exit code.
+        unclean += node.log().contains(LATE_STOP) ? 1 : 0;
+      }
+    }
+    return unclean;
+  }
+
+  private void awaitInSync(Admin admin) {
+    awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
   }
 
   private static boolean isLedByOther(Node leader, int victim) {

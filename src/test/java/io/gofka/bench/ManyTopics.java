@@ -3,9 +3,11 @@ package io.gofka.bench;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -14,29 +16,40 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** So many partitions, in topics of 100. */
-record ManyTopics(int partitions) {
-  private static final int PER_TOPIC = 100;
+/** So many partitions, in topics of equal size. */
+record ManyTopics(int partitions, int perTopic) {
+  static final String PREFIX = "many-";
+  static final int RECORD_BYTES = 100;
 
   ManyTopics {
-    if (partitions % PER_TOPIC != 0) {
-      throw new IllegalArgumentException(
-          partitions + " partitions are no multiple of " + PER_TOPIC);
+    if (partitions % perTopic != 0) {
+      throw new IllegalArgumentException(partitions + " partitions are no multiple of " + perTopic);
     }
   }
 
+  /** In topics of 100. */
+  ManyTopics(int partitions) {
+    this(partitions, 100);
+  }
+
+  String inWords() {
+    return String.format(Locale.ROOT, "%,d partitions", partitions);
+  }
+
   List<String> names() {
-    return IntStream.range(0, partitions / PER_TOPIC).mapToObj(topic -> "many-" + topic).toList();
+    return IntStream.range(0, partitions / perTopic).mapToObj(topic -> PREFIX + topic).toList();
+  }
+
+  Stream<TopicPartition> partitionsOf(String topic) {
+    return IntStream.range(0, perTopic).mapToObj(p -> new TopicPartition(topic, p));
   }
 
   private List<TopicPartition> all() {
-    return names().stream()
-        .flatMap(name -> IntStream.range(0, PER_TOPIC).mapToObj(p -> new TopicPartition(name, p)))
-        .toList();
+    return names().stream().flatMap(this::partitionsOf).toList();
   }
 
   void create(Admin admin, int replicas, int topicsPerRequest) throws Exception {
-    var topics = names().stream().map(it -> new NewTopic(it, PER_TOPIC, (short) replicas)).toList();
+    var topics = names().stream().map(it -> new NewTopic(it, perTopic, (short) replicas)).toList();
     for (int first = 0; first < topics.size(); first += topicsPerRequest) {
       int end = Math.min(first + topicsPerRequest, topics.size());
       admin.createTopics(topics.subList(first, end)).all().get();
@@ -53,7 +66,8 @@ record ManyTopics(int partitions) {
       long begin = System.nanoTime();
       for (TopicPartition to : all()) {
         sent.add(
-            producer.send(new ProducerRecord<>(to.topic(), to.partition(), null, new byte[100])));
+            producer.send(
+                new ProducerRecord<>(to.topic(), to.partition(), null, new byte[RECORD_BYTES])));
       }
       for (Future<?> each : sent) {
         each.get();

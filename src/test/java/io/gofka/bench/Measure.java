@@ -8,7 +8,21 @@ import java.util.Locale;
  * @param unit of one broker's value
  * @param goal what the ratio, ours to Kafka's, should be
  */
-record Measure(String title, String unit, String goal) {
+record Measure(String title, String unit, String goal, Part part) {
+  /** Only a {@code VALUE} has a row in a table. The other parts are shown in that row. */
+  enum Part {
+    VALUE,
+    WITHOUT_COMPILERS,
+    COMPILERS_PERCENT,
+    KERNEL_PERCENT,
+    /** 1 if the time limit has ended the {@link WarmUp}, and 0 otherwise. */
+    NOT_WARM
+  }
+
+  Measure(String title, String unit, String goal) {
+    this(title, unit, goal, Part.VALUE);
+  }
+
   /** Of this the less the better. */
   static Measure atMost(String title, String unit, double ratio) {
     return new Measure(title, unit, String.format(Locale.ROOT, "≤ %.2f", ratio));
@@ -23,5 +37,9 @@ record Measure(String title, String unit, String goal) {
   /** Of this nobody has set a goal. */
   static Measure forInformation(String title, String unit) {
     return new Measure(title, unit, "");
+  }
+
+  Measure with(Part other) {
+    return new Measure(title, unit, goal, other);
   }
 }

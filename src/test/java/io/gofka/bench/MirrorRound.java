@@ -6,7 +6,6 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.FrameworkProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.ProcessStats;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,9 +16,12 @@ import org.apache.kafka.clients.admin.Admin;
 
 /**
  * Copies a topic from Apache Kafka: by a mirror into Gofka, and by MirrorMaker 2 into a second
- * Apache Kafka. The variable {@code GOFKA_BENCH_GB} gives its size before compression.
+ * Apache Kafka.
+ *
+ * @param gigabytes the topic's size before compression
+ * @param delaySeconds how long the delay is measured, after a warm-up of the same length
  */
-final class MirrorRound {
+record MirrorRound(double gigabytes, int delaySeconds) implements Round {
   private static final Measure RATE =
       Measure.atLeast("First copy, lz4, by the size before compression", "MB/s", 2);
   private static final Measure CPU =
@@ -27,16 +29,13 @@ final class MirrorRound {
   private static final Measure DELAY =
       Measure.atMost("From the source's producer to a consumer, p99 at 1,000 records/s", "ms", 0.5);
 
-  private static final double GB = Comparison.gigabytes(5);
   private static final String TOPIC = "records";
   private static final int BATCH_BYTES = 262_144;
-  private static final int DELAY_SECONDS = 30;
   private static final long POLL_MS = 50;
   private static final Duration COPY_LIMIT = Duration.ofMinutes(30);
 
-  private MirrorRound() {}
-
-  static Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+  @Override
+  public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
     try (Broker source = new ApacheKafkaProcess(BrokerSettings.plain("bench-source", "1g"));
         Broker target = process.apply(settings);
@@ -47,11 +46,8 @@ final class MirrorRound {
       target.start();
       var load = new Load(source.bootstrap());
       load.createTopic(TOPIC);
-      load.produce(TOPIC, (long) (GB * 1e9), BATCH_BYTES, "lz4");
-      long records;
-      try (Admin admin = adminOf(source)) {
-        records = Load.recordsIn(admin, TOPIC);
-      }
+      long records = load.produce(TOPIC, (long) (gigabytes * 1e9), BATCH_BYTES, "lz4");
+      load.checkStored(TOPIC, records);
       PageCache.empty();
 
       Map<Measure, Double> results;
@@ -62,41 +58,44 @@ final class MirrorRound {
           create.await(COPY_LIMIT);
         }
       } else {
-        mirrorMaker.launch(mirrorMakerSettings(source, target), "1g", List.of());
+        mirrorMaker.launch(
+            mirrorMakerSettings(source, target), "1g", List.of(CpuTime.KEEP_COMPILER_THREADS));
+        mirrorMaker.await("its JVM runs", () -> CpuTime.of(mirrorMaker.pid()).compilers() > 0);
         results = firstCopy(target, List.of(target.pid(), mirrorMaker.pid()), records);
       }
       var reader = new Load(target.bootstrap());
-      long[] sorted = load.latencies(reader, TOPIC, "all", DELAY_SECONDS, DELAY_SECONDS);
-      results.put(DELAY, sorted[(int) (sorted.length * 0.99)] / 1e6);
+      reader.checkStored(TOPIC, records);
+      long[] sorted = load.latencies(reader, TOPIC, "all", delaySeconds, delaySeconds);
+      results.put(DELAY, Load.p99Ms(sorted));
       return results;
     }
   }
 
   /** Counts from the last moment at which the target had no record: a start is no part of it. */
-  private static Map<Measure, Double> firstCopy(Broker target, List<Long> pids, long records)
+  private Map<Measure, Double> firstCopy(Broker target, List<Long> pids, long records)
       throws Exception {
     long beganNs = System.nanoTime();
     long deadlineNs = beganNs + COPY_LIMIT.toNanos();
-    double cpuBefore = cpuSeconds(pids);
+    CpuTime cpuBefore = cpuTime(pids);
     try (Admin admin = adminOf(target)) {
       for (long copied; (copied = Load.recordsIn(admin, TOPIC)) < records; Thread.sleep(POLL_MS)) {
         if (copied == 0) {
           beganNs = System.nanoTime();
-          cpuBefore = cpuSeconds(pids);
+          cpuBefore = cpuTime(pids);
         }
         if (System.nanoTime() > deadlineNs) {
           throw new IllegalStateException("only " + copied + " of " + records + " were copied");
         }
       }
       var results = new LinkedHashMap<Measure, Double>();
-      results.put(RATE, GB * 1e3 / ((System.nanoTime() - beganNs) / 1e9));
-      results.put(CPU, (cpuSeconds(pids) - cpuBefore) / GB);
+      results.put(RATE, gigabytes * 1e3 / ((System.nanoTime() - beganNs) / 1e9));
+      results.putAll(cpuTime(pids).minus(cpuBefore).per(gigabytes).as(CPU));
       return results;
     }
   }
 
-  private static double cpuSeconds(List<Long> pids) {
-    return pids.stream().mapToDouble(ProcessStats::cpuSeconds).sum();
+  private static CpuTime cpuTime(List<Long> pids) {
+    return pids.stream().map(pid -> CpuTime.of(pid)).reduce(CpuTime.NONE, CpuTime::plus);
   }
 
   private static Admin adminOf(Broker broker) {

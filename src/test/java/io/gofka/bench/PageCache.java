@@ -1,11 +1,15 @@
 package io.gofka.bench;
 
+import io.gofka.support.Hang;
+import io.gofka.system.process.ForkedProcess;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The pages of files that the machine keeps in memory. Once they fill it, each new one costs its
@@ -15,7 +19,7 @@ import java.nio.file.Path;
  */
 final class PageCache {
   /** More than a pass writes. */
-  private static final int TOUCHED_BYTES = 640 << 20;
+  private static final int TOUCHED_BYTES = (int) Math.min(Scale.of(640L << 20), 640 << 20);
 
   private static final Path DROP = Path.of("/proc/sys/vm/drop_caches");
 
@@ -35,6 +39,20 @@ final class PageCache {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while the machine wrote out its files", e);
+    }
+  }
+
+  /** Writes out these files and forgets their pages. Needs GNU's {@code dd}, and no root. */
+  static void evict(List<Path> files) throws IOException {
+    for (Path file : files) {
+      try (var channel = FileChannel.open(file)) {
+        channel.force(false); // The kernel keeps pages that aren't written yet.
+      }
+      var command = List.of("dd", "if=" + file, "iflag=nocache", "count=0");
+      ForkedProcess.Result result = ForkedProcess.run(command, Hang.LIMIT);
+      if (result.exitCode() != 0) {
+        throw new IllegalStateException(command + " has failed: " + result.all());
+      }
     }
   }
 

@@ -3,9 +3,11 @@ package io.gofka.bench;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -18,14 +20,18 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** How fast one of Kafka's share consumers, with default settings, receives and accepts records. */
-final class QueueRound {
-  private static final int RECORDS = 3_000_000;
+record QueueRound(int records) implements Round {
+  private static final Measure RATE =
+      Measure.forInformation("Received and accepted, the best of five passes", "records/s");
+  private static final Measure CPU =
+      Measure.forInformation("The broker's processor time per record, in the last three", "µs");
+
+  private static final int WARM_UP_PASSES = 2;
   private static final int PASSES = 5;
   private static final byte[] VALUE = new byte[100];
 
-  private QueueRound() {}
-
-  static Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+  @Override
+  public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
     try (Broker broker =
@@ -41,22 +47,26 @@ final class QueueRound {
               Map.of("bootstrap.servers", broker.bootstrap()),
               new ByteArraySerializer(),
               new ByteArraySerializer())) {
-        for (int i = 0; i < RECORDS; i++) {
+        for (int i = 0; i < records; i++) {
           producer.send(new ProducerRecord<>("jobs", VALUE));
         }
       }
+      new Load(broker.bootstrap()).checkStored("jobs", records);
+      CpuTime before = CpuTime.NONE;
       for (int pass = 0; pass < PASSES; pass++) {
-        results.merge(
-            Measure.forInformation("Received and accepted, the best of five passes", "records/s"),
-            recordsPerSecond(broker.bootstrap(), "queue-" + pass),
-            Math::max);
+        if (pass == WARM_UP_PASSES) {
+          before = CpuTime.of(broker);
+        }
+        results.merge(RATE, recordsPerSecond(broker.bootstrap(), "queue-" + pass), Math::max);
       }
+      double millions = (PASSES - WARM_UP_PASSES) * (records / 1e6);
+      results.putAll(CpuTime.of(broker).minus(before).per(millions).as(CPU));
     }
     return results;
   }
 
   /** From the first record on. */
-  private static double recordsPerSecond(String bootstrap, String groupId) throws Exception {
+  private double recordsPerSecond(String bootstrap, String groupId) throws Exception {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
       var earliest =
           new AlterConfigOp(
@@ -73,20 +83,34 @@ final class QueueRound {
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer())) {
       consumer.subscribe(List.of("jobs"));
-      int first = next(consumer);
+      var received = new BitSet(records);
+      int first = next(consumer, received);
       long beganNs = System.nanoTime();
-      for (int read = first; read < RECORDS; ) {
-        read += next(consumer);
+      for (int read = first; read < records; ) {
+        read += next(consumer, received);
       }
-      return (RECORDS - first) * 1e9 / (System.nanoTime() - beganNs);
+      double rate = (records - first) * 1e9 / (System.nanoTime() - beganNs);
+      var answers = consumer.commitSync();
+      if (answers.values().stream().anyMatch(Optional::isPresent)) {
+        throw new AssertionError("the last records were not accepted: " + answers);
+      }
+      return rate;
     }
   }
 
-  private static int next(KafkaShareConsumer<byte[], byte[]> consumer) {
-    int count = consumer.poll(Duration.ofMinutes(1)).count();
-    if (count == 0) {
+  /** Fails if a record comes a second time. */
+  private static int next(KafkaShareConsumer<byte[], byte[]> consumer, BitSet received) {
+    var polled = consumer.poll(Duration.ofMinutes(1));
+    if (polled.isEmpty()) {
       throw new AssertionError("no record for a minute");
     }
-    return count;
+    for (var record : polled) {
+      int offset = Math.toIntExact(record.offset());
+      if (received.get(offset)) {
+        throw new AssertionError("offset " + offset + " came twice");
+      }
+      received.set(offset);
+    }
+    return polled.count();
   }
 }

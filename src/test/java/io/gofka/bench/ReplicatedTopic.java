@@ -30,17 +30,24 @@ final class ReplicatedTopic {
     this.name = name;
   }
 
-  /** Partition n is preferably led by node n + 1. */
+  /** With one partition for each node. */
   static ReplicatedTopic create(Cluster cluster, String name) throws Exception {
+    return create(cluster, name, NODES, Map.of());
+  }
+
+  /** The nodes are the partitions' preferred leaders in turn, from node 1 on. */
+  static ReplicatedTopic create(
+      Cluster cluster, String name, int partitions, Map<String, String> further) throws Exception {
     Map<Integer, List<Integer>> assignments = new HashMap<>();
-    for (int p = 0; p < NODES; p++) {
+    for (int p = 0; p < partitions; p++) {
       var replicas = new ArrayList<Integer>();
       for (int i = 0; i < NODES; i++) {
         replicas.add((p + i) % NODES + 1);
       }
       assignments.put(p, replicas);
     }
-    var configs = Map.of("min.insync.replicas", "2");
+    var configs = new HashMap<>(further);
+    configs.put("min.insync.replicas", "2");
     try (Admin admin = admin(cluster)) {
       admin.createTopics(List.of(new NewTopic(name, assignments).configs(configs))).all().get();
     }
@@ -70,10 +77,28 @@ final class ReplicatedTopic {
     }
   }
 
+  /** Fails unless the topic has got exactly so many records, and all replicas are in sync now. */
+  void check(long records) throws Exception {
+    new Load(cluster.bootstrap()).checkStored(name, records);
+    try (Admin admin = admin(cluster)) {
+      TopicDescription topic = describe(admin);
+      if (!isInSync(topic)) {
+        throw new AssertionError("a replica is out of sync: " + topic);
+      }
+    }
+  }
+
+  private TopicDescription describe(Admin admin) throws Exception {
+    return admin.describeTopics(Set.of(name)).allTopicNames().get().get(name);
+  }
+
+  private static boolean isInSync(TopicDescription topic) {
+    return topic.partitions().stream().allMatch(p -> p.isr().size() == NODES);
+  }
+
   private boolean isWhole(Admin admin) throws Exception {
-    TopicDescription topic = admin.describeTopics(Set.of(name)).allTopicNames().get().get(name);
-    boolean inSync = topic.partitions().stream().allMatch(p -> p.isr().size() == NODES);
-    if (!inSync) {
+    TopicDescription topic = describe(admin);
+    if (!isInSync(topic)) {
       return false;
     }
     var astray = new ArrayList<TopicPartition>();
@@ -82,7 +107,7 @@ final class ReplicatedTopic {
         .forEach(
             p -> {
               int leader = Optional.ofNullable(p.leader()).map(Node::id).orElse(-1);
-              if (leader != p.partition() + 1) {
+              if (leader != p.partition() % NODES + 1) {
                 astray.add(new TopicPartition(name, p.partition()));
               }
             });

@@ -1,24 +1,27 @@
 package io.gofka.bench;
 
 import io.gofka.system.process.Broker;
-import io.gofka.system.process.ProcessStats;
+import io.gofka.system.process.BrokerSettings;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Produce requests of one size to a fresh node: 6 GB, or {@code GOFKA_BENCH_GB}. The first third
  * counts as cold, the last third as warm.
  */
-record RequestsRound(String size, int recordsPerRequest, double cpuGoal) implements Round.OfOne {
+record RequestsRound(String size, int recordsPerRequest, double cpuGoal) implements Round {
   private static final double THIRD_GB = Comparison.gigabytes(6) / 3;
   private static final int PASSES_PER_THIRD = 4;
   private static final int CONNECTIONS = Load.PARTITIONS;
 
   @Override
-  public Map<Measure, Double> run(Broker fresh) throws Exception {
+  public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+      throws Exception {
     var results = new LinkedHashMap<Measure, Double>();
-    try (Broker broker = fresh) {
+    try (Broker broker = process.apply(settings)) {
       StartRound.launchMs(List.of(broker));
       try (var producers = new WireProducers(broker, recordsPerRequest)) {
         producers.open(CONNECTIONS);
@@ -36,7 +39,7 @@ record RequestsRound(String size, int recordsPerRequest, double cpuGoal) impleme
       throws Exception {
     double turnGb = CONNECTIONS * recordsPerRequest * WireProducers.RECORD_BYTES / 1e9;
     int turns = (int) Math.ceil(THIRD_GB / PASSES_PER_THIRD / turnGb);
-    double cpuBefore = ProcessStats.cpuSeconds(broker.pid());
+    CpuTime before = CpuTime.of(broker);
     double ms = 0;
     for (int pass = 0; pass < PASSES_PER_THIRD; pass++) {
       PageCache.empty();
@@ -44,12 +47,31 @@ record RequestsRound(String size, int recordsPerRequest, double cpuGoal) impleme
       producers.send(turns);
       ms += ReplicatedTopic.sinceMs(begin);
     }
-    double cpuSeconds = ProcessStats.cpuSeconds(broker.pid()) - cpuBefore;
+    CpuTime cpu = CpuTime.of(broker).minus(before);
     double gb = PASSES_PER_THIRD * turns * turnGb;
-    String title = "Requests of " + size + ", " + state + ": ";
     var results = new LinkedHashMap<Measure, Double>();
-    results.put(Measure.atLeast(title + "rate", "MB/s", 1.5), gb * 1e6 / ms);
-    results.put(Measure.atMost(title + "processor time per GB", "s", cpuGoal), cpuSeconds / gb);
+    results.put(rate(state), gb * 1e6 / ms);
+    results.putAll(cpu.per(gb).as(cost(state)));
     return results;
+  }
+
+  private Measure rate(String state) {
+    return Measure.atLeast("Requests of " + size + ", " + state + ": rate", "MB/s", 1.5);
+  }
+
+  private Measure cost(String state) {
+    String title = "Requests of " + size + ", " + state + ": processor time per GB";
+    return Measure.atMost(title, "s", cpuGoal);
+  }
+
+  @Override
+  public Map<Measure, Double> limits() throws IOException {
+    int requestBytes = recordsPerRequest * WireProducers.RECORD_BYTES;
+    BareCost bare = BareProduce.atFullRate(1, requestBytes, Scale.of(250_000_000L));
+    return Map.of(
+        rate("cold"), bare.megabytesPerSecond(),
+        cost("cold"), bare.serverCpuPerGb(),
+        rate("warm"), bare.megabytesPerSecond(),
+        cost("warm"), bare.serverCpuPerGb());
   }
 }

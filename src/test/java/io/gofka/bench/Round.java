@@ -3,6 +3,7 @@ package io.gofka.bench;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
@@ -15,6 +16,27 @@ interface Round {
    */
   Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception;
+
+  /** The values that the same bytes reach through a bare socket, file or cipher. */
+  default Map<Measure, Double> limits() throws Exception {
+    return Map.of();
+  }
+
+  default Round withLimits(Callable<Map<Measure, Double>> limits) {
+    Round plain = this;
+    return new Round() {
+      @Override
+      public Map<Measure, Double> run(
+          BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
+        return plain.run(settings, process);
+      }
+
+      @Override
+      public Map<Measure, Double> limits() throws Exception {
+        return limits.call();
+      }
+    };
+  }
 
   /** Measures a single broker. */
   interface OfOne {

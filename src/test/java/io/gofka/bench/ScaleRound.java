@@ -1,9 +1,14 @@
 package io.gofka.bench;
 
+import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ProcessStats;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
@@ -12,22 +17,29 @@ import org.apache.kafka.clients.admin.Admin;
  * <p>A broker has them when it answers for the last offset of each.
  */
 final class ScaleRound {
+  private static final ManyTopics TOPICS = new ManyTopics(Scale.hundreds(5_000));
+  private static final String FIRST = "First records to each of " + TOPICS.inWords() + ": ";
+
   private static final Measure CREATE =
-      Measure.atMost("Creating 5,000 partitions in one burst", "ms", 0.2);
-  private static final Measure FIRST_RATE =
-      Measure.atLeast("First records to each of 5,000 partitions: rate", "records/s", 2);
-  private static final Measure FIRST_CPU =
-      Measure.forInformation("First records to each of 5,000 partitions: processor time", "s");
+      Measure.atMost("Creating " + TOPICS.inWords() + " in one burst", "ms", 0.2);
+  private static final Measure FIRST_RATE = Measure.atLeast(FIRST + "rate", "records/s", 1.5);
+  private static final Measure FIRST_CPU = Measure.forInformation(FIRST + "processor time", "s");
   private static final Measure MEMORY =
-      Measure.atMost("Resident memory, 5,000 idle partitions with one record each", "MB", 0.4);
+      Measure.atMost("Resident memory with them, idle", "MB", 0.4);
   private static final Measure STOP = Measure.atMost("Clean stop with them", "ms", 0.2);
   private static final Measure RESTART_CLEAN =
       Measure.atMost("Restart with them after a clean stop", "ms", 0.2);
   private static final Measure RESTART_KILLED =
       Measure.atMost("Restart with them after kill -9", "ms", 0.2);
 
-  private static final ManyTopics TOPICS = new ManyTopics(5_000);
-  private static final int IDLE_SECONDS = 10;
+  private static final Measure P99_BEFORE =
+      Measure.forInformation("End-to-end p99 at 1,000 records/s beside " + TOPICS.inWords(), "ms");
+  private static final Measure P99_AFTER =
+      Measure.atMost("End-to-end p99 right after they were deleted", "ms", 0.5);
+
+  private static final int IDLE_SECONDS = Scale.of(10);
+  private static final int LATENCY_WARM_UP_SECONDS = Scale.of(15);
+  private static final int LATENCY_SECONDS = Scale.of(10);
   private static final double MIB = 1024 * 1024;
 
   private final Broker broker;
@@ -58,7 +70,44 @@ final class ScaleRound {
     }
   }
 
+  /** Both brokers delete the files after a second, and not after a minute, so that it counts. */
+  static Map<Measure, Double> runWithDeletion(
+      BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
+    try (Broker broker = process.apply(settings.with("log.segment.delete.delay.ms", "1000"))) {
+      var round = new ScaleRound(broker);
+      round.create();
+      round.idle();
+      round.delete();
+      return round.results;
+    }
+  }
+
+  static Map<Measure, Double> limits() throws IOException {
+    PageCache.empty();
+    BareCost bare = BareFiles.create(TOPICS.partitions(), ManyTopics.RECORD_BYTES);
+    return Map.of(
+        FIRST_RATE, TOPICS.partitions() / bare.seconds(), FIRST_CPU, bare.serverCpuSeconds());
+  }
+
+  private void delete() throws Exception {
+    var load = new Load(broker.bootstrap());
+    load.createTopic("latency");
+    PageCache.empty(); // Otherwise the kernel writes the new partitions out during the baseline.
+    results.put(
+        P99_BEFORE,
+        Load.p99Ms(load.latencies("latency", "all", LATENCY_WARM_UP_SECONDS, LATENCY_SECONDS)));
+    try (Admin admin = admin()) {
+      admin.deleteTopics(TOPICS.names()).all().get();
+      // In the first second, the new producer connects.
+      results.put(P99_AFTER, Load.p99Ms(load.latencies("latency", "all", 1, LATENCY_SECONDS)));
+      Await.until(
+          "only the topic latency is left",
+          () -> admin.listTopics().names().get().equals(Set.of("latency")));
+    }
+  }
+
   private void create() throws Exception {
+    PageCache.empty(); // The disk may still be busy with what an earlier round has deleted.
     broker.prepare();
     broker.launch();
     FirstAnswer.await(broker.port());
@@ -68,9 +117,9 @@ final class ScaleRound {
       TOPICS.create(admin, 1, TOPICS.names().size());
       TOPICS.awaitEnds(admin, 0);
       results.put(CREATE, sinceMs(begin));
-      double before = ProcessStats.cpuSeconds(broker.pid());
+      CpuTime before = CpuTime.of(broker);
       results.put(FIRST_RATE, TOPICS.fill(broker.bootstrap()));
-      results.put(FIRST_CPU, ProcessStats.cpuSeconds(broker.pid()) - before);
+      results.putAll(CpuTime.of(broker).minus(before).as(FIRST_CPU));
       TOPICS.awaitEnds(admin, 1);
     }
   }

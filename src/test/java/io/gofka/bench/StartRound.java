@@ -11,8 +11,8 @@ import java.util.function.Function;
 
 /** Starts of one node, each on an empty data folder, and its memory before any client uses it. */
 record StartRound(Launch launch) implements Round {
-  private static final int STARTS = 3;
-  private static final int IDLE_SECONDS = 6;
+  private static final int STARTS = Math.min(3, Scale.of(3));
+  private static final int IDLE_SECONDS = Scale.of(6);
 
   @Override
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
@@ -33,7 +33,7 @@ record StartRound(Launch launch) implements Round {
     String title = "Start by `" + launch.command() + "`";
     var results = new LinkedHashMap<Measure, Double>();
     results.put(
-        Measure.atMost(title + " to the first answer", "ms", launch == Launch.JAR ? 0.25 : 0.15),
+        Measure.atMost(title + " to the first answer", "ms", launch == Launch.JAR ? 0.25 : 0.12),
         ReplicatedTopic.median(ms));
     results.put(
         Measure.forInformation(title + ": processor time until then", "s"),

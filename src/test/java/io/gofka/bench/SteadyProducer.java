@@ -1,10 +1,13 @@
 package io.gofka.bench;
 
+import io.gofka.support.Hang;
+import io.gofka.system.process.Await;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -14,8 +17,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * closed, and remembers how long each took to be acknowledged.
  */
 final class SteadyProducer implements AutoCloseable {
-  private static final int RECORD_BYTES = 1_024;
-  private static final long INTERVAL_NANOS = 1_000_000;
+  static final int RECORD_BYTES = 1_024;
+  static final int RECORDS_PER_SECOND = 1_000;
+  static final long INTERVAL_NANOS = 1_000_000_000 / RECORDS_PER_SECOND;
 
   /** Of half an hour. */
   private static final int MAX_RECORDS = 1_800_000;
@@ -73,6 +77,18 @@ final class SteadyProducer implements AutoCloseable {
     return sent;
   }
 
+  void awaitSent(int records) {
+    Await.until(records + " records are sent", Hang.LONG_LIMIT, () -> sent >= records);
+  }
+
+  /** After the end: the number of records. Fails if a record was given up. */
+  int acknowledged() {
+    if (errors() > 0) {
+      throw new AssertionError(errors() + " of " + sent + " records were given up");
+    }
+    return sent;
+  }
+
   /** Records that were given up. */
   int errors() {
     return errors.get();
@@ -90,10 +106,13 @@ final class SteadyProducer implements AutoCloseable {
     }
   }
 
+  /** After the end: the times of the records from {@code first} to before {@code end}. */
+  LongStream nanosOf(int first, int end) {
+    return Arrays.stream(took, first, end);
+  }
+
   /** After the end: times in nanoseconds, sorted, of all records from the given one on. */
   long[] sortedSince(int first) {
-    long[] measured = Arrays.copyOfRange(took, first, sent);
-    Arrays.sort(measured);
-    return measured;
+    return nanosOf(first, sent).sorted().toArray();
   }
 }

@@ -29,12 +29,21 @@ import java.util.concurrent.locks.LockSupport;
  * backlogs smaller or larger.
  */
 final class StreamsRound {
-  private static final String ONLY = System.getenv().getOrDefault("BENCH_ONLY", ".*");
-  private static final int PERCENT =
-      Integer.parseInt(System.getenv().getOrDefault("BENCH_PERCENT", "100"));
+  /**
+   * @param parts a regular expression
+   * @param percent of the usual backlogs
+   */
+  record Choice(String parts, int percent) {
+    /** Unless the environment says otherwise. */
+    static Choice of(String parts, int percent) {
+      Map<String, String> variables = System.getenv();
+      return new Choice(
+          variables.getOrDefault("BENCH_ONLY", parts),
+          Integer.parseInt(variables.getOrDefault("BENCH_PERCENT", "" + Scale.of(percent))));
+    }
+  }
+
   private static final String HEAP = "1g";
-  private static final int STATE_MB = 10 * PERCENT;
-  private static final int LATENCY_RECORDS = 20 * PERCENT;
   private static final long INTERVAL_NANOS = 10_000_000;
 
   /** Two threads that wait for each call manage 200 in a second. */
@@ -65,9 +74,6 @@ final class StreamsRound {
           new Pass(Workload.JOIN, "Join of streams", 600_000, 1.2, 0.8),
           new Pass(Workload.CALLS, "A call of 10 ms", 100_000, 50, 0));
 
-  private static final Measure RESTART =
-      Measure.atMost(
-          "Restart after kill -9 with " + STATE_MB + " MB of state, first output", "s", 0.2);
   private static final Measure RESTORE =
       Measure.atMost("Start without that state, output of all tasks", "s", 1);
   private static final List<Map.Entry<Workload, String>> LATENCIES =
@@ -77,6 +83,7 @@ final class StreamsRound {
           Map.entry(Workload.KEY_BY_TWICE, "two keyBy"),
           Map.entry(Workload.KEY_BY_AND_JOIN, "keyBy and join"));
 
+  private final int percent;
   private final Testbed testbed;
   private final String library;
   private final Contender contender;
@@ -86,14 +93,16 @@ final class StreamsRound {
     void run(StreamsRound round) throws Exception;
   }
 
-  private StreamsRound(Testbed testbed, String library, Contender contender, String name) {
+  private StreamsRound(
+      int percent, Testbed testbed, String library, Contender contender, String name) {
+    this.percent = percent;
     this.testbed = testbed;
     this.library = library;
     this.contender = contender;
     this.name = name;
   }
 
-  static void runAll(int rounds) throws Exception {
+  static Table runAll(Choice choice, int rounds) throws Exception {
     List<Map.Entry<String, Part>> parts = new ArrayList<>();
     for (Pass pass : PASSES) {
       for (String store : pass.stores()) {
@@ -106,7 +115,10 @@ final class StreamsRound {
           Map.entry(
               "LATENCY-" + way.getKey(), round -> round.latency(way.getKey(), way.getValue())));
     }
-    parts.removeIf(part -> !part.getKey().matches(ONLY));
+    parts.removeIf(part -> !part.getKey().matches(choice.parts()));
+    if (parts.isEmpty()) {
+      throw new IllegalArgumentException("no part of the benchmark matches " + choice.parts());
+    }
 
     Map<String, Contender> contenders = Map.of("gofka", new Contender(), "kafka", new Contender());
     // Long enough for both threads of Kafka Streams to join the first generation.
@@ -119,13 +131,17 @@ final class StreamsRound {
             try (var testbed = new Testbed(broker)) {
               String name = library + "-" + part.getKey() + "-" + i;
               part.getValue()
-                  .run(new StreamsRound(testbed, library, contenders.get(library), name));
+                  .run(
+                      new StreamsRound(
+                          choice.percent(), testbed, library, contenders.get(library), name));
             }
           }
         }
       }
     }
-    Comparison.print(contenders.get("gofka"), contenders.get("kafka"));
+    String other = "Kafka Streams " + Comparison.KAFKA_VERSION;
+    return Table.of(
+        "Gofka Streams", contenders.get("gofka"), other, contenders.get("kafka"), new Contender());
   }
 
   private void add(Measure measure, double value) {
@@ -142,7 +158,7 @@ final class StreamsRound {
     int events =
         (workload == Workload.CALLS && library.equals("kafka") ? BLOCKING_CALLS : pass.events())
             / 100
-            * PERCENT;
+            * percent;
     String input = name + "-in";
     String[] names = {name + "-warm", name + "-measured"};
     Results.Sum expected = testbed.fill(workload, events, input);
@@ -180,13 +196,15 @@ final class StreamsRound {
 
   /** Both times count from the start of the process. */
   private void restart() throws Exception {
-    Results.Sum expected = testbed.fill(Workload.LAST_VALUE, STATE_MB * 1_000, name + "-in");
+    int stateMb = 10 * percent;
+    String title = "Restart after kill -9 with " + stateMb + " MB of state, first output";
+    Results.Sum expected = testbed.fill(Workload.LAST_VALUE, stateMb * 1_000, name + "-in");
     testbed.createTopics(name);
     try (var output = testbed.read(name)) {
       try (ForkedProcess process = startWithState()) {
         output.until(expected, Workload.LAST_VALUE.results(), process);
       }
-      add(RESTART, secondsUntilAnswers(output, 1).get(0));
+      add(Measure.atMost(title, "s", 0.2), secondsUntilAnswers(output, 1).get(0));
       TestFolders.delete(testbed.folder().resolve(name));
       add(RESTORE, Collections.max(secondsUntilAnswers(output, 2)));
     }
@@ -221,6 +239,8 @@ final class StreamsRound {
 
   /** A bid's price is the time at which it was due. The first half warms the process up. */
   private void latency(Workload workload, String way) throws Exception {
+    // With fewer records, the first half would end before the application has started.
+    int records = Math.max(20 * percent, Scale.of(2_000));
     String input = name + "-in";
     testbed.createTopics(input, Auctions.persons(input), name);
     List<Long> tookNanos = new ArrayList<>();
@@ -241,14 +261,14 @@ final class StreamsRound {
         var output = testbed.read(name)) {
       sender.start();
       output.until(
-          () -> tookNanos.size() == LATENCY_RECORDS / 2,
+          () -> tookNanos.size() == records / 2,
           () -> "only " + tookNanos.size() + " records have come",
           process,
           record -> {
             Event bid = Event.decode(record.value());
-            if (bid.auction() >= LATENCY_RECORDS / 2 && bid.auction() < LATENCY_RECORDS) {
+            if (bid.auction() >= records / 2 && bid.auction() < records) {
               tookNanos.add(System.nanoTime() - bid.price());
-              if (tookNanos.size() == 1 || tookNanos.size() == LATENCY_RECORDS / 2) {
+              if (tookNanos.size() == 1 || tookNanos.size() == records / 2) {
                 brokerMs.add(testbed.brokerCpuMs());
               }
             }

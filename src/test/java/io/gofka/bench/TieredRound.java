@@ -27,32 +27,45 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Tiered storage in SeaweedFS behind a proxy that delays each request: rates beside rclone's, and
- * times beside those of an untiered topic. Node 1 leads all partitions. The variable {@code
- * GOFKA_BENCH_GB} gives the size of the new replica; the other sizes and durations follow it.
+ * times beside those of an untiered topic. Node 1 leads all partitions.
  */
 final class TieredRound {
-  private static final double GB = Comparison.gigabytes(10);
+  /**
+   * @param replicaGb of the partition that gets a new replica
+   * @param rateGb of each topic that is uploaded and read
+   */
+  record Size(double replicaGb, double rateGb, int latencySeconds) {
+    /** The other sizes and durations follow the size of the new replica. */
+    static Size of(double replicaGb) {
+      return new Size(replicaGb, replicaGb / 10, (int) Math.max(3, 1.5 * replicaGb));
+    }
+
+    long replicaBytes() {
+      return (long) (replicaGb * 1e9);
+    }
+
+    long rateBytes() {
+      return (long) (rateGb * 1e9);
+    }
+
+    /** Of 10 GB, half a piece: what waits for its upload on average. */
+    long waitingBytes() {
+      return replicaBytes() / 150;
+    }
+  }
 
   private static final Measure LATENCY =
       Measure.atMost(
           "Produce p99 at 1,000 records/s and 20 MB/s more, beside untiered", "ms", 1.25);
-  private static final Measure IN_SYNC =
-      Measure.atMost("New replica of " + GB + " GB in sync, beside untiered", "s", 0.1);
 
   private static final long DELAY_MS = 50;
   private static final long POLL_MS = 50;
-  private static final long REPLICA_BYTES = (long) (GB * 1e9);
-  private static final long RATE_BYTES = REPLICA_BYTES / 10;
-
-  /** Of 10 GB, half a piece: what waits for its upload on average. */
-  private static final long WAITING_BYTES = REPLICA_BYTES / 150;
-
   private static final long BYTES_PER_SECOND = 20_000_000;
-  private static final int LATENCY_SECONDS = (int) Math.max(3, 1.5 * GB);
   private static final int BATCH_BYTES = 262_144;
   private static final String TIERED = "remote.storage.enable";
   private static final String UPLOAD_MS = "gofka.remote.upload.ms";
 
+  private final Size size;
   private final Contender ours;
   private final Contender others;
   private final List<String> rclone;
@@ -61,7 +74,13 @@ final class TieredRound {
   private final Load load;
 
   private TieredRound(
-      Contender ours, Contender others, List<String> rclone, String bootstrap, Admin admin) {
+      Size size,
+      Contender ours,
+      Contender others,
+      List<String> rclone,
+      String bootstrap,
+      Admin admin) {
+    this.size = size;
     this.ours = ours;
     this.others = others;
     this.rclone = rclone;
@@ -70,7 +89,7 @@ final class TieredRound {
     this.load = new Load(bootstrap);
   }
 
-  static void runAll(int rounds) throws Exception {
+  static Table runAll(Size size, int rounds) throws Exception {
     var ours = new Contender();
     var others = new Contender();
     var settings = Comparison.GOFKA.with("log.retention.check.interval.ms", "1000");
@@ -84,14 +103,15 @@ final class TieredRound {
                   each -> server.node(each, Map.of("gofka.remote.endpoint", proxy.endpoint())))) {
         cluster.start();
         try (Admin admin = ReplicatedTopic.admin(cluster)) {
-          new TieredRound(ours, others, rclone(server, proxy), cluster.bootstrap(), admin).run();
+          new TieredRound(size, ours, others, rclone(server, proxy), cluster.bootstrap(), admin)
+              .run();
         }
       }
       if (Comparison.OTHER_JAR.isPresent()) {
         ClientsRound.startTwoJars(Comparison.OTHER_JAR.get(), ours, others);
       }
     }
-    Comparison.print(ours, others, "the other");
+    return Table.of("Tiered", ours, "Beside it", others, new Contender());
   }
 
   /** With its default settings, static keys, and nothing of this machine's. */
@@ -111,7 +131,7 @@ final class TieredRound {
   }
 
   private void run() throws Exception {
-    uploadAndRead("warm-up", 4, RATE_BYTES / 2);
+    uploadAndRead("warm-up", 4, size.rateBytes() / 2);
     rates("one", 1);
     rates("many", 100);
     latency();
@@ -123,7 +143,7 @@ final class TieredRound {
   /** The upload counts until its last commit. The consumer has Kafka's default fetch sizes. */
   private Seconds uploadAndRead(String topic, int count, long bytes) throws Exception {
     List<TopicPartition> partitions = create(topic, count, Map.of());
-    load.produce(topic, bytes, BATCH_BYTES, "none");
+    load.checkStored(topic, load.produce(topic, bytes, BATCH_BYTES, "none"));
     double upload = upload(partitions);
     set(topic, Map.of("local.retention.ms", "1"));
     awaitEnd(partitions, OffsetSpec.earliestLocal());
@@ -133,7 +153,7 @@ final class TieredRound {
 
   /** rclone downloads the topic's pieces, and uploads them to another folder. */
   private void rates(String topic, int count) throws Exception {
-    Seconds gofka = uploadAndRead(topic, count, RATE_BYTES);
+    Seconds gofka = uploadAndRead(topic, count, size.rateBytes());
     Path folder = TestFolders.create("rclone");
     String bucket = ":s3:" + S3Server.BUCKET;
     // The cluster's folder, and not the copies below rclone/, which are one level deeper.
@@ -141,7 +161,7 @@ final class TieredRound {
     PageCache.empty();
     double read = seconds(() -> rclone("copy", pieces, "--fast-list", bucket, folder.toString()));
     try (var files = Files.walk(folder)) {
-      if (files.mapToLong(file -> file.toFile().length()).sum() < RATE_BYTES) {
+      if (files.mapToLong(file -> file.toFile().length()).sum() < size.rateBytes()) {
         throw new IllegalStateException("rclone has not copied all of " + topic + " to " + folder);
       }
     }
@@ -149,7 +169,7 @@ final class TieredRound {
     double upload =
         seconds(() -> rclone("copy", "--no-check-dest", folder.toString(), bucket + "/rclone"));
     TestFolders.delete(folder);
-    double megabytes = RATE_BYTES / 1e6;
+    double megabytes = size.rateBytes() / 1e6;
     String of = " of " + count + (count == 1 ? " partition" : " partitions") + ", beside rclone";
     add(Measure.atLeast("Upload" + of, "MB/s", 0.6), megabytes / gofka.upload, megabytes / upload);
     add(Measure.atLeast("Cold read" + of, "MB/s", 0.6), megabytes / gofka.read, megabytes / read);
@@ -178,28 +198,32 @@ final class TieredRound {
   /** Leaves out the first second, in which the producer connects. */
   private double p99(String topic) throws Exception {
     PageCache.empty();
+    var partitions =
+        IntStream.range(0, ReplicatedTopic.NODES).mapToObj(i -> new TopicPartition(topic, i));
+    long otherRecords = sum(partitions.toList(), OffsetSpec.latest());
     var producer = new SteadyProducer(bootstrap, topic, Map.of("linger.ms", 0));
     try (producer) {
-      for (int second = 1; second <= LATENCY_SECONDS; second++) {
-        int records = second * 1_000;
-        load.produce(topic, BYTES_PER_SECOND, BATCH_BYTES, "none");
-        Await.until(records + " records are sent", LONG_LIMIT, () -> producer.sent() >= records);
+      for (int second = 1; second <= size.latencySeconds(); second++) {
+        otherRecords += load.produce(topic, BYTES_PER_SECOND, BATCH_BYTES, "none");
+        producer.awaitSent(second * SteadyProducer.RECORDS_PER_SECOND);
       }
     }
-    long[] took = producer.sortedSince(1_000);
-    return took[(int) (took.length * 0.99)] / 1e6;
+    load.checkStored(topic, otherRecords + producer.acknowledged());
+    return Load.p99Ms(producer.sortedSince(SteadyProducer.RECORDS_PER_SECOND));
   }
 
   /** The same partition gets a second replica before and after its upload. */
   private void newReplica() throws Exception {
     TopicPartition partition = create("large", 1, Map.of()).get(0);
-    load.produce("large", REPLICA_BYTES, BATCH_BYTES, "none");
+    long records = load.produce("large", size.replicaBytes(), BATCH_BYTES, "none");
     double untiered = reassign(partition, List.of(1, 2));
     reassign(partition, List.of(1));
     upload(List.of(partition));
     set("large", Map.of(UPLOAD_MS, "3600000"));
-    load.produce("large", WAITING_BYTES, BATCH_BYTES, "none");
-    add(IN_SYNC, reassign(partition, List.of(1, 2)), untiered);
+    records += load.produce("large", size.waitingBytes(), BATCH_BYTES, "none");
+    String title = "New replica of " + size.replicaGb() + " GB in sync, beside untiered";
+    add(Measure.atMost(title, "s", 0.1), reassign(partition, List.of(1, 2)), untiered);
+    load.checkStored("large", records);
   }
 
   private double reassign(TopicPartition partition, List<Integer> replicas) throws Exception {

@@ -28,16 +28,18 @@ final class TlsRound {
       Measure.atMost("TLS: processor time per GB consumed", "s", 0.7);
 
   /** Of each phase; producing, which begins with a cold JVM, gets twice as long. */
-  private static final Duration PHASE = Duration.ofSeconds(Long.getLong("gofka.bench.seconds", 11));
+  private static final Duration PHASE =
+      Duration.ofSeconds(Long.getLong("gofka.bench.seconds", Scale.of(11)));
 
-  private static final long PASS_BYTES = 100L << 20;
+  private static final long PASS_BYTES = Scale.of(100L << 20);
   private static final int MAX_PASSES = 30;
   private static final int BATCH_BYTES = 262_144;
   private static final double GB = 1e9;
 
   private enum Extent {
     ALL,
-    PRODUCE_AND_FULL_HANDSHAKES
+    PRODUCE_AND_FULL_HANDSHAKES,
+    PRODUCE_AND_CONSUME
   }
 
   private final Broker broker;
@@ -57,6 +59,21 @@ final class TlsRound {
   static Map<Measure, Double> runShort(
       BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
     return run(settings, process, Extent.PRODUCE_AND_FULL_HANDSHAKES);
+  }
+
+  static Map<Measure, Double> runRecords(
+      BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
+    return run(settings, process, Extent.PRODUCE_AND_CONSUME);
+  }
+
+  /** The cipher, and the socket and the file without it. */
+  static Map<Measure, Double> limits() throws Exception {
+    double cipher = BareCipher.cpuSecondsPerGb();
+    double produce = BareProduce.atFullRate(1, BATCH_BYTES, PASS_BYTES).serverCpuPerGb();
+    try (var file = new BareFetch(PASS_BYTES)) {
+      return Map.of(
+          PRODUCE, cipher + produce, CONSUME, cipher + file.fromPageCache().serverCpuPerGb());
+    }
   }
 
   private static Map<Measure, Double> run(
@@ -108,9 +125,13 @@ final class TlsRound {
             PHASE.multipliedBy(2),
             1,
             () -> load.produce("tls", PASS_BYTES, BATCH_BYTES, "none"));
-    if (extent == Extent.ALL) {
+    load.checkStored("tls", produced * Load.recordsOf(PASS_BYTES));
+    if (extent != Extent.PRODUCE_AND_FULL_HANDSHAKES) {
       int read = Math.min(produced, 4);
       passes(CONSUME, PHASE, read, () -> load.consume("tls", read * PASS_BYTES));
+    }
+    if (extent == Extent.PRODUCE_AND_CONSUME) {
+      return results;
     }
     load.createTopic("idle");
     var connections = new NewConnections(client, broker.port(), "idle");
@@ -124,17 +145,17 @@ final class TlsRound {
 
   /** Takes the second half of the passes; returns how many there were. */
   private int passes(Measure measure, Duration limit, int size, Runnable pass) {
-    var cpuSeconds = new ArrayList<>(List.of(ProcessStats.cpuSeconds(broker.pid())));
+    var cpu = new ArrayList<>(List.of(CpuTime.of(broker)));
     long end = System.nanoTime() + limit.toNanos();
-    while (cpuSeconds.size() == 1 || (System.nanoTime() < end && cpuSeconds.size() <= MAX_PASSES)) {
+    while (cpu.size() == 1 || (System.nanoTime() < end && cpu.size() <= MAX_PASSES)) {
       PageCache.touch();
       pass.run();
-      cpuSeconds.add(ProcessStats.cpuSeconds(broker.pid()));
+      cpu.add(CpuTime.of(broker));
     }
-    int passes = cpuSeconds.size() - 1;
+    int passes = cpu.size() - 1;
     int cold = passes / 2;
     double gigabytes = PASS_BYTES * size * (passes - cold) / GB;
-    results.put(measure, (cpuSeconds.get(passes) - cpuSeconds.get(cold)) / gigabytes);
+    results.putAll(cpu.get(passes).minus(cpu.get(cold)).per(gigabytes).as(measure));
     return passes;
   }
 

@@ -21,7 +21,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.generic.GenericRecordBuilder;
@@ -98,13 +97,7 @@ final class ValidationRound {
   }
 
   private static void createTopics(Broker node) throws Exception {
-    String page =
-        Pattern.compile("http://[\\w.]+:\\d+")
-            .matcher(node.log())
-            .results()
-            .findFirst()
-            .orElseThrow()
-            .group();
+    String page = HttpAddress.of(node);
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
       for (String level : LEVELS) {
         var topic =

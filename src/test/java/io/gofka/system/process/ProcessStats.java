@@ -39,6 +39,16 @@ public final class ProcessStats {
     throw new IllegalStateException("no " + field + " for process " + pid);
   }
 
+  /** What it has read from a disk, and not from the page cache, since it began. */
+  public static long bytesReadFromDisk(long pid) {
+    return read(pid, "io")
+        .lines()
+        .filter(line -> line.startsWith("read_bytes:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("no read_bytes for process " + pid));
+  }
+
   /** The number of file descriptors the process holds. */
   public static int openFiles(long pid) {
     String[] names = Path.of("/proc", Long.toString(pid), "fd").toFile().list();

@@ -1,0 +1,70 @@
+package io.gofka.bench;
+
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Three fresh nodes get 1,000 records per second from a producer with default settings. */
+final class LowRateRound implements Round {
+  private static final int WINDOW_SECONDS = Scale.of(15);
+  private static final int WINDOW_RECORDS = WINDOW_SECONDS * SteadyProducer.RECORDS_PER_SECOND;
+  private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(45);
+
+  /** What the producer collects during its default {@code linger.ms}. */
+  private static final int RECORDS_PER_LINGER = 5;
+
+  private static final String TITLE = "Three nodes at 1,000 records/s, ";
+  private static final String COST = ": processor time of all per record";
+  private static final Measure FRESH =
+      Measure.atMost(TITLE + "their first " + WINDOW_SECONDS + " s" + COST, "µs", 0.4);
+  private static final Measure WARM = Measure.forInformation(TITLE + "warm" + COST, "µs");
+
+  @Override
+  public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+      throws Exception {
+    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
+      cluster.start();
+      var topic = ReplicatedTopic.create(cluster, "steady");
+      topic.awaitWhole();
+      WarmUp warmUp;
+      var producer = new SteadyProducer(cluster.bootstrap(), topic.name());
+      try (producer) {
+        warmUp = WarmUp.run(WARM_UP_LIMIT, 1, () -> window(cluster, producer));
+      }
+      topic.check(producer.acknowledged());
+      WarmUp.Window first = warmUp.windows().get(0);
+      var results = new LinkedHashMap<>(first.cpu().per(first.records() / 1e6).as(FRESH));
+      results.putAll(warmUp.cpuAs(WARM, warmUp.last().records() / 1e6));
+      return results;
+    }
+  }
+
+  /** Waits while the producer sends the records of one window. */
+  static WarmUp.Window window(Cluster cluster, SteadyProducer producer) {
+    CpuTime before = CpuTime.of(cluster.nodes());
+    int first = producer.sent();
+    long begin = System.nanoTime();
+    producer.awaitSent(first + WINDOW_RECORDS);
+    return new WarmUp.Window(
+        producer.sent() - first,
+        ReplicatedTopic.sinceMs(begin) / 1e3,
+        CpuTime.of(cluster.nodes()).minus(before));
+  }
+
+  @Override
+  public Map<Measure, Double> limits() throws Exception {
+    int requests = Scale.of(500);
+    BareCost bare =
+        BareProduce.atIntervals(
+            ReplicatedTopic.NODES,
+            RECORDS_PER_LINGER * SteadyProducer.RECORD_BYTES,
+            requests,
+            RECORDS_PER_LINGER * SteadyProducer.INTERVAL_NANOS);
+    double micros = bare.serverCpuSeconds() * 1e6 / requests / RECORDS_PER_LINGER;
+    return Map.of(FRESH, micros, WARM, micros);
+  }
+}

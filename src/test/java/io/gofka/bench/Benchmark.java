@@ -1,7 +1,6 @@
 package io.gofka.bench;
 
 import io.gofka.system.process.GofkaProcess;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -84,8 +83,7 @@ public final class Benchmark {
         "tenfold-connections",
         once("connections", 10_000, n -> Round.of(new ManyConnectionsRound(n))));
     all.put("tenfold-shards", once("processors", 8, MixedLoadRound::withProcessors));
-    all.put(
-        "tenfold-time", once("minutes", 30, n -> MixedLoadRound.lasting(Duration.ofMinutes(n))));
+    all.put("tenfold-everything", new Entry(EverythingRound::run, "minutes", 60));
     return all;
   }
 

@@ -1,10 +1,10 @@
 package io.gofka.bench;
 
+import io.gofka.support.Hang;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.ProcessStats;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -30,9 +30,14 @@ record Footprint(double heapMb, double residentMb, double descriptors, double th
 
   /** Stops the node for a full collection. */
   static Footprint of(Broker node) {
-    long pid = node.pid();
-    var histogram = List.of(JCMD, "-J-Xmx64m", Long.toString(pid), "GC.class_histogram");
-    String answer = ForkedProcess.run(histogram, Duration.ofMinutes(1)).all();
+    return of(node.pid());
+  }
+
+  /** The same for any JVM. */
+  static Footprint of(long pid) {
+    String patient = "-J-Dsun.tools.attach.attachTimeout=" + Hang.LIMIT_MS;
+    var histogram = List.of(JCMD, "-J-Xmx64m", patient, Long.toString(pid), "GC.class_histogram");
+    String answer = ForkedProcess.run(histogram, Hang.LONG_LIMIT).all();
     Matcher total = TOTAL.matcher(answer);
     if (!total.find()) {
       throw new IllegalStateException(histogram + " gave no total: " + answer);
@@ -56,9 +61,9 @@ record Footprint(double heapMb, double residentMb, double descriptors, double th
    * @return what has grown by more than the tolerance, in words
    */
   static List<String> growth(List<Footprint> samples) {
-    int third = samples.size() / 3;
-    var before = each(samples.subList(third, 2 * third), Math::min).measures("");
-    var after = each(samples.subList(2 * third, samples.size()), Math::min).measures("");
+    List<Footprint> thirds = leastOfThirds(samples);
+    var before = thirds.get(1).measures("");
+    var after = thirds.get(2).measures("");
     var grown = new ArrayList<String>();
     TOLERANCE
         .measures("")
@@ -73,6 +78,15 @@ record Footprint(double heapMb, double residentMb, double descriptors, double th
               }
             });
     return grown;
+  }
+
+  /** The least of each value in the first, middle and last third of at least three samples. */
+  static List<Footprint> leastOfThirds(List<Footprint> samples) {
+    int third = samples.size() / 3;
+    return List.of(
+        each(samples.subList(0, third), Math::min),
+        each(samples.subList(third, 2 * third), Math::min),
+        each(samples.subList(2 * third, samples.size()), Math::min));
   }
 
   static Footprint each(List<Footprint> all, DoubleBinaryOperator choice) {

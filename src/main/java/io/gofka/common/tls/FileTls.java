@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
@@ -28,7 +29,7 @@ import org.slf4j.Logger;
 public final class FileTls implements AutoCloseable {
   private static final Logger LOG = Loggers.of(FileTls.class);
 
-  private static final long LOOK_INTERVAL_MS = 1_000;
+  static final long LOOK_INTERVAL_MS = 1_000;
   private static final Duration EXPIRY_NOTICE = Duration.ofDays(7);
 
   /**
@@ -80,12 +81,20 @@ public final class FileTls implements AutoCloseable {
             LOOK_INTERVAL_MS,
             tick -> {
               if (looking.compareAndSet(false, true)) {
-                // A listener of this future would need the event loop, which a stop may have ended.
-                var unused = vertx.executeBlocking(() -> lookOnWorker(looking), false);
+                startLook(vertx, looking);
               }
             });
     stopWatching = () -> vertx.cancelTimer(timer);
     return this;
+  }
+
+  private void startLook(Vertx vertx, AtomicBoolean looking) {
+    try {
+      // A listener of this future would need the event loop, which a stop may have ended.
+      var unused = vertx.executeBlocking(() -> lookOnWorker(looking), false);
+    } catch (RejectedExecutionException closing) {
+      close(); // Vert.x ends its worker threads before its event loops.
+    }
   }
 
   private boolean lookOnWorker(AtomicBoolean looking) {

@@ -13,6 +13,7 @@ import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +89,26 @@ class FileTlsTest {
     worker.join();
 
     assertEquals(List.of(), uncaught);
+  }
+
+  /** A Vert.x that closes ends its worker threads before its event loops. */
+  @Test
+  void lookThatIsDueWhileVertxClosesEndsWithoutAnException() throws Exception {
+    FileTls tls = load(LOCATION, file(ONE.keyPem() + ONE.chainPem()));
+    List<Throwable> unhandled = new CopyOnWriteArrayList<>();
+    Vertx vertx = Vertx.vertx().exceptionHandler(unhandled::add);
+    ((VertxInternal) vertx).workerPool().executor().shutdown();
+
+    CompletableFuture<Long> afterTheLook = new CompletableFuture<>();
+    vertx.runOnContext(
+        loop -> {
+          var unused = tls.watch(vertx);
+          vertx.setTimer(FileTls.LOOK_INTERVAL_MS + 1, afterTheLook::complete);
+        });
+    afterTheLook.get();
+    vertx.close().await();
+
+    assertEquals(List.of(), unhandled);
   }
 
   @Test

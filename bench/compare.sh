@@ -18,6 +18,7 @@
 #   GOFKA_BENCH_SCALE         a factor for the sizes and durations of the benchmarks in all and table; 0.02 for a quick trial
 #   GOFKA_BENCH_GB            what fresh*, requests-*, cold-fetch, mirror*, tiered* and validation write, in place of their defaults
 #   GOFKA_BENCH_WARM_SECONDS  how long replication* and low-rate wait for the JIT compilers' share to fall below a tenth
+#   GOFKA_BENCH_RATE          records per second of each kind of work in tenfold-everything; default: 100
 #   GOFKA_BENCH_KEEP_CACHE    if set, the machine's page cache is not dropped between passes; for shared machines
 #   BENCH_ONLY                a regular expression for the parts of library* or streams*, such as lz4-100 or COUNT-heap
 #

@@ -2,7 +2,6 @@ package io.gofka.bench;
 
 import io.gofka.bench.Report.Section;
 import io.gofka.system.process.GofkaProcess;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -179,8 +178,7 @@ public final class Benchmark {
         "tenfold-connections",
         once("connections", 10_000, n -> Round.of(new ManyConnectionsRound(n))));
     all.put("tenfold-shards", once("processors", 8, MixedLoadRound::withProcessors));
-    all.put(
-        "tenfold-time", once("minutes", 30, n -> MixedLoadRound.lasting(Duration.ofMinutes(n))));
+    all.put("tenfold-everything", new Entry(EverythingRound::run, "minutes", 60));
     return all;
   }
 

@@ -62,7 +62,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     this.markers = new MarkerDelivery(host, coordinatorEpoch);
     this.claims =
         new TransactionClaims(
-            host, ids, (step, id, aborting) -> decide(step, id, aborting, Outcome.FENCED));
+            host, ids, (step, id, aborting) -> abortUnasked(step, id, aborting, Outcome.FENCED));
   }
 
   @Override
@@ -137,7 +137,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
             ? ongoing.endingWithNextEpoch(
                 EndTxnMarker.Type.ABORT, OptionalLong.empty(), step.timestampMs())
             : ongoing.fencing(step.timestampMs());
-    decide(step, init.transactionalId(), aborting, Outcome.FENCED);
+    abortUnasked(step, init.transactionalId(), aborting, Outcome.FENCED);
   }
 
   private void initWithNewId(
@@ -151,7 +151,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
 
   /**
    * Such an id is replaced by InitProducerId, once its transaction has all its markers. The end of
-   * a transaction keeps it: a commit must not have to wait for a block of ids.
+   * a transaction keeps it, so that a commit waits for a new id only if {@link #hasNoEpochToGive}.
    */
   private boolean isOutdated(long producerId) {
     return ProducerIds.isOutdated(producerId, host.image().nextProducerId());
@@ -164,7 +164,9 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
 
   /** Whether the producer gets a new producer id where it would get the next epoch. */
   private boolean hasNoEpochToGive(TransactionMetadata metadata) {
-    return metadata.isExhausted() || mayHaveLostEpochs(metadata.producer().producerId());
+    return metadata.isExhausted()
+        || metadata.awaitsNewProducerId()
+        || mayHaveLostEpochs(metadata.producer().producerId());
   }
 
   /** A producer id that may have been replaced because of lost epochs counts as fenced. */
@@ -312,7 +314,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       TransactionMetadata ended,
       OptionalLong newId) {
     boolean same = ended.outcome().equals(Optional.of(end.outcome()));
-    if (same && ended.isCurrent(ended.successor())) {
+    if (same && ended.successor().epoch() <= TransactionMetadata.LAST_EPOCH) {
       confirmAgain(step, requestId, end, ended, newId);
     } else if (same || end.outcome() == EndTxnMarker.Type.COMMIT) {
       refuse(step, requestId, ErrorCode.PRODUCER_FENCED);
@@ -336,7 +338,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     boolean needsNewId =
         end.outcome() == EndTxnMarker.Type.ABORT
             && ended.successor().producerId() == producerId
-            && mayHaveLostEpochs(producerId);
+            && (ended.awaitsNewProducerId() || mayHaveLostEpochs(producerId));
     if (!needsNewId) {
       confirm(step, requestId, id, ended);
     } else if (ended.state().isEnding()) {
@@ -393,6 +395,16 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     } else {
       reply(step, requestId, result);
     }
+  }
+
+  /**
+   * An abort without EndTxn raises the epoch, but gives that epoch to no producer. A producer whose
+   * epoch the log has lost must not become current that way: its partitions are lost, too.
+   */
+  private void abortUnasked(
+      Step<TransactionRecord> step, String id, TransactionMetadata aborting, Outcome outcome) {
+    boolean mayBeTaken = mayHaveLostEpochs(aborting.producer().producerId());
+    decide(step, id, mayBeTaken ? aborting.awaitingNewProducerId() : aborting, outcome);
   }
 
   private void decide(
@@ -538,7 +550,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       TransactionMetadata aborting =
           ongoing.endingWithNextEpoch(
               EndTxnMarker.Type.ABORT, OptionalLong.empty(), step.timestampMs());
-      decide(step, id, aborting, Outcome.TIMED_OUT);
+      abortUnasked(step, id, aborting, Outcome.TIMED_OUT);
     }
     markers.onTick(step);
     waiting.onTick(step);

@@ -20,6 +20,9 @@ import java.util.TreeSet;
  *     have missed the answer, and repeat its request. Empty once it has used the new one.
  * @param nextProducerId replaces the producer id when the transaction has ended, because its epochs
  *     are used up or may have been lost
+ * @param awaitsNewProducerId whether no producer is current until a new producer id is given. The
+ *     coordinator has raised the epoch for an abort, and a producer that the log has lost may have
+ *     that epoch.
  * @param markerEpoch of the latest markers
  * @param startTimestampMs wall clock; -1 before the first transaction of this producer
  * @param updateTimestampMs wall clock
@@ -28,6 +31,7 @@ record TransactionMetadata(
     ProducerIdAndEpoch producer,
     Optional<ProducerIdAndEpoch> previous,
     OptionalLong nextProducerId,
+    boolean awaitsNewProducerId,
     int timeoutMs,
     TransactionState state,
     SortedSet<TopicPartition> partitions,
@@ -50,6 +54,7 @@ record TransactionMetadata(
         producer,
         previous,
         OptionalLong.empty(),
+        false,
         timeoutMs,
         TransactionState.EMPTY,
         Collections.emptySortedSet(),
@@ -76,7 +81,7 @@ record TransactionMetadata(
 
   /** Whether this is the identity of the one producer that may use the transactional id. */
   boolean isCurrent(ProducerIdAndEpoch asking) {
-    return asking.equals(successor()) && asking.epoch() <= LAST_EPOCH;
+    return asking.equals(successor()) && asking.epoch() <= LAST_EPOCH && !awaitsNewProducerId;
   }
 
   boolean isPrevious(ProducerIdAndEpoch asking) {
@@ -118,6 +123,7 @@ record TransactionMetadata(
         producer,
         Optional.empty(),
         OptionalLong.empty(),
+        false,
         timeoutMs,
         TransactionState.ONGOING,
         Collections.unmodifiableSortedSet(all),
@@ -165,6 +171,7 @@ record TransactionMetadata(
         ofMarkers,
         before,
         newProducerId,
+        awaitsNewProducerId,
         timeoutMs,
         outcome == EndTxnMarker.Type.COMMIT
             ? TransactionState.PREPARE_COMMIT
@@ -175,6 +182,22 @@ record TransactionMetadata(
         timestampMs);
   }
 
+  /** Only the markers of this abort may use its epoch. */
+  TransactionMetadata awaitingNewProducerId() {
+    require(state == TransactionState.PREPARE_ABORT && nextProducerId.isEmpty());
+    return new TransactionMetadata(
+        producer,
+        previous,
+        nextProducerId,
+        true,
+        timeoutMs,
+        state,
+        partitions,
+        markerEpoch,
+        startTimestampMs,
+        updateTimestampMs);
+  }
+
   /** All markers are written. */
   TransactionMetadata completed(long timestampMs) {
     require(state.isEnding());
@@ -182,6 +205,7 @@ record TransactionMetadata(
         successor(),
         previous,
         OptionalLong.empty(),
+        awaitsNewProducerId,
         timeoutMs,
         state == TransactionState.PREPARE_COMMIT
             ? TransactionState.COMPLETE_COMMIT
@@ -199,6 +223,7 @@ record TransactionMetadata(
         new ProducerIdAndEpoch(newProducerId, (short) 0),
         previous,
         OptionalLong.empty(),
+        false,
         timeoutMs,
         state,
         partitions,

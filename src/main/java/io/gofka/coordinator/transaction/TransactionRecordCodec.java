@@ -13,6 +13,7 @@ import io.gofka.protocol.message.TransactionLogValue.PartitionsSchema;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,13 +26,16 @@ import java.util.TreeSet;
 /**
  * Records of {@code __transaction_state} in the bytes of Kafka 4.3.
  *
- * <p>One tagged field is our own, and Kafka's tools skip it: the previous epoch of the producer.
- * Kafka has it in memory only, and fences a producer that repeats its request at a new coordinator.
+ * <p>Two tagged fields are our own, and Kafka's tools skip them. The first is the previous epoch of
+ * the producer. Kafka has it in memory only, and fences a producer that repeats its request at a
+ * new coordinator. The second is empty, and present if {@link
+ * TransactionMetadata#awaitsNewProducerId}.
  */
 final class TransactionRecordCodec implements RecordCodec<TransactionRecord> {
   private static final short KEY_TYPE = new TransactionLogKey().apiKey();
   private static final short VALUE_VERSION = 1;
   private static final int PREVIOUS_EPOCH_TAG = 10_000;
+  private static final int AWAITS_NEW_PRODUCER_ID_TAG = 10_001;
   private static final short VERSION_WITH_NEXT_EPOCH = 2;
   private static final long NO_PRODUCER_ID = -1;
 
@@ -63,16 +67,22 @@ final class TransactionRecordCodec implements RecordCodec<TransactionRecord> {
     if (metadata.markerEpoch() == MarkerEpoch.NEXT) {
       value.clientTransactionVersion(VERSION_WITH_NEXT_EPOCH);
     }
-    metadata.previous().ifPresent(previous -> storePrevious(value, previous));
+    List<RawTaggedField> ownFields = new ArrayList<>();
+    metadata.previous().ifPresent(previous -> storePrevious(value, ownFields, previous));
+    if (metadata.awaitsNewProducerId()) {
+      ownFields.add(new RawTaggedField(AWAITS_NEW_PRODUCER_ID_TAG, Unpooled.EMPTY_BUFFER));
+    }
+    value.unknownTaggedFields(ownFields);
     return value;
   }
 
-  private static void storePrevious(TransactionLogValue value, ProducerIdAndEpoch previous) {
+  private static void storePrevious(
+      TransactionLogValue value, List<RawTaggedField> ownFields, ProducerIdAndEpoch previous) {
     if (previous.producerId() != value.producerId()) {
       value.previousProducerId(previous.producerId());
     }
     ByteBuf epoch = Unpooled.wrappedBuffer(new byte[Short.BYTES]).setShort(0, previous.epoch());
-    value.unknownTaggedFields(List.of(new RawTaggedField(PREVIOUS_EPOCH_TAG, epoch)));
+    ownFields.add(new RawTaggedField(PREVIOUS_EPOCH_TAG, epoch));
   }
 
   private static List<PartitionsSchema> byTopic(SortedSet<TopicPartition> partitions) {
@@ -107,6 +117,8 @@ final class TransactionRecordCodec implements RecordCodec<TransactionRecord> {
         value.nextProducerId() == NO_PRODUCER_ID
             ? OptionalLong.empty()
             : OptionalLong.of(value.nextProducerId()),
+        value.unknownTaggedFields().stream()
+            .anyMatch(field -> field.tag() == AWAITS_NEW_PRODUCER_ID_TAG),
         value.transactionTimeoutMs(),
         state,
         state.isOpen() ? partitions(value) : Collections.emptySortedSet(),

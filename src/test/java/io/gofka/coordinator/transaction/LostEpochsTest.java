@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.transaction.CoordinatorFixture.Answer;
+import io.gofka.log.message.ClaimTransactions;
+import io.gofka.log.message.ClaimTransactions.Claim;
+import io.gofka.log.message.FindDoubtfulTransactions.Writer;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.protocol.record.EndTxnMarker;
 import java.util.List;
@@ -101,6 +104,72 @@ class LostEpochsTest extends TransactionsTestBase {
     assertEquals(FRESH, ended(zombie, outcome, NEXT).producer(), "the answer was lost");
     assertEquals(FINE, add(FRESH, 0).get());
     assertEquals(producer(1000, 1), ended(FRESH, COMMIT, NEXT).producer());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void timeoutLeavesTheLostEpochFenced(boolean failsOverBeforeTheMarkers) {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+    world.pass(TIMEOUT_MS);
+    if (failsOverBeforeTheMarkers) {
+      world.failOver();
+    }
+    assertFenced(LOST_SUCCESSOR);
+    world.writeMarkers();
+
+    assertFenced(LOST_SUCCESSOR);
+    world.failOver();
+    assertFenced(LOST_SUCCESSOR);
+    assertEquals(LOST_SUCCESSOR, describe().description().orElseThrow().producer());
+    assertEquals(FRESH, ended(zombie, ABORT, NEXT).producer());
+    assertEquals(FINE, add(FRESH, 0).get());
+  }
+
+  @Test
+  void fencingForAPartitionLeavesTheLostEpochsFenced() {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+
+    assertEquals(List.of(Claim.NONE), fenceInSecondPartition(zombie));
+    world.writeMarkers();
+    assertFenced(zombie);
+    assertFenced(LOST_SUCCESSOR);
+
+    assertEquals(List.of(Claim.NONE), fenceInSecondPartition(LOST_SUCCESSOR));
+    assertFenced(producer(100, 2));
+    assertEquals(FRESH, init().get().producer());
+    assertEquals(FINE, add(FRESH, 0).get());
+  }
+
+  private List<Claim> fenceInSecondPartition(ProducerIdAndEpoch producer) {
+    var writer = new Writer(orders.partition(1), 0, producer);
+    var asked = new ClaimTransactions(List.of(0), List.of(writer), ClaimTransactions.Mode.FENCE);
+    return world.<List<Claim>>request((machine, step, id) -> machine.claim(step, id, asked)).get();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void abortForANewEpochLeavesTheLostEpochFenced(boolean isNewInstance) {
+    ProducerIdAndEpoch zombie = zombieWithOpenTransaction();
+    world.hasProducerIds = false;
+    Answer<ProducerResult> answer = isNewInstance ? init() : bump(zombie);
+    world.writeMarkers();
+    assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, answer.get().error());
+
+    assertFenced(LOST_SUCCESSOR);
+    world.hasProducerIds = true;
+    assertEquals(FRESH, (isNewInstance ? init() : bump(zombie)).get().producer());
+  }
+
+  @Test
+  void producerKeepsTheEpochOfItsAbortThatWasStoredBeforeTheLoss() {
+    ProducerIdAndEpoch running = begun();
+    Answer<ProducerResult> answer = end(running, ABORT, NEXT);
+    int numKept = world.log.size();
+    world.writeMarkers();
+    world.electUncleanly(numKept);
+    world.writeMarkers();
+
+    assertEquals(FINE, add(answer.get().producer(), 0).get());
   }
 
   @Test

@@ -87,8 +87,8 @@ final class NodeRegistration {
    * @param cleanEpoch epoch of its previous registration, if that ended with a clean shutdown
    */
   Future<Integer> registerOnlyBroker(List<Listener> listeners, OptionalLong cleanEpoch) {
-    onlyBrokerEpoch = cleanEpoch;
-    return registerOnlyBroker(listeners);
+    RegisterBroker start = onlyBroker(listeners);
+    return registerOnlyBroker(cleanEpoch.isEmpty() ? start : start.after(cleanEpoch.getAsLong()));
   }
 
   /** Of that broker's latest registration. */
@@ -98,25 +98,29 @@ final class NodeRegistration {
 
   /** Registers that broker again while it runs. */
   Future<Integer> registerOnlyBroker(List<Listener> listeners) {
-    var first =
-        new RegisterBroker(
-            config.server().nodeId(),
-            config.server().id(),
-            Optional.empty(),
-            endpoints(listeners),
-            Optional.empty(),
-            rack(),
-            List.of(),
-            OptionalLong.empty(),
-            brokerFeatures());
-    return ask(
-            Commands.REGISTER_BROKER,
-            onlyBrokerEpoch.isEmpty() ? first : first.after(onlyBrokerEpoch.getAsLong()))
+    return registerOnlyBroker(onlyBroker(listeners).whileRunning());
+  }
+
+  private Future<Integer> registerOnlyBroker(RegisterBroker command) {
+    return ask(Commands.REGISTER_BROKER, command)
         .map(
             registered -> {
               onlyBrokerEpoch = OptionalLong.of(registered.brokerEpoch());
               return registered.brokerId();
             });
+  }
+
+  private RegisterBroker onlyBroker(List<Listener> listeners) {
+    return new RegisterBroker(
+        config.server().nodeId(),
+        config.server().id(),
+        Optional.empty(),
+        endpoints(listeners),
+        Optional.empty(),
+        rack(),
+        List.of(),
+        OptionalLong.empty(),
+        brokerFeatures());
   }
 
   /**

@@ -22,7 +22,7 @@ import java.util.UUID;
  * @param address where other nodes reach it
  * @param logDirs ids of its log directories
  * @param previousBrokerEpoch its epoch before the last clean shutdown; empty after an unclean one,
- *     when the end of its logs may be lost (KIP-966)
+ *     when the end of its logs may be lost (KIP-966). See also {@link #whileRunning}
  * @param features supported feature levels, by name
  */
 public record RegisterBroker(
@@ -35,6 +35,9 @@ public record RegisterBroker(
     List<UUID> logDirs,
     OptionalLong previousBrokerEpoch,
     Map<String, VersionRange> features) {
+
+  /** Stands for the previous epoch of a single node that has not stopped. No broker gets it. */
+  private static final long STILL_RUNNING = Long.MAX_VALUE;
 
   /**
    * @param brokerId numeric id that clients see; never changes
@@ -61,6 +64,16 @@ public record RegisterBroker(
         List.of(),
         OptionalLong.empty(),
         Map.of());
+  }
+
+  /** Each further registration of the broker in the controller's own process. */
+  public RegisterBroker whileRunning() {
+    return after(STILL_RUNNING);
+  }
+
+  /** Whether the broker in the controller's own process registers because that process starts. */
+  public boolean isStartOfSingleNode() {
+    return incarnationId.isEmpty() && !previousBrokerEpoch.equals(OptionalLong.of(STILL_RUNNING));
   }
 
   /** For a process that has been registered with this epoch: its logs have lost nothing since. */

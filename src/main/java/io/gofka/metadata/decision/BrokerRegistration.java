@@ -62,7 +62,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (sweep.isEmpty()) {
       FeatureDecisions.checkSupported(image, command.nodeId(), command.features());
       checkBucket(image);
-      if (needsNewLeaderEpochs(image, id)) {
+      if (needsNewLeaderEpochs(image)) {
         sweep = Optional.of(new PartitionSweep(topicRules, newLeaderEpochs(id)));
         return next(image, index);
       }
@@ -108,19 +108,20 @@ public final class BrokerRegistration implements Steps<Registration> {
   /**
    * A power failure may have removed records that a share group has acknowledged, and new records
    * get their offsets. The group finds that out by where the former leader epoch ends. In a cluster
-   * every restart ends the epochs; a single node does that work only if it has share groups.
+   * every restart ends the epochs; a single node does that work only if it has share groups. A
+   * clean stop is no exception: a partition's folder may have been removed or restored since.
    */
-  private boolean needsNewLeaderEpochs(ClusterImage image, int id) {
-    return isUncleanStartOfSingleNode(image, id)
-        && image.topic(TopicImage.SHARE_GROUP_STATE).isPresent();
+  private boolean needsNewLeaderEpochs(ClusterImage image) {
+    return command.isStartOfSingleNode() && image.topic(TopicImage.SHARE_GROUP_STATE).isPresent();
   }
 
-  /** A running single node that was unregistered has an epoch, and the image has none. */
   private boolean isUncleanStartOfSingleNode(ClusterImage image, int id) {
     OptionalLong previous = command.previousBrokerEpoch();
-    return command.incarnationId().isEmpty()
-        && (previous.isEmpty()
-            || image.broker(id).filter(known -> known.epoch() != previous.getAsLong()).isPresent());
+    return command.isStartOfSingleNode()
+        && image
+            .broker(id)
+            .filter(known -> previous.equals(OptionalLong.of(known.epoch())))
+            .isEmpty();
   }
 
   private static Wish newLeaderEpochs(int id) {

@@ -34,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BrokerRegistrationTest {
@@ -156,7 +157,10 @@ class BrokerRegistrationTest {
     assertFalse(broker(1).fenced());
 
     register(start.after(brokerEpoch));
-    assertEquals(leaderEpoch + 1, partition("t").leaderEpoch(), "the same process");
+    assertEquals(leaderEpoch + 2, partition("t").leaderEpoch(), "after a clean stop");
+
+    register(start.whileRunning());
+    assertEquals(leaderEpoch + 2, partition("t").leaderEpoch(), "the same process");
   }
 
   @Test
@@ -342,6 +346,42 @@ class BrokerRegistrationTest {
     assertEquals(ALLOCATED + ProducerIdBlock.SIZE, image.firstSafeProducerId());
     register(start);
     assertAllProducerIdsMayHaveLostEpochs();
+  }
+
+  @Test
+  void runningSingleNodeLosesNoEpochsWhenItRegistersAgain() {
+    var start = new RegisterBroker("a", OptionalInt.empty(), List.of(), Optional.empty());
+    register(start);
+    withTransactions(1);
+
+    register(start.whileRunning());
+    register(start.whileRunning());
+    image =
+        Images.apply(image, new BrokerRemovalRecord().brokerId(1).brokerEpoch(broker(1).epoch()));
+    register(start.whileRunning());
+
+    assertEquals(0, image.firstSafeProducerId());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void singleNodeThatGrowsIntoAClusterLeadsAgainInNewLeaderEpochs(boolean elr, boolean clean) {
+    if (elr) {
+      withElr();
+    }
+    register(new RegisterBroker("a", OptionalInt.empty(), List.of(), Optional.empty()));
+    withTransactions(1);
+    image = withTopic(image, "t", 1, 1);
+    int leaderEpoch = partition("t").leaderEpoch();
+
+    restart(1, clean);
+    activate(1);
+    sweep();
+
+    assertEquals(1, partition("t").leader());
+    assertEquals(1, partition(TopicImage.TRANSACTION_STATE).leader());
+    assertTrue(partition("t").leaderEpoch() > leaderEpoch);
+    assertEquals(clean ? 0 : image.nextProducerId(), image.firstSafeProducerId());
   }
 
   @Test

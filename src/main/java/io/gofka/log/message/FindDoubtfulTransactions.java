@@ -23,7 +23,8 @@ public record FindDoubtfulTransactions() {
   /**
    * All lists are bounded.
    *
-   * @param unended the oldest of each partition
+   * @param unended the oldest transactions of each partition, and each transaction that has held up
+   *     a marker
    * @param ahead producers whose transactional batches were refused since the last question,
    *     because the log has a later epoch; with that epoch
    * @param blocking producers whose open transaction has held up the marker of a later transaction

@@ -220,9 +220,8 @@ public final class ProducerState {
               + producer.coordinatorEpoch);
     }
     // A transaction of an earlier epoch is open only if its marker was lost, which may have had the
-    // other outcome. The coordinator repeats this marker, and the orphan is ended meanwhile. An
-    // abort
-    // of the old protocol needn't wait: no coordinator remembers the commits of that protocol.
+    // other outcome. The coordinator repeats this marker, and the orphan is ended meanwhile.
+    // An abort of the old protocol needn't wait: no coordinator remembers that protocol's commits.
     int epochOfRecords = epochBumped ? epoch - 1 : epoch;
     if ((epochBumped || marker.type() == EndTxnMarker.Type.COMMIT)
         && producer.isInTransaction()

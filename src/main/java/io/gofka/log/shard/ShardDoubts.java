@@ -1,6 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.ProducerIdAndEpoch;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.DescribeProducers.ActiveProducer;
 import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.log.message.FindDoubtfulTransactions.Found;
@@ -11,7 +12,11 @@ import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers {@link FindDoubtfulTransactions}. */
 final class ShardDoubts {
@@ -22,6 +27,9 @@ final class ShardDoubts {
   private final LogShard shard;
   private final Set<Writer> ahead = new LinkedHashSet<>();
   private final Set<Writer> blocking = new LinkedHashSet<>();
+
+  /** Reported until their transactions end: an orphan is ended only if it is found twice. */
+  private List<Writer> earlierBlocking = List.of();
 
   ShardDoubts(LogShard shard) {
     this.shard = shard;
@@ -53,33 +61,59 @@ final class ShardDoubts {
   }
 
   Found find() {
-    List<Unended> unended = new ArrayList<>();
+    Map<TopicIdPartition, List<Writer>> allBlocking =
+        Stream.concat(earlierBlocking.stream(), blocking.stream())
+            .distinct()
+            .collect(Collectors.groupingBy(Writer::partition));
+    Set<Unended> unended = new LinkedHashSet<>();
+    List<Writer> stillBlocking = new ArrayList<>();
     for (ShardPartition partition : shard.partitions()) {
       if (partition.isOpen()
           && partition.led().isPresent()
           // No coordinator here knows the transactions of a mirror's source.
           && partition.writers().areClients()
           && partition.log().producers().firstUnstableOffset().isPresent()) {
-        addUnended(partition, unended);
+        addOldest(partition, unended);
+        for (Writer writer : allBlocking.getOrDefault(partition.id(), List.of())) {
+          openTransactionOf(partition, writer)
+              .ifPresent(
+                  open -> {
+                    unended.add(open);
+                    stillBlocking.add(writer);
+                  });
+        }
       }
     }
-    Found found = new Found(unended, List.copyOf(ahead), List.copyOf(blocking));
+    earlierBlocking = stillBlocking.stream().limit(MOST_BLOCKING).toList();
+    Found found = new Found(List.copyOf(unended), List.copyOf(ahead), List.copyOf(blocking));
     ahead.clear();
     blocking.clear();
     return found;
   }
 
-  private static void addUnended(ShardPartition partition, List<Unended> to) {
+  private static void addOldest(ShardPartition partition, Set<Unended> to) {
     ProducerState producers = partition.log().producers();
     for (var open : producers.oldestOpen(partition.id().topicPartition(), 0, MOST_OF_A_PARTITION)) {
-      ActiveProducer producer = producers.describe(open.producerId()).orElseThrow();
-      to.add(
-          new Unended(
-              writer(partition, producer),
-              open.firstOffset(),
-              producer.coordinatorEpoch(),
-              isInherited(partition, producer)));
+      to.add(unended(partition, producers.describe(open.producerId()).orElseThrow()));
     }
+  }
+
+  private static Optional<Unended> openTransactionOf(ShardPartition partition, Writer writer) {
+    return partition
+        .log()
+        .producers()
+        .describe(writer.producer().producerId())
+        .filter(producer -> producer.transactionFirstOffset() >= 0)
+        .map(producer -> unended(partition, producer))
+        .filter(open -> open.writer().equals(writer));
+  }
+
+  private static Unended unended(ShardPartition partition, ActiveProducer producer) {
+    return new Unended(
+        writer(partition, producer),
+        producer.transactionFirstOffset(),
+        producer.coordinatorEpoch(),
+        isInherited(partition, producer));
   }
 
   /** Whether the producer's open transaction began before this broker's leadership. */

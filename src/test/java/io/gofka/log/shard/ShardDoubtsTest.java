@@ -14,6 +14,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ShardDoubtsTest {
@@ -39,5 +40,37 @@ class ShardDoubtsTest {
     Found found = fixture.shard().doubts().find();
     assertEquals(List.of(found.unended().get(0).writer()), found.blocking());
     assertEquals(List.of(), fixture.shard().doubts().find().blocking());
+  }
+
+  @Test
+  void youngTransactionThatHoldsUpAMarkerIsReportedUntilItEnds() throws IOException {
+    fixture.start();
+    TopicIdPartition partition = fixture.create("orders", Map.of());
+    long nowMs = fixture.host().timestampMs();
+    for (long producerId = 1; producerId <= 101; producerId++) {
+      ByteBuf records = Batches.transactional(producerId, 5, 0, nowMs, "v");
+      assertEquals(ErrorCode.NONE, append(partition, records, Origin.COORDINATOR));
+    }
+    List<Long> oldest = LongStream.rangeClosed(1, 100).boxed().toList();
+    List<Long> all = LongStream.rangeClosed(1, 101).boxed().toList();
+    assertEquals(oldest, reportedProducerIds());
+
+    for (long producerId : List.of(1L, 101L)) {
+      ByteBuf later = Batches.marker(EndTxnMarker.Type.ABORT, producerId, 7, 0, nowMs);
+      assertEquals(
+          ErrorCode.CONCURRENT_TRANSACTIONS, append(partition, later, Origin.MARKER_OF_NEXT_EPOCH));
+    }
+    assertEquals(all, reportedProducerIds());
+    assertEquals(all, reportedProducerIds(), "a transaction is ended only if it is found twice");
+
+    ByteBuf own = Batches.marker(EndTxnMarker.Type.ABORT, 101, 6, 0, nowMs);
+    assertEquals(ErrorCode.NONE, append(partition, own, Origin.MARKER_OF_NEXT_EPOCH));
+    assertEquals(oldest, reportedProducerIds());
+  }
+
+  private List<Long> reportedProducerIds() {
+    return fixture.shard().doubts().find().unended().stream()
+        .map(open -> open.writer().producer().producerId())
+        .toList();
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -67,15 +68,21 @@ final class KafkaLibrary implements Library {
   public long consume(String topic, int records) {
     try (KafkaConsumer<byte[], byte[]> consumer = consumer(topic)) {
       consumer.seekToBeginning(consumer.assignment());
-      long bytes = 0;
-      for (int read = 0; read < records; ) {
-        for (var record : consumer.poll(POLL)) {
+      return bytesOfNext(consumer, records);
+    }
+  }
+
+  /** The last poll can return more records than are wanted. The surplus doesn't count. */
+  static long bytesOfNext(Consumer<byte[], byte[]> consumer, int records) {
+    long bytes = 0;
+    for (int read = 0; read < records; ) {
+      for (var record : consumer.poll(POLL)) {
+        if (read++ < records) {
           bytes += record.value().length;
-          read++;
         }
       }
-      return bytes;
     }
+    return bytes;
   }
 
   @Override

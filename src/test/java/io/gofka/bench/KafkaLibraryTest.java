@@ -1,0 +1,26 @@
+package io.gofka.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+class KafkaLibraryTest {
+  @Test
+  void countsOnlyTheWantedRecordsOfALongerTopic() {
+    var partition = new TopicPartition("records", 0);
+    try (var consumer = new MockConsumer<byte[], byte[]>("earliest")) {
+      consumer.assign(List.of(partition));
+      consumer.updateBeginningOffsets(Map.of(partition, 0L));
+      for (int offset = 0; offset < 5; offset++) {
+        consumer.addRecord(new ConsumerRecord<>("records", 0, offset, null, new byte[100]));
+      }
+
+      assertEquals(300, KafkaLibrary.bytesOfNext(consumer, 3));
+    }
+  }
+}

@@ -28,7 +28,8 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
           "kill -9 of a broker to the last of its partitions led by another", "ms");
   private static final Measure RETURN =
       Measure.forInformation("Its start to all replicas in sync again", "ms");
-  private static final Measure STOP = Measure.forInformation("Stop of all nodes at once", "ms");
+  private static final Measure STOP =
+      Measure.forInformation("Stop of all nodes at once, with kill -9 after a minute", "ms");
   private static final Measure UNCLEAN =
       Measure.forInformation("Share of the nodes that end as if killed in that stop", "%");
   private static final Measure RESTART =
@@ -95,6 +96,7 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
     long begin = System.nanoTime();
     topics.create(admin, ReplicatedTopic.NODES, TOPICS_PER_REQUEST);
     awaitInSync(admin);
+    topics.awaitEnds(admin, 0); // A new partition's ISR is full before any broker has its log.
     String title = "Creating " + topics.inWords() + ", three replicas in sync";
     results.put(Measure.forInformation(title, "ms"), ReplicatedTopic.sinceMs(begin));
     results.put(FIRST, topics.fill(bootstrap));

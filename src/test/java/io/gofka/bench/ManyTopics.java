@@ -1,5 +1,7 @@
 package io.gofka.bench;
 
+import io.gofka.support.Hang;
+import io.gofka.system.process.Await;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,13 +78,26 @@ record ManyTopics(int partitions, int perTopic) {
     }
   }
 
-  /** Waits for the end offset of each partition, and fails if it is another one. */
-  void awaitEnds(Admin admin, long endOffset) throws Exception {
+  /**
+   * Waits until each partition's leader answers with its end offset, and fails if an offset
+   * differs. A broker may not know a new topic yet, and its start may outlast the client's timeout.
+   */
+  void awaitEnds(Admin admin, long endOffset) {
+    Await.until(
+        "the leaders of " + inWords() + " answer",
+        Hang.LONG_LIMIT,
+        () -> {
+          checkEnds(admin, endOffset);
+          return true;
+        });
+  }
+
+  private void checkEnds(Admin admin, long endOffset) throws Exception {
     Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
     all().forEach(partition -> asked.put(partition, OffsetSpec.latest()));
     for (var end : admin.listOffsets(asked).all().get().entrySet()) {
       if (end.getValue().offset() != endOffset) {
-        throw new IllegalStateException(
+        throw new AssertionError(
             end.getKey() + " ends at " + end.getValue().offset() + ", not at " + endOffset);
       }
     }

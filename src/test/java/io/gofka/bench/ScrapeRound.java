@@ -1,10 +1,8 @@
 package io.gofka.bench;
 
 import static io.gofka.support.Hang.LIMIT;
-import static io.gofka.support.Hang.LONG_LIMIT;
 
 import io.gofka.system.process.ApacheKafkaProcess;
-import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import java.io.OutputStream;
 import java.net.URI;
@@ -98,13 +96,7 @@ final class ScrapeRound {
   private static void createTopicsAndGroups(Broker broker) throws Exception {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
       TOPICS.create(admin, 1, TOPICS_PER_REQUEST);
-      Await.until(
-          "the broker leads " + TOPICS.inWords(),
-          LONG_LIMIT,
-          () -> {
-            TOPICS.awaitEnds(admin, 0);
-            return true;
-          });
+      TOPICS.awaitEnds(admin, 0);
       TOPICS.fill(broker.bootstrap());
       TOPICS.awaitEnds(admin, 1);
       var commits = new ArrayList<KafkaFuture<Void>>();

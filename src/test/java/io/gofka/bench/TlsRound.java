@@ -10,7 +10,6 @@ import io.gofka.system.process.TestFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,12 +26,13 @@ final class TlsRound {
   private static final Measure CONSUME =
       Measure.atMost("TLS: processor time per GB consumed", "s", 0.7);
 
-  /** Of each phase; producing, which begins with a cold JVM, gets twice as long. */
+  /** Of each phase of new connections. */
   private static final Duration PHASE =
       Duration.ofSeconds(Long.getLong("gofka.bench.seconds", Scale.of(11)));
 
   private static final long PASS_BYTES = Scale.of(100L << 20);
-  private static final int MAX_PASSES = 30;
+  private static final int PRODUCE_PASSES = 30;
+  private static final int CONSUME_PASSES = 10;
   private static final int BATCH_BYTES = 262_144;
   private static final double GB = 1e9;
 
@@ -119,16 +119,15 @@ final class TlsRound {
   private Map<Measure, Double> measure(Extent extent) throws Exception {
     var load = new Load(broker.bootstrap(), client);
     load.createTopic("tls");
-    int produced =
-        passes(
-            PRODUCE,
-            PHASE.multipliedBy(2),
-            1,
-            () -> load.produce("tls", PASS_BYTES, BATCH_BYTES, "none"));
-    load.checkStored("tls", produced * Load.recordsOf(PASS_BYTES));
+    passes(
+        PRODUCE,
+        PRODUCE_PASSES,
+        PASS_BYTES,
+        () -> load.produce("tls", PASS_BYTES, BATCH_BYTES, "none"));
+    load.checkStored("tls", PRODUCE_PASSES * Load.recordsOf(PASS_BYTES));
     if (extent != Extent.PRODUCE_AND_FULL_HANDSHAKES) {
-      int read = Math.min(produced, 4);
-      passes(CONSUME, PHASE, read, () -> load.consume("tls", read * PASS_BYTES));
+      long bytes = 4 * PASS_BYTES;
+      passes(CONSUME, CONSUME_PASSES, bytes, () -> load.consume("tls", bytes));
     }
     if (extent == Extent.PRODUCE_AND_CONSUME) {
       return results;
@@ -143,20 +142,19 @@ final class TlsRound {
     return results;
   }
 
-  /** Takes the second half of the passes; returns how many there were. */
-  private int passes(Measure measure, Duration limit, int size, Runnable pass) {
-    var cpu = new ArrayList<>(List.of(CpuTime.of(broker)));
-    long end = System.nanoTime() + limit.toNanos();
-    while (cpu.size() == 1 || (System.nanoTime() < end && cpu.size() <= MAX_PASSES)) {
+  /** Only the second half of the passes counts. */
+  private void passes(Measure measure, int passes, long passBytes, Runnable pass) {
+    int cold = passes / 2;
+    CpuTime before = CpuTime.NONE;
+    for (int i = 0; i < passes; i++) {
+      if (i == cold) {
+        before = CpuTime.of(broker);
+      }
       PageCache.touch();
       pass.run();
-      cpu.add(CpuTime.of(broker));
     }
-    int passes = cpu.size() - 1;
-    int cold = passes / 2;
-    double gigabytes = PASS_BYTES * size * (passes - cold) / GB;
-    results.putAll(cpu.get(passes).minus(cpu.get(cold)).per(gigabytes).as(measure));
-    return passes;
+    double gigabytes = passBytes * (passes - cold) / GB;
+    results.putAll(CpuTime.of(broker).minus(before).per(gigabytes).as(measure));
   }
 
   private void connect(NewConnections connections, String kind, boolean resume) throws Exception {

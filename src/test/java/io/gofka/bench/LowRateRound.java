@@ -14,8 +14,11 @@ final class LowRateRound implements Round {
   private static final int WINDOW_RECORDS = WINDOW_SECONDS * SteadyProducer.RECORDS_PER_SECOND;
   private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(45);
 
-  /** What the producer collects during its default {@code linger.ms}. */
-  private static final int RECORDS_PER_LINGER = 5;
+  /**
+   * Each leader's partition gets a record every 3 ms, and a batch waits for the default {@code
+   * linger.ms} of 5.
+   */
+  private static final int RECORDS_PER_REQUEST = 2;
 
   private static final String TITLE = "Three nodes at 1,000 records/s, ";
   private static final String COST = ": processor time of all per record";
@@ -57,14 +60,14 @@ final class LowRateRound implements Round {
 
   @Override
   public Map<Measure, Double> limits() throws Exception {
-    int requests = Scale.of(500);
+    int requests = Scale.of(1_500);
     BareCost bare =
         BareProduce.atIntervals(
             ReplicatedTopic.NODES,
-            RECORDS_PER_LINGER * SteadyProducer.RECORD_BYTES,
+            RECORDS_PER_REQUEST * SteadyProducer.RECORD_BYTES,
             requests,
-            RECORDS_PER_LINGER * SteadyProducer.INTERVAL_NANOS);
-    double micros = bare.serverCpuSeconds() * 1e6 / requests / RECORDS_PER_LINGER;
+            RECORDS_PER_REQUEST * SteadyProducer.INTERVAL_NANOS);
+    double micros = bare.serverCpuSeconds() * 1e6 / requests / RECORDS_PER_REQUEST;
     return Map.of(FRESH, micros, WARM, micros);
   }
 }

@@ -23,7 +23,7 @@
 #   BENCH_ONLY                a regular expression for the parts of library* or streams*, such as lz4-100 or COUNT-heap
 #
 # library* measures the jar gofka-client that lies beside gofka.jar, or beside GOFKA_BENCH_JAR.
-# streams* and tiered* don't follow GOFKA_BENCH_ALONE. They and library* start their nodes by 'java -jar'.
+# streams* and tiered* don't follow GOFKA_BENCH_ALONE. They, library* and tenfold-everything start their nodes by 'java -jar'.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

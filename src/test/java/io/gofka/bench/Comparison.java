@@ -136,7 +136,8 @@ final class Comparison {
   static String method() {
     return """
         %s.
-        Gofka with `-Xmx%s %s`, by `%s` unless a row says otherwise.%s
+        Each measured broker has `-Xmx%s %s`.
+        `%s` starts Gofka's nodes unless a row says otherwise. The benchmarks of the client, Streams and tiered storage use `java -jar`.%s
         “JIT” is the compilers' share of a processor time, and “kernel” the share that all other threads spend in the kernel.
         “Limit” is the figure of the same bytes through a bare socket, file, codec or cipher.
         """

@@ -31,6 +31,7 @@ final class GroupsRound {
   private static final int PARTITIONS = 100;
   private static final int MANY_GROUPS = Scale.of(10_000);
   private static final int RUNS = 3;
+  private static final double MIB = 1 << 20;
 
   /** Long enough for members to be back at their usual heartbeat interval. */
   private static final Duration AT_REST = Duration.ofSeconds(20);
@@ -112,9 +113,9 @@ final class GroupsRound {
       }
     }
     long afterBytes = ProcessStats.residentBytes(broker.pid());
-    results.put(Measure.atMost("Resident memory with " + groups, "MB", 0.5), afterBytes / 1e6);
+    results.put(Measure.atMost("Resident memory with " + groups, "MB", 0.5), afterBytes / MIB);
     results.put(
-        Measure.forInformation("… more than before", "MB"), (afterBytes - beforeBytes) / 1e6);
+        Measure.forInformation("… more than before", "MB"), (afterBytes - beforeBytes) / MIB);
     results.put(Measure.forInformation("… live heap", "MB"), Footprint.of(broker).heapMb());
     long listed = countMany(broker);
     if (listed != MANY_GROUPS) {

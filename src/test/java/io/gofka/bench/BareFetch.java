@@ -62,7 +62,7 @@ final class BareFetch implements AutoCloseable {
         var cost =
             new BareCost(
                 bytes / 1e9,
-                ReplicatedTopic.sinceMs(begin) / 1e3,
+                Figures.sinceMs(begin) / 1e3,
                 server.get(Hang.LIMIT_MS, TimeUnit.MILLISECONDS),
                 BareCost.cpuSecondsOfThisThread() - cpuBefore);
         if (received != bytes) {

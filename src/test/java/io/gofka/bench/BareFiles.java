@@ -20,7 +20,7 @@ final class BareFiles {
       }
       return new BareCost(
           (double) partitions * recordBytes / 1e9,
-          ReplicatedTopic.sinceMs(begin) / 1e3,
+          Figures.sinceMs(begin) / 1e3,
           BareCost.cpuSecondsOfThisThread() - cpuBefore,
           0);
     } finally {

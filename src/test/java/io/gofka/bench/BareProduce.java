@@ -95,7 +95,7 @@ final class BareProduce implements AutoCloseable {
     acknowledgedBytes += bytes;
     return new BareCost(
         bytes / 1e9,
-        ReplicatedTopic.sinceMs(begin) / 1e3,
+        Figures.sinceMs(begin) / 1e3,
         serverCpuSeconds() - serversBefore,
         BareCost.cpuSecondsOfThisThread() - clientBefore);
   }

@@ -69,7 +69,7 @@ final class ColdFetchRound implements Round {
       CpuTime before = CpuTime.of(broker);
       long begin = System.nanoTime();
       load.consume(TOPIC, BYTES);
-      ms += ReplicatedTopic.sinceMs(begin);
+      ms += Figures.sinceMs(begin);
       cpu = cpu.plus(CpuTime.of(broker).minus(before));
     }
     var results = new LinkedHashMap<Measure, Double>();

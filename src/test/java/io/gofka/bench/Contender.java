@@ -28,9 +28,6 @@ final class Contender {
   }
 
   double median(Measure measure) {
-    double[] sorted =
-        values.get(measure).stream().mapToDouble(Double::doubleValue).sorted().toArray();
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+    return Figures.median(values.get(measure).stream().mapToDouble(Double::doubleValue).toArray());
   }
 }

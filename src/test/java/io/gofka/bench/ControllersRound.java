@@ -83,7 +83,7 @@ final class ControllersRound {
       for (int topic = 0; topic < TOPICS; topic++) {
         create(admin, List.of(topic("one-" + topic, 1)));
       }
-      results.put(ONE_BY_ONE, sinceMs(begin) / 1e3);
+      results.put(ONE_BY_ONE, Figures.sinceMs(begin) / 1e3);
     }
   }
 
@@ -105,11 +105,11 @@ final class ControllersRound {
       victim.kill();
       long begin = System.nanoTime();
       for (int attempt = 0; !created(admin, name + "-" + attempt); attempt++) {
-        if (sinceMs(begin) > LIMIT.toMillis()) {
+        if (Figures.sinceMs(begin) > LIMIT.toMillis()) {
           throw new IllegalStateException("no topic was created since the controller was killed");
         }
       }
-      took = sinceMs(begin);
+      took = Figures.sinceMs(begin);
     }
     cluster.start();
     awaitBrokers();
@@ -143,14 +143,14 @@ final class ControllersRound {
         }
         create(admin, topics);
       }
-      results.put(CREATE, sinceMs(begin) / 1e3);
+      results.put(CREATE, Figures.sinceMs(begin) / 1e3);
     }
     Broker node = cluster.node(cluster.activeController() % NODES + 1);
     results.put(MEMORY, ProcessStats.residentBytes(node.pid()) / MIB);
     node.kill();
     long begin = System.nanoTime();
     cluster.start();
-    results.put(RESTART, sinceMs(begin));
+    results.put(RESTART, Figures.sinceMs(begin));
   }
 
   private static void create(Admin admin, List<NewTopic> topics)
@@ -164,9 +164,5 @@ final class ControllersRound {
 
   private Admin admin() {
     return Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
-  }
-
-  private static double sinceMs(long begin) {
-    return (System.nanoTime() - begin) / 1e6;
   }
 }

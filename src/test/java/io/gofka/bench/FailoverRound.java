@@ -89,7 +89,7 @@ final class FailoverRound {
           took[i] = round.strike(fault);
         }
         System.err.println(fault + " " + Arrays.toString(took));
-        results.put(fault.median, ReplicatedTopic.median(took));
+        results.put(fault.median, Figures.median(took));
         results.put(fault.longest, Arrays.stream(took).max().orElseThrow());
       }
       round.topic.awaitWhole();
@@ -116,7 +116,7 @@ final class FailoverRound {
         cluster.node(victim).kill();
       }
       produce(producer, partition);
-      return ReplicatedTopic.sinceMs(begin);
+      return Figures.sinceMs(begin);
     } finally {
       if (fault == Fault.STOP_LEADER) {
         cluster.node(victim).resume();

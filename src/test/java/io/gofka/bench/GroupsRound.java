@@ -7,7 +7,6 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ProcessStats;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,10 +53,10 @@ final class GroupsRound {
       }
       results.put(
           Measure.atMost("50 members start together, 100 partitions: settled after", "ms", 0.3),
-          median(together));
+          Figures.median(together));
       results.put(
           Measure.forInformation("One more joins after 20 s of rest: settled after", "ms"),
-          median(oneMore));
+          Figures.median(oneMore));
       measureMany(broker, results);
     }
     return results;
@@ -90,10 +89,6 @@ final class GroupsRound {
       var groups = admin.listGroups().all().get();
       return groups.stream().filter(group -> group.groupId().startsWith("many-")).count();
     }
-  }
-
-  private static double median(double[] values) {
-    return Arrays.stream(values).sorted().toArray()[values.length / 2];
   }
 
   /** Each group has one member with ten partitions. */

@@ -76,7 +76,7 @@ public final class LibraryLoad {
     long begin = System.nanoTime();
     WarmUp warmUp =
         WarmUp.run(
-            () -> ReplicatedTopic.sinceMs(begin) >= warmUpMs,
+            () -> Figures.sinceMs(begin) >= warmUpMs,
             MIN_WARM_UP_PASSES,
             () -> window(records, 1, pass));
     WarmUp.Window warm = window(records, PASSES, pass);
@@ -97,7 +97,7 @@ public final class LibraryLoad {
     }
     return new WarmUp.Window(
         (long) passes * recordsPerPass,
-        ReplicatedTopic.sinceMs(begin) / 1e3,
+        Figures.sinceMs(begin) / 1e3,
         CpuTime.of(pid).minus(before));
   }
 

@@ -54,7 +54,7 @@ final class LowRateRound implements Round {
     producer.awaitSent(first + WINDOW_RECORDS);
     return new WarmUp.Window(
         producer.sent() - first,
-        ReplicatedTopic.sinceMs(begin) / 1e3,
+        Figures.sinceMs(begin) / 1e3,
         CpuTime.of(cluster.nodes()).minus(before));
   }
 

@@ -26,14 +26,14 @@ record ManyConnectionsRound(int connections) implements Round.OfOne {
         results.put(
             Measure.forInformation(
                 "Opening " + connections + " connections, one record each", "ms"),
-            ReplicatedTopic.sinceMs(begin));
+            Figures.sinceMs(begin));
         double requests = (double) connections * REQUESTS_EACH;
         double cpuBefore = ProcessStats.cpuSeconds(broker.pid());
         begin = System.nanoTime();
         producers.send(REQUESTS_EACH);
         results.put(
             Measure.forInformation("Requests of 1 KB on all of them", "per s"),
-            requests * 1e3 / ReplicatedTopic.sinceMs(begin));
+            requests * 1e3 / Figures.sinceMs(begin));
         results.put(
             Measure.forInformation("Processor time per request", "µs"),
             (ProcessStats.cpuSeconds(broker.pid()) - cpuBefore) * 1e6 / requests);

@@ -56,13 +56,13 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
         long begin = System.nanoTime();
         cluster.node(victim).kill();
         awaitAll(admin, partition -> isLedByOther(partition.leader(), victim));
-        results.put(MOVE, ReplicatedTopic.sinceMs(begin));
+        results.put(MOVE, Figures.sinceMs(begin));
         topics.fill(witness);
 
         begin = System.nanoTime();
         cluster.start();
         awaitInSync(admin);
-        results.put(RETURN, ReplicatedTopic.sinceMs(begin));
+        results.put(RETURN, Figures.sinceMs(begin));
         topics.awaitEnds(admin, 2);
       }
       results.putAll(Footprint.largest(cluster.nodes()).measures("of a node with them"));
@@ -98,7 +98,7 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
     awaitInSync(admin);
     topics.awaitEnds(admin, 0); // A new partition's ISR is full before any broker has its log.
     String title = "Creating " + topics.inWords() + ", three replicas in sync";
-    results.put(Measure.forInformation(title, "ms"), ReplicatedTopic.sinceMs(begin));
+    results.put(Measure.forInformation(title, "ms"), Figures.sinceMs(begin));
     results.put(FIRST, topics.fill(bootstrap));
     return results;
   }
@@ -108,7 +108,7 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
     Map<Measure, Double> results = new LinkedHashMap<>();
     long begin = System.nanoTime();
     int unclean = stop(cluster);
-    results.put(STOP, ReplicatedTopic.sinceMs(begin));
+    results.put(STOP, Figures.sinceMs(begin));
     results.put(UNCLEAN, 100.0 * unclean / ReplicatedTopic.NODES);
 
     begin = System.nanoTime();
@@ -116,7 +116,7 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
     try (Admin admin = ReplicatedTopic.admin(cluster)) {
       awaitInSync(admin);
       topics.awaitEnds(admin, endOffset);
-      results.put(RESTART, ReplicatedTopic.sinceMs(begin));
+      results.put(RESTART, Figures.sinceMs(begin));
     }
     return results;
   }

@@ -74,7 +74,7 @@ record ManyTopics(int partitions, int perTopic) {
       for (Future<?> each : sent) {
         each.get();
       }
-      return partitions * 1e3 / ReplicatedTopic.sinceMs(begin);
+      return partitions * 1e3 / Figures.sinceMs(begin);
     }
   }
 

@@ -5,7 +5,6 @@ import static io.gofka.support.Hang.LONG_LIMIT;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Cluster;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,16 +119,5 @@ final class ReplicatedTopic {
 
   static Admin admin(Cluster cluster) {
     return Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
-  }
-
-  static double median(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-  }
-
-  static double sinceMs(long begin) {
-    return (System.nanoTime() - begin) / 1e6;
   }
 }

@@ -82,7 +82,7 @@ final class ReplicationRound {
       node.start();
       topic.awaitWhole();
     }
-    results.put(RESTARTS, ReplicatedTopic.sinceMs(begin) / 1e3);
+    results.put(RESTARTS, Figures.sinceMs(begin) / 1e3);
     producer.close();
     long[] took = producer.sortedSince(ROLLING_WARM_UP);
     results.put(STALL, took[took.length - 1] / 1e6);

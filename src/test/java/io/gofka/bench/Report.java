@@ -64,7 +64,7 @@ final class Report {
         String cause = failure.toString().lines().findFirst().orElseThrow();
         failures.append("**`" + name + "` has failed:** " + cause + "\n\n");
       }
-      progress.printf(Locale.ROOT, "%s took %.0f s%n", name, ReplicatedTopic.sinceMs(begin) / 1e3);
+      progress.printf(Locale.ROOT, "%s took %.0f s%n", name, Figures.sinceMs(begin) / 1e3);
     }
     out.print("## " + section.title() + "\n\n");
     out.print(section.rounds() == 1 ? "One round" : "Medians of " + section.rounds() + " rounds");

@@ -45,7 +45,7 @@ record RequestsRound(String size, int recordsPerRequest, double cpuGoal) impleme
       PageCache.empty();
       long begin = System.nanoTime();
       producers.send(turns);
-      ms += ReplicatedTopic.sinceMs(begin);
+      ms += Figures.sinceMs(begin);
     }
     CpuTime cpu = CpuTime.of(broker).minus(before);
     double gb = PASSES_PER_THIRD * turns * turnGb;

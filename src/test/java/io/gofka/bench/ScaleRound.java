@@ -116,7 +116,7 @@ final class ScaleRound {
       long begin = System.nanoTime();
       TOPICS.create(admin, 1, TOPICS.names().size());
       TOPICS.awaitEnds(admin, 0);
-      results.put(CREATE, sinceMs(begin));
+      results.put(CREATE, Figures.sinceMs(begin));
       CpuTime before = CpuTime.of(broker);
       results.put(FIRST_RATE, TOPICS.fill(broker.bootstrap()));
       results.putAll(CpuTime.of(broker).minus(before).as(FIRST_CPU));
@@ -132,7 +132,7 @@ final class ScaleRound {
   private void stop() {
     long begin = System.nanoTime();
     broker.stop();
-    results.put(STOP, sinceMs(begin));
+    results.put(STOP, Figures.sinceMs(begin));
   }
 
   private void restart() throws Exception {
@@ -148,7 +148,7 @@ final class ScaleRound {
     try (Admin admin = admin()) {
       TOPICS.awaitEnds(admin, 1);
     }
-    return sinceMs(begin);
+    return Figures.sinceMs(begin);
   }
 
   private Admin admin() {
@@ -164,9 +164,5 @@ final class ScaleRound {
             10,
             "retry.backoff.max.ms",
             50));
-  }
-
-  private static double sinceMs(long begin) {
-    return (System.nanoTime() - begin) / 1e6;
   }
 }

@@ -142,7 +142,7 @@ final class ScrapeRound {
     if (response.statusCode() != 200) {
       throw new AssertionError(request + " was answered with " + response.statusCode());
     }
-    return new Scrape(first, producer.sent() + 1, ReplicatedTopic.sinceMs(begin), bytes);
+    return new Scrape(first, producer.sent() + 1, Figures.sinceMs(begin), bytes);
   }
 
   private void checkText() throws Exception {
@@ -159,7 +159,7 @@ final class ScrapeRound {
     double between = p99(scrapes, it -> producer.nanosOf(it.firstBetween(), it.endBetween()));
     double during = p99(scrapes, it -> producer.nanosOf(it.first(), it.end()));
     var results = new LinkedHashMap<Measure, Double>();
-    results.put(TIME, ReplicatedTopic.median(scrapes.stream().mapToDouble(Scrape::ms).toArray()));
+    results.put(TIME, Figures.median(scrapes.stream().mapToDouble(Scrape::ms).toArray()));
     results.put(SIZE, scrapes.get(0).bytes() / 1e3);
     results.put(BETWEEN, between);
     results.put(DURING, during);

@@ -34,10 +34,10 @@ record StartRound(Launch launch) implements Round {
     var results = new LinkedHashMap<Measure, Double>();
     results.put(
         Measure.atMost(title + " to the first answer", "ms", launch == Launch.JAR ? 0.25 : 0.12),
-        ReplicatedTopic.median(ms));
+        Figures.median(ms));
     results.put(
         Measure.forInformation(title + ": processor time until then", "s"),
-        ReplicatedTopic.median(cpuSeconds));
+        Figures.median(cpuSeconds));
     results.put(Measure.atMost(title + ": resident memory, idle", "MB", 0.3), idleMb);
     return results;
   }
@@ -48,7 +48,7 @@ record StartRound(Launch launch) implements Round {
     long begin = System.nanoTime();
     nodes.forEach(Broker::launch);
     nodes.forEach(node -> FirstAnswer.await(node.port(), nodes.size()));
-    return ReplicatedTopic.sinceMs(begin);
+    return Figures.sinceMs(begin);
   }
 
   static double idleMb(Broker broker) throws InterruptedException {

@@ -112,7 +112,7 @@ record ThroughputRound(FreshClusterRound first) implements Round {
         PageCache.empty();
         long begin = System.nanoTime();
         written += load.produce(topic.name(), PASS_BYTES, batching.bytes(), "none");
-        ms += ReplicatedTopic.sinceMs(begin);
+        ms += Figures.sinceMs(begin);
       }
       CpuTime cpu = CpuTime.of(cluster.nodes()).minus(before);
       records += written;

@@ -302,7 +302,7 @@ final class TieredRound {
   private static double seconds(Work work) throws Exception {
     long begin = System.nanoTime();
     work.run();
-    return ReplicatedTopic.sinceMs(begin) / 1e3;
+    return Figures.sinceMs(begin) / 1e3;
   }
 
   private void add(Measure measure, double our, double other) {

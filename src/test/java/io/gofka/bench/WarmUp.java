@@ -33,7 +33,7 @@ record WarmUp(List<Window> windows) {
         Comparison.positiveNumber("GOFKA_BENCH_WARM_SECONDS")
             .orElse((double) Scale.of(usualLimit).toSeconds());
     long begin = System.nanoTime();
-    return run(() -> ReplicatedTopic.sinceMs(begin) >= seconds * 1e3, minWindows, load);
+    return run(() -> Figures.sinceMs(begin) >= seconds * 1e3, minWindows, load);
   }
 
   static WarmUp run(BooleanSupplier isTimeUp, int minWindows, Callable<Window> load)

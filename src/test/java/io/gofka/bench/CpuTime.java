@@ -2,6 +2,7 @@ package io.gofka.bench;
 
 import io.gofka.bench.Measure.Part;
 import io.gofka.system.process.Broker;
+import io.gofka.system.process.ProcessStats.Stat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Processor time of JVMs in seconds, in three parts that don't overlap. Source: proc_pid_stat(5).
+ * Processor time of JVMs in seconds, in three parts that don't overlap.
  *
  * @param user in user mode, of all threads except the JIT compilers
  * @param kernel in the kernel, of the same threads
@@ -29,8 +30,6 @@ record CpuTime(double user, double kernel, double compilers) {
 
   /** Linux keeps 15 characters of a thread's name. */
   private static final Pattern COMPILER = Pattern.compile("C[12] CompilerThre");
-
-  private static final double TICKS_PER_SECOND = 100;
 
   /** Since the start of the process. */
   static CpuTime of(long pid) {
@@ -49,35 +48,23 @@ record CpuTime(double user, double kernel, double compilers) {
     try (var threads = Files.list(process.resolve("task"))) {
       CpuTime moved =
           threads
-              .flatMap(thread -> Stat.ofThread(thread).stream())
+              .flatMap(thread -> statOfThread(thread).stream())
               .filter(thread -> COMPILER.matcher(thread.name()).matches())
-              .map(it -> new CpuTime(-it.user(), -it.kernel(), it.user() + it.kernel()))
+              .map(it -> new CpuTime(-it.userSeconds(), -it.kernelSeconds(), it.cpuSeconds()))
               .reduce(CpuTime::plus)
               .orElseThrow(() -> new IllegalStateException(process + " has no JIT compiler"));
       Stat whole = Stat.of(process);
-      return new CpuTime(whole.user(), whole.kernel(), 0).plus(moved);
+      return new CpuTime(whole.userSeconds(), whole.kernelSeconds(), 0).plus(moved);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private record Stat(String name, double user, double kernel) {
-    static Stat of(Path folder) throws IOException {
-      String line = Files.readString(folder.resolve("stat"));
-      int endOfName = line.lastIndexOf(')'); // A name may have spaces and brackets.
-      String[] fields = line.substring(endOfName + 2).split(" ");
-      return new Stat(
-          line.substring(line.indexOf('(') + 1, endOfName),
-          Long.parseLong(fields[11]) / TICKS_PER_SECOND,
-          Long.parseLong(fields[12]) / TICKS_PER_SECOND);
-    }
-
-    static Optional<Stat> ofThread(Path folder) {
-      try {
-        return Optional.of(of(folder));
-      } catch (IOException ended) {
-        return Optional.empty();
-      }
+  private static Optional<Stat> statOfThread(Path folder) {
+    try {
+      return Optional.of(Stat.of(folder));
+    } catch (IOException ended) {
+      return Optional.empty();
     }
   }
 

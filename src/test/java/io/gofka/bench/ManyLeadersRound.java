@@ -143,7 +143,7 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
   }
 
   private void awaitInSync(Admin admin) {
-    awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
+    awaitAll(admin, ReplicatedTopic::hasFullIsr);
   }
 
   private static boolean isLedByOther(Node leader, int victim) {

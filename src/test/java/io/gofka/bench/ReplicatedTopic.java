@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 
 /** A topic with a replica on each of three nodes, of which two must have what is acknowledged. */
 final class ReplicatedTopic {
@@ -92,7 +93,11 @@ final class ReplicatedTopic {
   }
 
   private static boolean isInSync(TopicDescription topic) {
-    return topic.partitions().stream().allMatch(p -> p.isr().size() == NODES);
+    return topic.partitions().stream().allMatch(ReplicatedTopic::hasFullIsr);
+  }
+
+  static boolean hasFullIsr(TopicPartitionInfo partition) {
+    return partition.isr().size() == NODES;
   }
 
   private boolean isWhole(Admin admin) throws Exception {

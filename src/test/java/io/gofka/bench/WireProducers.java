@@ -9,8 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
@@ -106,13 +104,7 @@ final class WireProducers implements AutoCloseable {
 
   /** Fails unless the topic has as many records as were acknowledged. */
   void checkTopic() throws Exception {
-    try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
-      long stored = Load.recordsIn(admin, TOPIC);
-      if (stored != acknowledged) {
-        throw new AssertionError(
-            acknowledged + " records were acknowledged, " + stored + " stored");
-      }
-    }
+    new Load(broker.bootstrap()).checkStored(TOPIC, acknowledged);
   }
 
   @Override

@@ -12,12 +12,31 @@ public final class ProcessStats {
 
   private ProcessStats() {}
 
+  /** The name and the processor time of a process or a thread. Source: proc_pid_stat(5). */
+  public record Stat(String name, double userSeconds, double kernelSeconds) {
+    /** Reads the file {@code stat} in the folder of a process or a thread. */
+    public static Stat of(Path folder) throws IOException {
+      String line = Files.readString(folder.resolve("stat"));
+      int endOfName = line.lastIndexOf(')'); // A name may have spaces and brackets.
+      String[] fields = line.substring(endOfName + 2).split(" ");
+      return new Stat(
+          line.substring(line.indexOf('(') + 1, endOfName),
+          Long.parseLong(fields[11]) / TICKS_PER_SECOND,
+          Long.parseLong(fields[12]) / TICKS_PER_SECOND);
+    }
+
+    public double cpuSeconds() {
+      return userSeconds + kernelSeconds;
+    }
+  }
+
   /** Processor time in user and kernel mode since the process began, in seconds. */
   public static double cpuSeconds(long pid) {
-    String stat = read(pid, "stat");
-    // The name in brackets may hold spaces: count the fields after its end.
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-    return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
+    try {
+      return Stat.of(Path.of("/proc", Long.toString(pid))).cpuSeconds();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Resident memory in bytes. */

@@ -37,19 +37,17 @@ final class GofkaLibrary implements Library {
   }
 
   @Override
-  public long consume(String topic, int records) {
-    long[] bytes = {0};
+  public void consume(String topic, int records, ReadCheck check) {
     kafka
         .read(topic(topic), earliest())
         .select()
         .first(records)
         .onItem()
-        .invoke(record -> bytes[0] += record.value().length)
+        .invoke(record -> check.onRecord(record.partition(), record.offset(), record.value()))
         .onItem()
         .ignoreAsUni()
         .await()
         .indefinitely();
-    return bytes[0];
   }
 
   @Override

@@ -65,24 +65,22 @@ final class KafkaLibrary implements Library {
   }
 
   @Override
-  public long consume(String topic, int records) {
+  public void consume(String topic, int records, ReadCheck check) {
     try (KafkaConsumer<byte[], byte[]> consumer = consumer(topic)) {
       consumer.seekToBeginning(consumer.assignment());
-      return bytesOfNext(consumer, records);
+      readNext(consumer, records, check);
     }
   }
 
   /** The last poll can return more records than are wanted. The surplus doesn't count. */
-  static long bytesOfNext(Consumer<byte[], byte[]> consumer, int records) {
-    long bytes = 0;
+  static void readNext(Consumer<byte[], byte[]> consumer, int records, ReadCheck check) {
     for (int read = 0; read < records; ) {
       for (var record : consumer.poll(POLL)) {
         if (read++ < records) {
-          bytes += record.value().length;
+          check.onRecord(record.partition(), record.offset(), record.value());
         }
       }
     }
-    return bytes;
   }
 
   @Override

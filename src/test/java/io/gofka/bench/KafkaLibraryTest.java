@@ -20,7 +20,10 @@ class KafkaLibraryTest {
         consumer.addRecord(new ConsumerRecord<>("records", 0, offset, null, new byte[100]));
       }
 
-      assertEquals(300, KafkaLibrary.bytesOfNext(consumer, 3));
+      var check = new ReadCheck("records", 1);
+      KafkaLibrary.readNext(consumer, 3, check);
+
+      assertEquals(300, check.bytes());
     }
   }
 }

@@ -7,8 +7,8 @@ interface Library extends AutoCloseable {
   /** Sends records without a key, the values in turn, and returns when all are acknowledged. */
   void produce(String topic, int records, byte[][] values);
 
-  /** Reads so many records from the beginning of the topic, and returns their values' bytes. */
-  long consume(String topic, int records);
+  /** Reads so many records from the beginning of the topic, and passes each to the check. */
+  void consume(String topic, int records, ReadCheck check);
 
   /**
    * Reads the topic's new records until the last one has come.

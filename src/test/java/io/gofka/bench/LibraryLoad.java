@@ -11,6 +11,8 @@ import java.util.concurrent.locks.LockSupport;
  * LIBRARY BOOTSTRAP produce|consume|latency TOPIC CODEC RECORD_BYTES RECORDS_PER_PASS WARM_UP_MS}.
  */
 public final class LibraryLoad {
+  static final int PARTITIONS = 3;
+
   private static final int MIN_WARM_UP_PASSES = 3;
   private static final int PASSES = 3;
   static final int MIN_PASSES = MIN_WARM_UP_PASSES + PASSES;
@@ -65,7 +67,9 @@ public final class LibraryLoad {
   }
 
   private static void consume(Library library, String topic, int records, int recordBytes) {
-    long bytes = library.consume(topic, records);
+    var check = new ReadCheck(topic, PARTITIONS);
+    library.consume(topic, records, check);
+    long bytes = check.bytes();
     if (bytes != (long) records * recordBytes) {
       throw new AssertionError(
           bytes + " bytes were read, and not " + records + " records of " + recordBytes + " bytes");

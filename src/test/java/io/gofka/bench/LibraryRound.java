@@ -22,7 +22,6 @@ import java.util.Map;
 final class LibraryRound {
   private static final String ONLY = System.getenv().getOrDefault("BENCH_ONLY", ".*");
   private static final String TOPIC = "records";
-  private static final int PARTITIONS = 3;
   private static final int DEFAULT_BATCH_BYTES = 16_384;
   private static final int WARM_UP_LIMIT_MS = Scale.of(4_000);
   private static final long BARE_BYTES = Scale.of(50_000_000L);
@@ -212,7 +211,7 @@ final class LibraryRound {
 
   private String freshTopic() throws Exception {
     String name = TOPIC + "-" + topics++;
-    FsyncLoad.createTopic(broker.bootstrap(), name, PARTITIONS, Map.of());
+    FsyncLoad.createTopic(broker.bootstrap(), name, LibraryLoad.PARTITIONS, Map.of());
     return name;
   }
 

@@ -169,19 +169,13 @@ final class Load {
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);
       long deadline = System.nanoTime() + LIMIT_NANOS;
-      long[] next = new long[partitions.size()];
-      for (long read = 0; read < bytes; ) {
+      var check = new ReadCheck(topic, partitions.size());
+      while (check.bytes() < bytes) {
         for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
-          long expected = next[record.partition()]++;
-          if (record.offset() != expected) {
-            throw new AssertionError(
-                "%s-%d gave offset %d, and not %d"
-                    .formatted(topic, record.partition(), record.offset(), expected));
-          }
-          read += record.value().length;
+          check.onRecord(record.partition(), record.offset(), record.value());
         }
         if (System.nanoTime() > deadline) {
-          throw new IllegalStateException("only " + read + " bytes came");
+          throw new IllegalStateException("only " + check.bytes() + " bytes came");
         }
       }
     }

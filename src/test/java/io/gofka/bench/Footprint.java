@@ -25,8 +25,12 @@ record Footprint(double heapMb, double residentMb, double descriptors, double th
   private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
   private static final double MIB = 1 << 20;
 
-  /** What still counts as flat. Resident memory includes the compilers' and the buffer pools. */
-  private static final Footprint TOLERANCE = new Footprint(8, 64, 50, 10);
+  /**
+   * What still counts as flat. Resident memory includes the compilers' and the buffer pools. In a
+   * run of an hour, a third of the samples spans eight restarts, so a leak of one thread per
+   * restart is twice the tolerance.
+   */
+  private static final Footprint TOLERANCE = new Footprint(8, 64, 50, 4);
 
   /** Stops the node for a full collection. */
   static Footprint of(Broker node) {

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Measures Gofka against Apache Kafka (from its Maven jars), alternating in one run, and prints a table of medians.
-# Both have the same JDK, -Xms1g -Xmx1g and G1. Without arguments it names the benchmarks there are.
+# Both have the same JDK, -Xms1g -Xmx1g and G1, and each has the JVM options of its own start script.
+# Without arguments this script names the benchmarks there are.
 #
 #   bench/compare.sh all > page.md        the tables of docs/performance.md, most from three rounds; about 80 minutes on two cores
 #   bench/compare.sh table                the basic benchmarks once; about a quarter of an hour

@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 
 /** The limit of TLS: {@code openssl speed} with AES-128-GCM, in records of TLS's largest size. */
 final class BareCipher {
+  /** The cipher suite of TLS 1.3 that has the measured cipher. */
+  static final String SUITE = "TLS_AES_128_GCM_SHA256";
+
   private static final String COMMAND =
       "openssl speed -mr -seconds 1 -bytes 16384 -decrypt -evp aes-128-gcm";
   private static final Pattern BYTES_PER_SECOND = Pattern.compile("(?m)^\\+F:.*:([\\d.]+)$");

@@ -21,6 +21,15 @@ final class Comparison {
   private static final List<String> OPTIONS =
       variable("GOFKA_BENCH_OPTS").stream().flatMap(all -> Stream.of(all.split("\\s+"))).toList();
 
+  /** What {@code kafka-server-start.sh} chooses, beside the heap and G1 that all brokers get. */
+  private static final List<String> KAFKA_SCRIPT_OPTIONS =
+      List.of(
+          "-server",
+          "-XX:MaxGCPauseMillis=20",
+          "-XX:InitiatingHeapOccupancyPercent=35",
+          "-XX:+ExplicitGCInvokesConcurrent",
+          "-XX:MaxInlineLevel=15");
+
   static final String KAFKA_VERSION = AppInfoParser.getVersion();
   static final boolean IS_ALONE = variable("GOFKA_BENCH_ALONE").isPresent();
   static final Optional<Path> OTHER_JAR =
@@ -88,13 +97,21 @@ final class Comparison {
     return settings;
   }
 
+  private static Broker apacheKafka(BrokerSettings common) {
+    BrokerSettings settings = common;
+    for (String option : KAFKA_SCRIPT_OPTIONS) {
+      settings = settings.withJvmOption(option);
+    }
+    return new ApacheKafkaProcess(settings);
+  }
+
   /** This build comes first. */
   List<Side> sides(Launch launch) throws Exception {
     var sides = new ArrayList<Side>();
     sides.add(new Side("Gofka", GOFKA, launch.ofThisBuild(), ours));
     if (other.isPresent()) {
       Function<BrokerSettings, Broker> process =
-          OTHER_JAR.isPresent() ? launch.of(OTHER_JAR.get()) : ApacheKafkaProcess::new;
+          OTHER_JAR.isPresent() ? launch.of(OTHER_JAR.get()) : Comparison::apacheKafka;
       sides.add(new Side(other.get(), OTHER, process, others));
     }
     return sides;
@@ -137,18 +154,23 @@ final class Comparison {
     return """
         %s.
         Each measured broker has `-Xmx%s %s`.
+        A measured Apache Kafka also has the JVM options of its start script: `%s`.
         `%s` starts Gofka's nodes unless a row says otherwise. The benchmarks of the client, Streams and tiered storage use `java -jar`.%s
         “JIT” is the compilers' share of a processor time, and “kernel” the share that all other threads spend in the kernel.
         “Limit” is the figure of the same bytes through a bare socket, file, codec or cipher.
+        TLS clients offer only `%s`, whose cipher the limit measures.
+        In `scrape`, Apache Kafka answers through a JMX agent that reads all of Kafka's MBeans. That answer has no group lag.
         """
         .formatted(
             Machine.describe(),
             GOFKA.heap(),
             String.join(" ", GOFKA.jvmOptions()),
+            String.join(" ", KAFKA_SCRIPT_OPTIONS),
             Launch.CHOSEN.command(),
             Scale.FACTOR == 1
                 ? ""
-                : " **Sizes and durations are multiplied by " + Scale.FACTOR + ".**");
+                : " **Sizes and durations are multiplied by " + Scale.FACTOR + ".**",
+            BareCipher.SUITE);
   }
 
   static String value(Measure measure, double value) {

@@ -112,6 +112,7 @@ final class NewConnections {
 
   private void connect(SSLContext context, boolean resume) throws IOException {
     try (var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {
+      socket.setEnabledCipherSuites(new String[] {BareCipher.SUITE});
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(TIMEOUT_MS);
       socket.getOutputStream().write(API_VERSIONS);

@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /**
  * What TLS costs a broker: processor time per GB, and many new connections beside the heartbeats of
- * a group member. Both brokers have the same certificate and their own default cipher suites.
+ * a group member. Both brokers have the same certificate. The clients offer only the cipher suite of the limit.
  */
 final class TlsRound {
   private static final Measure PRODUCE =
@@ -98,6 +98,7 @@ final class TlsRound {
       broker.start();
       var client = new HashMap<String, Object>(trust);
       client.put("security.protocol", "SSL");
+      client.put("ssl.cipher.suites", BareCipher.SUITE);
       client.put("bootstrap.servers", broker.bootstrap());
       return new TlsRound(broker, client).measure(extent);
     } finally {

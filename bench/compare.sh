@@ -9,6 +9,7 @@
 #   bench/compare.sh tenfold-* [size]     this build alone, at ten times the usual size; fails if a check does
 #
 # all and table print each section when it is measured. They go on after a failed benchmark, and then exit with 1.
+# A failed benchmark leaves its nodes' logs in target/bench, and deletes their data.
 # all needs Linux, openssl, weed, rclone, and 15 GB of disk.
 #
 #   JAVA_HOME                 the JDK of brokers and clients; default: the one on the PATH

@@ -192,6 +192,7 @@ public final class Benchmark {
         rounds -> {
           var benchmarks = new LinkedHashMap<>(shortBenchmarks());
           benchmarks.putAll(longOnes());
+          benchmarks.replaceAll((name, benchmark) -> Leftovers.removedAfterFailure(benchmark));
           System.out.println(Comparison.method());
           Report.print(sections.apply(rounds), benchmarks, System.out, System.err);
         };
@@ -221,6 +222,7 @@ public final class Benchmark {
     try {
       entry.program().run(args.length == 2 ? Integer.parseInt(args[1]) : entry.number());
     } catch (Exception | AssertionError failure) {
+      Leftovers.removeAfter(failure);
       failure.printStackTrace();
       System.exit(1); // A failed benchmark may have left threads behind.
     }

@@ -19,6 +19,11 @@ public final class TestFolders {
 
   private TestFolders() {}
 
+  /** The parent of all folders that this process creates. */
+  public static Path root() {
+    return ROOT;
+  }
+
   /** A new folder whose name starts with {@code name}. */
   public static Path create(String name) {
     try {

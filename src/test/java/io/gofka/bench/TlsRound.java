@@ -1,24 +1,21 @@
 package io.gofka.bench;
 
+import io.gofka.bench.mixed.Certificates;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
-import io.gofka.system.process.ForkedProcess;
-import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import io.gofka.system.process.ProcessStats;
 import io.gofka.system.process.TestFolders;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /**
  * What TLS costs a broker: processor time per GB, and many new connections beside the heartbeats of
- * a group member. Both brokers have the same certificate. The clients offer only the cipher suite of the limit.
+ * a group member. Both brokers have the same certificate. The clients offer only the cipher suite
+ * of the limit.
  */
 final class TlsRound {
   private static final Measure PRODUCE =
@@ -79,15 +76,21 @@ final class TlsRound {
   private static Map<Measure, Double> run(
       BrokerSettings settings, Function<BrokerSettings, Broker> process, Extent extent)
       throws Exception {
-    Path certs = makeCertificates();
-    var trust = Map.of("ssl.truststore.type", "PEM", "ssl.truststore.location", certs + "/ca.pem");
+    Path folder = TestFolders.create("certificates");
+    var certificates = Certificates.writeTo(folder);
+    var trust =
+        Map.of(
+            "ssl.truststore.type",
+            "PEM",
+            "ssl.truststore.location",
+            certificates.trustStore().toString());
     BrokerSettings secured =
         settings
             // The processes of the tests name their listener PLAINTEXT.
             .with("listener.security.protocol.map", "PLAINTEXT:SSL,CONTROLLER:PLAINTEXT")
             .with("inter.broker.listener.name", "PLAINTEXT")
             .with("ssl.keystore.type", "PEM")
-            .with("ssl.keystore.location", certs + "/node.pem")
+            .with("ssl.keystore.location", certificates.keyStore().toString())
             .with("socket.listen.backlog.size", "1024")
             .with("group.initial.rebalance.delay.ms", "0")
             .with("offsets.topic.num.partitions", "1");
@@ -102,19 +105,8 @@ final class TlsRound {
       client.put("bootstrap.servers", broker.bootstrap());
       return new TlsRound(broker, client).measure(extent);
     } finally {
-      TestFolders.delete(certs);
+      TestFolders.delete(folder);
     }
-  }
-
-  private static Path makeCertificates() throws Exception {
-    Path folder = Files.createTempDirectory("gofka-certs");
-    var arguments =
-        List.of("-jar", GofkaProcess.jar().toString(), "certs", "demo", "--dir", folder.toString());
-    var made = ForkedProcess.run(Java.command("128m", arguments), Duration.ofMinutes(1));
-    if (made.exitCode() != 0) {
-      throw new IllegalStateException("there are no certificates: " + made.all());
-    }
-    return folder;
   }
 
   private Map<Measure, Double> measure(Extent extent) throws Exception {

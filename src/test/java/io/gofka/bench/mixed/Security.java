@@ -3,14 +3,10 @@ package io.gofka.bench.mixed;
 import static org.apache.kafka.common.acl.AclOperation.ALL;
 import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
 
-import io.gofka.common.tls.CertificateAuthority;
-import io.gofka.common.tls.Identity;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,15 +40,10 @@ final class Security implements AutoCloseable {
   }
 
   private final Path folder = TestFolders.create("security");
-  private final Path trustStore = folder.resolve("ca.pem");
-  private final Path keyStore = folder.resolve("node.pem");
+  private final Certificates certificates;
 
   Security() throws IOException {
-    Instant until = Instant.now().plus(Duration.ofDays(365));
-    var ca = new CertificateAuthority("CN=nodes", Instant.EPOCH, until);
-    Identity node = ca.issue("CN=node", List.of("127.0.0.1", "localhost"), Instant.EPOCH, until);
-    Files.writeString(trustStore, ca.identity().chainPem());
-    Files.writeString(keyStore, node.keyPem() + node.chainPem());
+    certificates = Certificates.writeTo(folder);
   }
 
   Map<String, String> brokerSettings() {
@@ -61,7 +52,7 @@ final class Security implements AutoCloseable {
         "listener.security.protocol.map",
         "PLAINTEXT:SASL_SSL",
         "ssl.keystore.location",
-        keyStore.toString(),
+        certificates.keyStore().toString(),
         "authorizer.class.name",
         "StandardAuthorizer",
         "super.users",
@@ -72,8 +63,8 @@ final class Security implements AutoCloseable {
   Map<String, String> nodeVariables() {
     var variables = new HashMap<String, String>();
     variables.put("SERVER_CLUSTER_SECRET", "what-only-the-nodes-know");
-    variables.put("SERVER_CLUSTER_TLS_KEYSTORE", keyStore.toString());
-    variables.put("SERVER_CLUSTER_TLS_TRUSTSTORE", trustStore.toString());
+    variables.put("SERVER_CLUSTER_TLS_KEYSTORE", certificates.keyStore().toString());
+    variables.put("SERVER_CLUSTER_TLS_TRUSTSTORE", certificates.trustStore().toString());
     variables.put("HTTP_TLS", "true");
     for (User user : User.values()) {
       variables.put("LOGIN_USERS_" + user.name(), user.password());
@@ -100,7 +91,7 @@ final class Security implements AutoCloseable {
     return Map.of(
         "security.protocol", "SASL_SSL",
         "ssl.truststore.type", "PEM",
-        "ssl.truststore.location", trustStore.toString(),
+        "ssl.truststore.location", certificates.trustStore().toString(),
         "sasl.mechanism", "SCRAM-SHA-512",
         "sasl.jaas.config",
             "%s required username=\"%s\" password=\"%s\";"

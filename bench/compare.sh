@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Measures Gofka against Apache Kafka (from its Maven jars), alternating in one run, and prints a table of medians.
-# Both have the same JDK, -Xms1g -Xmx1g and G1. Without arguments it names the benchmarks there are.
+# Both have the same JDK, -Xms1g -Xmx1g and G1, and each has the JVM options of its own start script.
+# Without arguments this script names the benchmarks there are.
 #
 #   bench/compare.sh all > page.md        the tables of docs/performance.md, most from three rounds; about 80 minutes on two cores
 #   bench/compare.sh table                the basic benchmarks once; about a quarter of an hour
@@ -8,6 +9,7 @@
 #   bench/compare.sh tenfold-* [size]     this build alone, at ten times the usual size; fails if a check does
 #
 # all and table print each section when it is measured. They go on after a failed benchmark, and then exit with 1.
+# A failed benchmark leaves its nodes' logs in target/bench, and deletes their data.
 # all needs Linux, openssl, weed, rclone, and 15 GB of disk.
 #
 #   JAVA_HOME                 the JDK of brokers and clients; default: the one on the PATH
@@ -23,7 +25,7 @@
 #   BENCH_ONLY                a regular expression for the parts of library* or streams*, such as lz4-100 or COUNT-heap
 #
 # library* measures the jar gofka-client that lies beside gofka.jar, or beside GOFKA_BENCH_JAR.
-# streams* and tiered* don't follow GOFKA_BENCH_ALONE. They and library* start their nodes by 'java -jar'.
+# streams* and tiered* don't follow GOFKA_BENCH_ALONE. They, library* and tenfold-everything start their nodes by 'java -jar'.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -7,7 +7,6 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ProcessStats;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +30,7 @@ final class GroupsRound {
   private static final int PARTITIONS = 100;
   private static final int MANY_GROUPS = Scale.of(10_000);
   private static final int RUNS = 3;
+  private static final double MIB = 1 << 20;
 
   /** Long enough for members to be back at their usual heartbeat interval. */
   private static final Duration AT_REST = Duration.ofSeconds(20);
@@ -53,10 +53,10 @@ final class GroupsRound {
       }
       results.put(
           Measure.atMost("50 members start together, 100 partitions: settled after", "ms", 0.3),
-          median(together));
+          Figures.median(together));
       results.put(
           Measure.forInformation("One more joins after 20 s of rest: settled after", "ms"),
-          median(oneMore));
+          Figures.median(oneMore));
       measureMany(broker, results);
     }
     return results;
@@ -91,10 +91,6 @@ final class GroupsRound {
     }
   }
 
-  private static double median(double[] values) {
-    return Arrays.stream(values).sorted().toArray()[values.length / 2];
-  }
-
   /** Each group has one member with ten partitions. */
   private static void measureMany(Broker broker, Map<Measure, Double> results) throws Exception {
     String groups = String.format(Locale.ROOT, "%,d groups", MANY_GROUPS);
@@ -112,9 +108,9 @@ final class GroupsRound {
       }
     }
     long afterBytes = ProcessStats.residentBytes(broker.pid());
-    results.put(Measure.atMost("Resident memory with " + groups, "MB", 0.5), afterBytes / 1e6);
+    results.put(Measure.atMost("Resident memory with " + groups, "MB", 0.5), afterBytes / MIB);
     results.put(
-        Measure.forInformation("… more than before", "MB"), (afterBytes - beforeBytes) / 1e6);
+        Measure.forInformation("… more than before", "MB"), (afterBytes - beforeBytes) / MIB);
     results.put(Measure.forInformation("… live heap", "MB"), Footprint.of(broker).heapMb());
     long listed = countMany(broker);
     if (listed != MANY_GROUPS) {

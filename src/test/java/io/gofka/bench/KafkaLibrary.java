@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -64,17 +65,21 @@ final class KafkaLibrary implements Library {
   }
 
   @Override
-  public long consume(String topic, int records) {
+  public void consume(String topic, int records, ReadCheck check) {
     try (KafkaConsumer<byte[], byte[]> consumer = consumer(topic)) {
       consumer.seekToBeginning(consumer.assignment());
-      long bytes = 0;
-      for (int read = 0; read < records; ) {
-        for (var record : consumer.poll(POLL)) {
-          bytes += record.value().length;
-          read++;
+      readNext(consumer, records, check);
+    }
+  }
+
+  /** The last poll can return more records than are wanted. The surplus doesn't count. */
+  static void readNext(Consumer<byte[], byte[]> consumer, int records, ReadCheck check) {
+    for (int read = 0; read < records; ) {
+      for (var record : consumer.poll(POLL)) {
+        if (read++ < records) {
+          check.onRecord(record.partition(), record.offset(), record.value());
         }
       }
-      return bytes;
     }
   }
 

@@ -5,7 +5,6 @@ import static io.gofka.support.Hang.LONG_LIMIT;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Cluster;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 
 /** A topic with a replica on each of three nodes, of which two must have what is acknowledged. */
 final class ReplicatedTopic {
@@ -93,7 +93,11 @@ final class ReplicatedTopic {
   }
 
   private static boolean isInSync(TopicDescription topic) {
-    return topic.partitions().stream().allMatch(p -> p.isr().size() == NODES);
+    return topic.partitions().stream().allMatch(ReplicatedTopic::hasFullIsr);
+  }
+
+  static boolean hasFullIsr(TopicPartitionInfo partition) {
+    return partition.isr().size() == NODES;
   }
 
   private boolean isWhole(Admin admin) throws Exception {
@@ -120,16 +124,5 @@ final class ReplicatedTopic {
 
   static Admin admin(Cluster cluster) {
     return Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
-  }
-
-  static double median(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-  }
-
-  static double sinceMs(long begin) {
-    return (System.nanoTime() - begin) / 1e6;
   }
 }

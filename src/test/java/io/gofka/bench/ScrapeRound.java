@@ -1,10 +1,8 @@
 package io.gofka.bench;
 
 import static io.gofka.support.Hang.LIMIT;
-import static io.gofka.support.Hang.LONG_LIMIT;
 
 import io.gofka.system.process.ApacheKafkaProcess;
-import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import java.io.OutputStream;
 import java.net.URI;
@@ -98,13 +96,7 @@ final class ScrapeRound {
   private static void createTopicsAndGroups(Broker broker) throws Exception {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
       TOPICS.create(admin, 1, TOPICS_PER_REQUEST);
-      Await.until(
-          "the broker leads " + TOPICS.inWords(),
-          LONG_LIMIT,
-          () -> {
-            TOPICS.awaitEnds(admin, 0);
-            return true;
-          });
+      TOPICS.awaitEnds(admin, 0);
       TOPICS.fill(broker.bootstrap());
       TOPICS.awaitEnds(admin, 1);
       var commits = new ArrayList<KafkaFuture<Void>>();
@@ -150,7 +142,7 @@ final class ScrapeRound {
     if (response.statusCode() != 200) {
       throw new AssertionError(request + " was answered with " + response.statusCode());
     }
-    return new Scrape(first, producer.sent() + 1, ReplicatedTopic.sinceMs(begin), bytes);
+    return new Scrape(first, producer.sent() + 1, Figures.sinceMs(begin), bytes);
   }
 
   private void checkText() throws Exception {
@@ -167,7 +159,7 @@ final class ScrapeRound {
     double between = p99(scrapes, it -> producer.nanosOf(it.firstBetween(), it.endBetween()));
     double during = p99(scrapes, it -> producer.nanosOf(it.first(), it.end()));
     var results = new LinkedHashMap<Measure, Double>();
-    results.put(TIME, ReplicatedTopic.median(scrapes.stream().mapToDouble(Scrape::ms).toArray()));
+    results.put(TIME, Figures.median(scrapes.stream().mapToDouble(Scrape::ms).toArray()));
     results.put(SIZE, scrapes.get(0).bytes() / 1e3);
     results.put(BETWEEN, between);
     results.put(DURING, during);

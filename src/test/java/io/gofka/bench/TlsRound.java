@@ -1,25 +1,21 @@
 package io.gofka.bench;
 
+import io.gofka.bench.mixed.Certificates;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
-import io.gofka.system.process.ForkedProcess;
-import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import io.gofka.system.process.ProcessStats;
 import io.gofka.system.process.TestFolders;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /**
  * What TLS costs a broker: processor time per GB, and many new connections beside the heartbeats of
- * a group member. Both brokers have the same certificate and their own default cipher suites.
+ * a group member. Both brokers have the same certificate. The clients offer only the cipher suite
+ * of the limit.
  */
 final class TlsRound {
   private static final Measure PRODUCE =
@@ -27,12 +23,13 @@ final class TlsRound {
   private static final Measure CONSUME =
       Measure.atMost("TLS: processor time per GB consumed", "s", 0.7);
 
-  /** Of each phase; producing, which begins with a cold JVM, gets twice as long. */
+  /** Of each phase of new connections. */
   private static final Duration PHASE =
       Duration.ofSeconds(Long.getLong("gofka.bench.seconds", Scale.of(11)));
 
   private static final long PASS_BYTES = Scale.of(100L << 20);
-  private static final int MAX_PASSES = 30;
+  private static final int PRODUCE_PASSES = 30;
+  private static final int CONSUME_PASSES = 10;
   private static final int BATCH_BYTES = 262_144;
   private static final double GB = 1e9;
 
@@ -79,15 +76,21 @@ final class TlsRound {
   private static Map<Measure, Double> run(
       BrokerSettings settings, Function<BrokerSettings, Broker> process, Extent extent)
       throws Exception {
-    Path certs = makeCertificates();
-    var trust = Map.of("ssl.truststore.type", "PEM", "ssl.truststore.location", certs + "/ca.pem");
+    Path folder = TestFolders.create("certificates");
+    var certificates = Certificates.writeTo(folder);
+    var trust =
+        Map.of(
+            "ssl.truststore.type",
+            "PEM",
+            "ssl.truststore.location",
+            certificates.trustStore().toString());
     BrokerSettings secured =
         settings
             // The processes of the tests name their listener PLAINTEXT.
             .with("listener.security.protocol.map", "PLAINTEXT:SSL,CONTROLLER:PLAINTEXT")
             .with("inter.broker.listener.name", "PLAINTEXT")
             .with("ssl.keystore.type", "PEM")
-            .with("ssl.keystore.location", certs + "/node.pem")
+            .with("ssl.keystore.location", certificates.keyStore().toString())
             .with("socket.listen.backlog.size", "1024")
             .with("group.initial.rebalance.delay.ms", "0")
             .with("offsets.topic.num.partitions", "1");
@@ -98,37 +101,26 @@ final class TlsRound {
       broker.start();
       var client = new HashMap<String, Object>(trust);
       client.put("security.protocol", "SSL");
+      client.put("ssl.cipher.suites", BareCipher.SUITE);
       client.put("bootstrap.servers", broker.bootstrap());
       return new TlsRound(broker, client).measure(extent);
     } finally {
-      TestFolders.delete(certs);
+      TestFolders.delete(folder);
     }
-  }
-
-  private static Path makeCertificates() throws Exception {
-    Path folder = Files.createTempDirectory("gofka-certs");
-    var arguments =
-        List.of("-jar", GofkaProcess.jar().toString(), "certs", "demo", "--dir", folder.toString());
-    var made = ForkedProcess.run(Java.command("128m", arguments), Duration.ofMinutes(1));
-    if (made.exitCode() != 0) {
-      throw new IllegalStateException("there are no certificates: " + made.all());
-    }
-    return folder;
   }
 
   private Map<Measure, Double> measure(Extent extent) throws Exception {
     var load = new Load(broker.bootstrap(), client);
     load.createTopic("tls");
-    int produced =
-        passes(
-            PRODUCE,
-            PHASE.multipliedBy(2),
-            1,
-            () -> load.produce("tls", PASS_BYTES, BATCH_BYTES, "none"));
-    load.checkStored("tls", produced * Load.recordsOf(PASS_BYTES));
+    passes(
+        PRODUCE,
+        PRODUCE_PASSES,
+        PASS_BYTES,
+        () -> load.produce("tls", PASS_BYTES, BATCH_BYTES, "none"));
+    load.checkStored("tls", PRODUCE_PASSES * Load.recordsOf(PASS_BYTES));
     if (extent != Extent.PRODUCE_AND_FULL_HANDSHAKES) {
-      int read = Math.min(produced, 4);
-      passes(CONSUME, PHASE, read, () -> load.consume("tls", read * PASS_BYTES));
+      long bytes = 4 * PASS_BYTES;
+      passes(CONSUME, CONSUME_PASSES, bytes, () -> load.consume("tls", bytes));
     }
     if (extent == Extent.PRODUCE_AND_CONSUME) {
       return results;
@@ -143,20 +135,19 @@ final class TlsRound {
     return results;
   }
 
-  /** Takes the second half of the passes; returns how many there were. */
-  private int passes(Measure measure, Duration limit, int size, Runnable pass) {
-    var cpu = new ArrayList<>(List.of(CpuTime.of(broker)));
-    long end = System.nanoTime() + limit.toNanos();
-    while (cpu.size() == 1 || (System.nanoTime() < end && cpu.size() <= MAX_PASSES)) {
+  /** Only the second half of the passes counts. */
+  private void passes(Measure measure, int passes, long passBytes, Runnable pass) {
+    int cold = passes / 2;
+    CpuTime before = CpuTime.NONE;
+    for (int i = 0; i < passes; i++) {
+      if (i == cold) {
+        before = CpuTime.of(broker);
+      }
       PageCache.touch();
       pass.run();
-      cpu.add(CpuTime.of(broker));
     }
-    int passes = cpu.size() - 1;
-    int cold = passes / 2;
-    double gigabytes = PASS_BYTES * size * (passes - cold) / GB;
-    results.putAll(cpu.get(passes).minus(cpu.get(cold)).per(gigabytes).as(measure));
-    return passes;
+    double gigabytes = passBytes * (passes - cold) / GB;
+    results.putAll(CpuTime.of(broker).minus(before).per(gigabytes).as(measure));
   }
 
   private void connect(NewConnections connections, String kind, boolean resume) throws Exception {

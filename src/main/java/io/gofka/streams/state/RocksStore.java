@@ -58,6 +58,7 @@ final class RocksStore implements Store {
   private final RocksOptions options;
   private final RocksDB db;
   private final ReadCache cache;
+  private final WriteBatches batches = new WriteBatches();
   private final Map<TopicPartition, Partition> partitions = new ConcurrentHashMap<>();
   private final AtomicInteger lastNumber = new AtomicInteger(LIST);
   private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -164,11 +165,14 @@ final class RocksStore implements Store {
   public void write(List<StateWrite> writes) {
     guarded(
         () -> {
-          try (var batch = new WriteBatch()) {
+          WriteBatch batch = batches.take();
+          try {
             for (StateWrite write : writes) {
               partition(write.changelog()).add(write, batch);
             }
             apply(batch);
+          } finally {
+            batches.giveBack(batch);
           }
           return null;
         });
@@ -334,6 +338,7 @@ final class RocksStore implements Store {
     long stamp = use.writeLock();
     try {
       db.close();
+      batches.close();
       options.close();
     } finally {
       use.unlockWrite(stamp);

@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.QuorumState;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.SnapshotMeta;
@@ -449,11 +450,22 @@ final class SimulatedNode extends SimulatedProcess {
       trace("persists %s", persist);
     }
     world.note(index * 31L + persist.sequence() * 7919);
+    checkLeadsOnlyInADurableTerm();
     cluster.invariants().onPersist(this, persist);
     disk.write(persist);
     cluster.invariants().onPersisting(this, persist);
     configurationInQuestion |= persist.truncateFrom().isPresent() || persist.snapshot().isPresent();
     worker.expect(persist);
+  }
+
+  /** §3.8. An only voter needs no message to win, so its first write is the first sign. */
+  private void checkLeadsOnlyInADurableTerm() {
+    long durableTerm = disk.durable().hard.term();
+    if (durableTerm < core.term() && core.state(nowMs()).role() == QuorumState.Role.LEADER) {
+      throw new Violation(
+          "durable votes",
+          "%s leads in term %d, on its disk is term %d".formatted(name, core.term(), durableTerm));
+    }
   }
 
   private void apply(LogEntry entry) {

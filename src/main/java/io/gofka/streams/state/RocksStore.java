@@ -58,7 +58,7 @@ final class RocksStore implements Store {
   private final RocksOptions options;
   private final RocksDB db;
   private final ReadCache cache;
-  private final WriteBatches batches = new WriteBatches();
+  private final RocksBatches batches = new RocksBatches();
   private final Map<TopicPartition, Partition> partitions = new ConcurrentHashMap<>();
   private final AtomicInteger lastNumber = new AtomicInteger(LIST);
   private final AtomicBoolean isClosed = new AtomicBoolean();

@@ -10,7 +10,7 @@ import org.rocksdb.WriteBatch;
  * <p>A new batch for each write would allocate megabytes on whichever worker thread runs. With
  * glibc, each thread's arena keeps that memory, which can double what RocksDB needs.
  */
-final class WriteBatches implements AutoCloseable {
+final class RocksBatches implements AutoCloseable {
   /** A larger batch is rare, and its memory isn't kept. */
   private static final long MAX_KEPT_BYTES = 16L << 20;
 

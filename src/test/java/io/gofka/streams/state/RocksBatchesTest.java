@@ -11,7 +11,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-class WriteBatchesTest {
+class RocksBatchesTest {
   private static final byte[] KEY = {1};
 
   @BeforeAll
@@ -22,7 +22,7 @@ class WriteBatchesTest {
   @Test
   void batchIsReusedWithoutItsEntriesAndNeverShared() throws RocksDBException {
     WriteBatch first;
-    try (var batches = new WriteBatches()) {
+    try (var batches = new RocksBatches()) {
       first = batches.take();
       first.put(KEY, new byte[1 << 20]);
       batches.giveBack(first);
@@ -40,7 +40,7 @@ class WriteBatchesTest {
 
   @Test
   void memoryOfAVeryLargeBatchIsFreed() throws RocksDBException {
-    try (var batches = new WriteBatches()) {
+    try (var batches = new RocksBatches()) {
       WriteBatch large = batches.take();
       large.put(KEY, new byte[17 << 20]);
       batches.giveBack(large);

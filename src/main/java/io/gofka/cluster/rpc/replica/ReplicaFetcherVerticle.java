@@ -93,6 +93,8 @@ public final class ReplicaFetcherVerticle extends ImageVerticle {
   }
 
   private void look() {
+    // A stream may have closed itself since the last image, and its leader may be needed again.
+    streams.values().removeIf(LeaderStream::isOver);
     SortedSet<Integer> leaders = followed.all();
     for (int leader : leaders) {
       if (leader % shards.count() == number) {

@@ -363,6 +363,14 @@ class ReplicaStreamTest {
   }
 
   @Test
+  void leaderThatWasLeftIsFollowedAgainWithTheNextImage() {
+    whoLeadsNothingMoreIsLeft();
+    leader.sees(image(32));
+    follower.sees(image(32));
+    awaitUp();
+  }
+
+  @Test
   void whoLeadsNothingMoreIsLeft() {
     connect();
     follower.sees(

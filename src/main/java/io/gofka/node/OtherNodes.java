@@ -7,6 +7,7 @@ import io.gofka.cluster.rpc.ProtocolClasses;
 import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.RpcVerticle;
 import io.gofka.cluster.rpc.replica.ReplicaFetcherVerticle;
+import io.gofka.cluster.rpc.replica.ReplicaServerVerticle;
 import io.gofka.cluster.rpc.replica.ReplicaShards;
 import io.gofka.common.FoundNode;
 import io.gofka.common.HostPort;
@@ -87,10 +88,19 @@ final class OtherNodes {
    */
   Future<Void> connect() {
     return config.opensNodePort()
-        ? stages
-            .control(new RpcVerticle(bus, settings(), replicas()))
+        ? serveFollowers()
+            .compose(served -> stages.control(new RpcVerticle(bus, settings(), replicas())))
             .recover(cause -> Future.failedFuture(notBound(cause)))
             .compose(connected -> find())
+        : Future.succeededFuture();
+  }
+
+  private Future<Void> serveFollowers() {
+    String nodeId = config.server().nodeId();
+    return config.server().isBroker()
+        ? stages.data(
+            shards.count(),
+            number -> new ReplicaServerVerticle(bus, settings(), nodeId, number, spread()))
         : Future.succeededFuture();
   }
 

@@ -95,7 +95,7 @@ final class SimulatedReplicas {
         .start(new LeadershipVerticle(bus, new LogShards(1), broker.registration().brokerEpoch()));
     bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(), this::findLeaderEpochs);
     bus.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(0), this::toLeader);
-    bus.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER, this::toFollower);
+    bus.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER.at(0), this::toFollower);
     bus.listen(LogAddresses.LOG_DIRECTORIES_CHANGED, this::requireOnline);
     bus.listen(
         LogAddresses.LOG_DIRECTORIES_BROKEN,

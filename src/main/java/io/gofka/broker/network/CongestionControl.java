@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  * a timer for every 64 KiB: that takes more than half of the processor time of sending, and limits
  * the rate. So these connections get an algorithm without pacing; all others keep the default.
  */
-final class CongestionControl {
+public final class CongestionControl {
   /** Built into every Linux kernel, and allowed to everybody. */
   private static final String UNPACED = "reno";
 
@@ -33,7 +33,7 @@ final class CongestionControl {
    * For a connection that was just accepted. Because it began with BBR, it remains paced, though at
    * a higher rate; later connections of a listener that has only such clients aren't paced at all.
    */
-  static void choose(Channel accepted) {
+  public static void choose(Channel accepted) {
     if (isLoopback(accepted.remoteAddress())) {
       choose(accepted.config());
     }

@@ -95,7 +95,8 @@ final class LinkFaultHandler extends ChannelDuplexHandler {
 
   private void releaseLater(long delayMs) {
     if (delayMs > 0) {
-      context.executor().schedule(this::release, delayMs, TimeUnit.MILLISECONDS);
+      Runnable due = () -> LinkFaults.onLoopOf(context.channel(), this::release);
+      context.executor().schedule(due, delayMs, TimeUnit.MILLISECONDS);
     }
   }
 

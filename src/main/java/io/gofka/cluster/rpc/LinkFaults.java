@@ -90,12 +90,26 @@ final class LinkFaults {
     if (fault.isPresent() && handler == null) {
       LinkFaultHandler made = new LinkFaultHandler(fault.get());
       broken.put(channel, made);
-      channel.eventLoop().execute(() -> channel.pipeline().addFirst(made));
+      onLoopOf(channel, () -> channel.pipeline().addFirst(made));
     } else if (fault.isPresent()) {
-      channel.eventLoop().execute(() -> handler.change(fault.get()));
+      onLoopOf(channel, () -> handler.change(fault.get()));
     } else if (handler != null) {
       broken.remove(channel);
-      channel.eventLoop().execute(handler::end);
+      onLoopOf(channel, handler::end);
     }
+  }
+
+  /** A follower's connection moves to another event loop, possibly while the action waits. */
+  static void onLoopOf(Channel channel, Runnable action) {
+    channel
+        .eventLoop()
+        .execute(
+            () -> {
+              if (channel.eventLoop().inEventLoop()) {
+                action.run();
+              } else {
+                onLoopOf(channel, action);
+              }
+            });
   }
 }

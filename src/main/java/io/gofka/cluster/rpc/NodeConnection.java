@@ -5,6 +5,8 @@ import io.gofka.cluster.rpc.NodeMethods.Method;
 import io.gofka.cluster.rpc.metadata.Leaders;
 import io.gofka.cluster.rpc.proto.HelloReply;
 import io.gofka.cluster.rpc.proto.HelloRequest;
+import io.gofka.cluster.rpc.socket.Handover;
+import io.gofka.cluster.rpc.socket.StreamSocket;
 import io.gofka.common.ApiException;
 import io.gofka.common.ConnectionFailure;
 import io.gofka.common.ErrorCode;
@@ -63,6 +65,7 @@ public final class NodeConnection {
   private final Promise<Void> closed = Promise.promise();
   private final Set<Promise<?>> unanswered = new LinkedHashSet<>();
   private long pingTimer = -1;
+  private Optional<StreamSocket> handedOver = Optional.empty();
   private NodeStatus remote;
   private Leaders.Known leader = Leaders.Known.NOBODY;
   private int version;
@@ -181,8 +184,15 @@ public final class NodeConnection {
 
   /** TCP alone would take a quarter of an hour to notice that a cable was cut. */
   private void ping() {
-    long deadline = vertx.setTimer(answerTimeoutMs, late -> close());
+    long deadline = vertx.setTimer(answerTimeoutMs, late -> onPingUnanswered());
     http.ping(PING).onComplete(done -> vertx.cancelTimer(deadline));
+  }
+
+  /** After a handover, the answer has gone to the stream's socket. */
+  private void onPingUnanswered() {
+    if (handedOver.isEmpty()) {
+      close();
+    }
   }
 
   int answerTimeoutMs() {
@@ -237,7 +247,7 @@ public final class NodeConnection {
   public void close() {
     // Pending calls fail at once: closing the socket may take long when the other side doesn't
     // answer.
-    http.shutdown(0, TimeUnit.MILLISECONDS);
+    handedOver.ifPresentOrElse(StreamSocket::close, () -> http.shutdown(0, TimeUnit.MILLISECONDS));
     end();
   }
 
@@ -267,6 +277,23 @@ public final class NodeConnection {
                     .setChunked(true) // Vert.x wants this for a body of unknown length.
                     .putHeader(HttpHeaders.CONTENT_TYPE, "application/grpc")
                     .putHeader("te", "trailers"));
+  }
+
+  /**
+   * Gives the connection to a stream of {@link #streamByHand}, when the first data of the answer
+   * arrives. To be called before the request is written. The socket pings from then on, and reports
+   * when the connection is closed.
+   */
+  public Future<StreamSocket> handOverTo(HttpClientRequest request) {
+    return Handover.prepare(LinkFaults.channel(http))
+        .orElseThrow()
+        .atFirstData(request::streamId)
+        .onSuccess(
+            socket -> {
+              handedOver = Optional.of(socket);
+              vertx.cancelTimer(pingTimer);
+              socket.pingEvery(Limits.PING_INTERVAL_MS);
+            });
   }
 
   /**

@@ -135,6 +135,10 @@ public final class NodeDialer {
     return new Backoff(settings.initialBackoffMs(), Limits.MAX_BACKOFF_MS, random);
   }
 
+  public int idleTimeoutMs() {
+    return settings.idleTimeoutMs();
+  }
+
   int maxReconnectionRetries() {
     return settings.maxReconnectionRetries();
   }

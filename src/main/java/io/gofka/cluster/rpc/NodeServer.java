@@ -1,17 +1,22 @@
 package io.gofka.cluster.rpc;
 
 import com.google.protobuf.MessageLite;
+import io.gofka.broker.network.CongestionControl;
 import io.gofka.cluster.rpc.NodeMethods.Method;
 import io.gofka.cluster.rpc.metadata.Leaders;
 import io.gofka.cluster.rpc.proto.HelloReply;
 import io.gofka.cluster.rpc.proto.HelloRequest;
 import io.gofka.cluster.rpc.proto.ProofReply;
 import io.gofka.cluster.rpc.proto.ProofRequest;
+import io.gofka.cluster.rpc.socket.Handover;
+import io.gofka.cluster.rpc.socket.StreamSocket;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
 import io.gofka.common.Role;
 import io.gofka.metadata.raft.NodeStatus;
+import io.netty.channel.Channel;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -58,9 +63,11 @@ public final class NodeServer {
     private Optional<NodeStatus> status = Optional.empty();
     private int version;
     private final SecretCheck secret;
+    private final Optional<Handover> handover;
 
-    ConnectedNode(SecretCheck secret) {
+    ConnectedNode(SecretCheck secret, Optional<Handover> handover) {
       this.secret = secret;
+      this.handover = handover;
     }
   }
 
@@ -74,7 +81,7 @@ public final class NodeServer {
   private final GrpcServer forNodes;
   private final LinkFaults faults;
   private final Map<HttpConnection, ConnectedNode> connected = new HashMap<>();
-  private final Map<String, BiConsumer<HttpServerRequest, NodeStatus>> byHand = new HashMap<>();
+  private final Map<String, BiConsumer<StreamSocket, NodeStatus>> byHand = new HashMap<>();
   private HttpServer http;
 
   /**
@@ -114,11 +121,12 @@ public final class NodeServer {
   }
 
   /**
-   * The same for a call whose handler encodes and decodes the gRPC messages itself.
+   * The same for a stream that gets the connection to itself. Its handler encodes and decodes the
+   * gRPC messages.
    *
-   * @param handler gets the request and the node that sent it
+   * @param handler gets the stream with its first data, and the node that sent it
    */
-  public void serve(String path, BiConsumer<HttpServerRequest, NodeStatus> handler) {
+  public void serve(String path, BiConsumer<StreamSocket, NodeStatus> handler) {
     byHand.put(path, handler);
   }
 
@@ -197,12 +205,7 @@ public final class NodeServer {
    * report that after the other side has sent its last message.
    */
   public void onClosed(GrpcServerRequest<?, ?> stream, Runnable closer) {
-    onClosed(stream.connection(), closer);
-  }
-
-  /** Calls {@code closer} when the connection is closed. */
-  public void onClosed(HttpConnection connection, Runnable closer) {
-    ConnectedNode node = connected.get(connection);
+    ConnectedNode node = connected.get(stream.connection());
     if (node == null) {
       closer.run();
     } else {
@@ -238,18 +241,22 @@ public final class NodeServer {
       connection.close();
       return;
     }
-    ConnectedNode node = new ConnectedNode(new SecretCheck(settings.secret()));
+    Channel channel = LinkFaults.channel(connection);
+    CongestionControl.choose(channel);
+    ConnectedNode node =
+        new ConnectedNode(new SecretCheck(settings.secret()), Handover.prepare(channel));
     connected.put(connection, node);
     node.greetingTimer = vertx.setTimer(settings.greetingTimeoutMs(), late -> connection.close());
     connection.exceptionHandler(
         broken -> LOG.debug("The connection to {} broke", connection.remoteAddress(), broken));
-    connection.closeHandler(
-        v -> {
-          vertx.cancelTimer(node.greetingTimer);
-          connected.remove(connection);
-          faults.onClosed(connection);
-          List.copyOf(node.closers).forEach(Runnable::run);
-        });
+    connection.closeHandler(v -> onClosed(connection, node));
+  }
+
+  private void onClosed(HttpConnection connection, ConnectedNode node) {
+    vertx.cancelTimer(node.greetingTimer);
+    connected.remove(connection);
+    faults.onClosed(connection);
+    List.copyOf(node.closers).forEach(Runnable::run);
   }
 
   /** Otherwise a node with a renewed certificate would resume its former session again. */
@@ -264,6 +271,7 @@ public final class NodeServer {
     String contentType = request.getHeader("content-type");
     if (node == null
         || request.version() != HttpVersion.HTTP_2
+        || node.handover.isEmpty()
         || contentType == null
         || !CONTENT_TYPES.contains(contentType)) {
       request.connection().close(); // No node sends this.
@@ -283,10 +291,32 @@ public final class NodeServer {
     } else if (node.status.isEmpty()) {
       refuseBeforeGreeting(request);
     } else if (byHand.containsKey(request.path())) {
-      byHand.get(request.path()).accept(request, node.status.get());
+      handOver(request, node, byHand.get(request.path()));
     } else {
       forNodes.handle(request);
     }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Adding a listener doesn't fail.
+  private void handOver(
+      HttpServerRequest request, ConnectedNode node, BiConsumer<StreamSocket, NodeStatus> handler) {
+    HttpConnection connection = request.connection();
+    Context context = vertx.getOrCreateContext();
+    node.greetingTimer = vertx.setTimer(settings.greetingTimeoutMs(), late -> connection.close());
+    request.exceptionHandler(broken -> connection.close());
+    request.endHandler(ended -> connection.close());
+    request.response().putHeader("content-type", "application/grpc").setChunked(true).writeHead();
+    node.handover
+        .orElseThrow()
+        .atFirstData(request::streamId)
+        .onSuccess(
+            socket -> {
+              vertx.cancelTimer(node.greetingTimer);
+              LinkFaults.channel(connection)
+                  .closeFuture()
+                  .addListener(done -> context.runOnContext(v -> onClosed(connection, node)));
+              handler.accept(socket, node.status.orElseThrow());
+            });
   }
 
   static void refuseBeforeGreeting(HttpServerRequest request) {

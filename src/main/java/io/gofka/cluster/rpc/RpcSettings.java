@@ -37,7 +37,7 @@ public record RpcSettings(
   }
 
   /** A connection on which nothing has come in for this long is closed: the other side pings. */
-  int idleTimeoutMs() {
+  public int idleTimeoutMs() {
     return 3 * answerTimeoutMs;
   }
 

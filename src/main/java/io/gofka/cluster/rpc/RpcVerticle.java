@@ -56,7 +56,6 @@ public final class RpcVerticle extends BusVerticle {
   private HeartbeatStream heartbeats;
   private Optional<MetadataSubscription> subscription = Optional.empty();
   private Optional<VisualizerLink> visualizer = Optional.empty();
-  private Optional<ReplicaServer> replicas = Optional.empty();
 
   /**
    * @param shards the log shards of this broker; empty when the node isn't a broker
@@ -121,7 +120,8 @@ public final class RpcVerticle extends BusVerticle {
     server.serve(NodeMethods.REPORTS, reports::onReports);
     server.serve(NodeMethods.DASHBOARD, reports::onCall);
     visualizer = settings.visualizer().map(address -> new VisualizerLink(vertx, dialer, address));
-    replicas = shards.map(map -> new ReplicaServer(vertx, bus, server, selfNodeId, map));
+    shards.ifPresent(
+        map -> server.serve(NodeMethods.REPLICATE_PATH, new ReplicaServer(bus, map)::accept));
     return Future.all(
             List.of(
                 handlers.listen(RaftAddresses.PEER_ADDRESSES, this::onAddresses),
@@ -138,7 +138,6 @@ public final class RpcVerticle extends BusVerticle {
                 handlers.serve(CommandAddresses.FORWARD_HEARTBEAT, heartbeats::send),
                 Future.all(
                     BrokerCalls.ALL.stream().map(call -> call.forward(handlers, links)).toList())))
-        .compose(served -> replicas.map(ReplicaServer::start).orElseGet(Future::succeededFuture))
         .compose(
             served ->
                 new PortWait(vertx, settings.bind().host(), settings.bind().port())
@@ -172,12 +171,7 @@ public final class RpcVerticle extends BusVerticle {
     visualizer.ifPresent(VisualizerLink::close);
     heartbeats.close();
     links.close();
-    return Future.join(
-            List.of(
-                super.stop(),
-                replicas.map(ReplicaServer::stop).orElseGet(Future::succeededFuture),
-                server.close()))
-        .transform(done -> dialer.close());
+    return Future.join(super.stop(), server.close()).transform(done -> dialer.close());
   }
 
   /** The listening port; known after the start. */

@@ -43,8 +43,8 @@ public final class ReplicaAddresses {
 
   /**
    * Sends messages to a broker that follows partitions which this one leads. Answered by
-   * RpcVerticle, when they are written to the stream. Error: NETWORK_EXCEPTION when there is no
-   * stream to that broker; the messages are lost.
+   * ReplicaServerVerticle, when they are written to the stream. Error: NETWORK_EXCEPTION when there
+   * is no stream to that broker; the messages are lost.
    */
   public static final Address<ToFollower, Void> REPLICA_TO_FOLLOWER =
       new Address<>("replica.to-follower");

@@ -35,6 +35,7 @@ public final class PushChannel {
   private long bytes;
   private long fileBytes;
   private long outgoingFileBytes;
+  private long watermarksDelayMs;
   private boolean sendDue;
 
   /**
@@ -147,13 +148,16 @@ public final class PushChannel {
   // ---- partitions with a new high watermark
 
   /**
-   * True for the first one since the last {@link #takeWatermarksDue}: the caller has to schedule
-   * the messages.
+   * True when the caller has to schedule the messages: no call since the last {@link
+   * #takeWatermarksDue} had such a short delay.
    */
-  boolean addWatermarkDue(PushFeed feed) {
-    boolean first = watermarksDue.isEmpty();
+  boolean addWatermarkDue(PushFeed feed, long delayMs) {
+    boolean isShortest = watermarksDue.isEmpty() || delayMs < watermarksDelayMs;
+    if (isShortest) {
+      watermarksDelayMs = delayMs;
+    }
     watermarksDue.add(feed);
-    return first;
+    return isShortest;
   }
 
   List<PushFeed> takeWatermarksDue() {

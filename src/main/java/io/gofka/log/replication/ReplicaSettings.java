@@ -7,8 +7,10 @@ package io.gofka.log.replication;
  *     contain it; 0 for a single broker
  * @param lagTimeMaxMs replica.lag.time.max.ms
  * @param checkpointIntervalMs replica.high.watermark.checkpoint.interval.ms
+ * @param followersServeReads whether replica.selector.class sends consumers to followers
  */
-public record ReplicaSettings(long brokerEpoch, long lagTimeMaxMs, long checkpointIntervalMs) {
+public record ReplicaSettings(
+    long brokerEpoch, long lagTimeMaxMs, long checkpointIntervalMs, boolean followersServeReads) {
   /** For a broker without others. */
-  public static final ReplicaSettings ALONE = new ReplicaSettings(0, 30_000, 5_000);
+  public static final ReplicaSettings ALONE = new ReplicaSettings(0, 30_000, 5_000, false);
 }

@@ -51,15 +51,12 @@ public final class ShardLeading {
   private boolean deadlineDue;
   private long appendedBytes;
 
-  /**
-   * @param lagTimeMaxMs replica.lag.time.max.ms
-   */
-  ShardLeading(LogShard shard, Loop loop, int brokerId, long lagTimeMaxMs) {
+  ShardLeading(LogShard shard, Loop loop, int brokerId, ReplicaSettings settings) {
     this.shard = shard;
     this.loop = loop;
     this.brokerId = brokerId;
-    this.lagTimeMaxMs = lagTimeMaxMs;
-    this.push = new ShardPush(shard, loop, this::onSessionLost);
+    this.lagTimeMaxMs = settings.lagTimeMaxMs();
+    this.push = new ShardPush(shard, loop, settings.followersServeReads(), this::onSessionLost);
     this.isrRequests = new IsrRequests(loop, this::onIsrAnswer, this::onIsrUnanswered);
   }
 
@@ -163,7 +160,7 @@ public final class ShardLeading {
 
   /** Followers get the new log start offset soon. */
   public void onLogStartMoved(ShardPartition partition) {
-    push.onWatermark(partition);
+    push.onLogStart(partition);
   }
 
   /** See {@link LeaderReplica#onExpiring}. */
@@ -364,7 +361,7 @@ public final class ShardLeading {
             loop.nowMs() + timeoutMs,
             (error, low) -> reply.accept(new Deleted(partition.id(), error, low)));
     led.get().deletions().add(deletion);
-    push.onWatermark(partition);
+    push.onLogStart(partition);
     answerDeletions(led.get());
     if (!led.get().deletions().isEmpty()) {
       watch(partition);

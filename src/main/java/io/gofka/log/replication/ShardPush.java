@@ -38,10 +38,16 @@ public final class ShardPush {
   public static final int CHUNK_BYTES = 256 * 1024;
 
   /**
-   * Delay before a high watermark is sent without records, so that those of several partitions are
-   * sent together.
+   * Delay before a high watermark is sent without records. Under steady traffic, the next records
+   * carry the high watermark before that, which saves a message and a wake-up of each follower.
    */
-  public static final long WATERMARK_DELAY_MS = 2;
+  public static final long WATERMARK_DELAY_MS = 50;
+
+  /**
+   * The same when a client waits for the followers: for a consumer that reads from them, or for a
+   * deletion of records. The messages of several partitions are still sent together.
+   */
+  public static final long AWAITED_DELAY_MS = 2;
 
   /** Pause after a failed read. */
   public static final long RETRY_MS = 1_000;
@@ -53,14 +59,16 @@ public final class ShardPush {
 
   private final LogShard shard;
   private final Loop loop;
+  private final long watermarkDelayMs;
   private final Lost lost;
   private final Map<Integer, PushChannel> channels = new HashMap<>();
   private final Map<ShardPartition, List<PushFeed>> feeds = new HashMap<>();
   private long pushedBytes;
 
-  ShardPush(LogShard shard, Loop loop, Lost lost) {
+  ShardPush(LogShard shard, Loop loop, boolean followersServeReads, Lost lost) {
     this.shard = shard;
     this.loop = loop;
+    this.watermarkDelayMs = followersServeReads ? AWAITED_DELAY_MS : WATERMARK_DELAY_MS;
     this.lost = lost;
   }
 
@@ -155,12 +163,21 @@ public final class ShardPush {
     }
   }
 
-  /** The high watermark or the log start offset has advanced. */
+  /** The high watermark has advanced. */
   void onWatermark(ShardPartition partition) {
+    sendWatermarkAfter(watermarkDelayMs, partition);
+  }
+
+  /** The log start offset has advanced. */
+  void onLogStart(ShardPartition partition) {
+    sendWatermarkAfter(AWAITED_DELAY_MS, partition);
+  }
+
+  private void sendWatermarkAfter(long delayMs, ShardPartition partition) {
     for (PushFeed feed : feeds.getOrDefault(partition, List.of())) {
       PushChannel channel = channel(feed.followerId());
-      if (channel.addWatermarkDue(feed)) {
-        loop.after(WATERMARK_DELAY_MS, () -> sendWatermarks(channel));
+      if (channel.addWatermarkDue(feed, delayMs)) {
+        loop.after(delayMs, () -> sendWatermarks(channel));
       }
     }
   }
@@ -265,7 +282,7 @@ public final class ShardPush {
   private void sendAll(PushChannel channel) {
     for (PushChannel.Batch batch : channel.takeOutgoing()) {
       loop.ask(
-          ReplicaAddresses.REPLICA_TO_FOLLOWER,
+          ReplicaAddresses.REPLICA_TO_FOLLOWER.at(channel.followerId() % shard.shards()),
           new ToFollower(channel.followerId(), batch.messages()),
           written -> {
             channel.gone(batch);

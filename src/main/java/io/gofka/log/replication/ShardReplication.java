@@ -47,7 +47,7 @@ public final class ShardReplication {
     this.loop = loop;
     this.brokerId = brokerId;
     this.settings = settings;
-    this.leading = new ShardLeading(shard, loop, brokerId, settings.lagTimeMaxMs());
+    this.leading = new ShardLeading(shard, loop, brokerId, settings);
     this.adoptions = new ShardAdoptions(shard, loop, leading, this::update);
     this.following = new ShardFollowing(shard, loop, brokerId, adoptions);
   }

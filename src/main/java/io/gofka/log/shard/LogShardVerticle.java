@@ -238,7 +238,8 @@ public final class LogShardVerticle extends ImageVerticle {
             new ReplicaSettings(
                 brokerEpoch,
                 config.get(REPLICA_LAG_TIME_MAX_MS),
-                config.get(REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS)),
+                config.get(REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS),
+                config.isRackAware()),
             loop,
             resources());
     core.directories().cordon(config.get(CORDONED_LOG_DIRS));

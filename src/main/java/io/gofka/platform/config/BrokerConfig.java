@@ -105,6 +105,13 @@ public final class BrokerConfig implements ConfigValues {
     return new BrokerConfig(layers, refused);
   }
 
+  /** Whether {@code replica.selector.class} sends consumers to replicas in their own rack. */
+  public boolean isRackAware() {
+    return find(BrokerNetworkKeys.REPLICA_SELECTOR_CLASS)
+        .filter(RACK_AWARE_REPLICA_SELECTOR::equals)
+        .isPresent();
+  }
+
   /** The same with the numeric id that the controllers have assigned to the node. */
   public BrokerConfig withNodeId(int nodeId) {
     Map<String, String> values = new TreeMap<>(staticLayer.values());

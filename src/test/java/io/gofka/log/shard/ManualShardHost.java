@@ -70,16 +70,17 @@ public class ManualShardHost implements Loop {
       serveAtOnce(
           ReplicaAddresses.REPLICA_TO_LEADER.at(i),
           (sent, done, failed) -> toLeader(sent.leaderId(), sent.messages()));
+      serveAtOnce(
+          ReplicaAddresses.REPLICA_TO_FOLLOWER.at(i),
+          (sent, done, failed) ->
+              toFollower(
+                  sent.followerId(),
+                  sent.messages(),
+                  () -> done.accept(null),
+                  () ->
+                      failed.accept(
+                          new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "no stream"))));
     }
-    serveAtOnce(
-        ReplicaAddresses.REPLICA_TO_FOLLOWER,
-        (sent, done, failed) ->
-            toFollower(
-                sent.followerId(),
-                sent.messages(),
-                () -> done.accept(null),
-                () ->
-                    failed.accept(new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "no stream"))));
     serveAtOnce(
         ReplicaAddresses.REPLICA_CHANGE_ISRS,
         (asked, answered, failed) -> changeIsrs(asked.changes(), answered, failed));

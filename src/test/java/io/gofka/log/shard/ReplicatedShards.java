@@ -97,7 +97,7 @@ public final class ReplicatedShards {
               List.of(LogDirectory.open(used, (topic, partition) -> true)),
               new TreeMap<>(),
               ReplicatedShards::configOf,
-              new ReplicaSettings(0, 30_000, 5_000),
+              new ReplicaSettings(0, 30_000, 5_000, false),
               host,
               host.connect(1));
       shard.start(

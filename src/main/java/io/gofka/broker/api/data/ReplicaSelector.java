@@ -1,6 +1,5 @@
 package io.gofka.broker.api.data;
 
-import static io.gofka.platform.config.BrokerNetworkKeys.REPLICA_SELECTOR_CLASS;
 
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -41,11 +40,7 @@ public enum ReplicaSelector {
   };
 
   public static ReplicaSelector of(BrokerConfig config) {
-    return config
-        .find(REPLICA_SELECTOR_CLASS)
-        .filter(BrokerConfig.RACK_AWARE_REPLICA_SELECTOR::equals)
-        .map(rackAware -> RACK_AWARE)
-        .orElse(LEADER);
+    return config.isRackAware() ? RACK_AWARE : LEADER;
   }
 
   /**

@@ -5,8 +5,8 @@ import io.gofka.cluster.rpc.MessageAssembler;
 import io.gofka.cluster.rpc.NodeConnection;
 import io.gofka.cluster.rpc.NodeDialer;
 import io.gofka.cluster.rpc.NodeMethods;
-import io.gofka.cluster.rpc.ResponseBytes;
 import io.gofka.cluster.rpc.proto.ReplicaHello;
+import io.gofka.cluster.rpc.socket.StreamSocket;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
@@ -24,6 +24,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -45,8 +46,10 @@ import org.slf4j.Logger;
 final class LeaderStream {
   private static final Logger LOG = Loggers.of(LeaderStream.class);
 
-  /** Small unpooled heap buffers, which need no release after sending. */
-  private static final ByteBufAllocator OUTGOING = new UnpooledByteBufAllocator(false, true);
+  /** For the greeting: Vert.x doesn't release what it has sent. */
+  private static final ByteBufAllocator UNPOOLED = new UnpooledByteBufAllocator(false, true);
+
+  private static final int MAX_UNSENT_BYTES = 64 * 1024;
 
   /** If a stream breaks sooner, the next pause is longer. */
   private static final long USEFUL_MS = 1_000;
@@ -186,7 +189,7 @@ final class LeaderStream {
   }
 
   /** One connection: DIALLING → GREETING → ANNOUNCING (to the log shards) → OPEN → ENDED. */
-  private final class Attempt {
+  private final class Attempt implements StreamSocket.Reader {
     private enum State {
       DIALLING,
       GREETING,
@@ -201,8 +204,7 @@ final class LeaderStream {
         new MessageAssembler(LargeBuffers::direct, Limits.MAX_REPLICA_FRAME_BYTES, this::onFrame);
     private State state = State.DIALLING;
     private Optional<NodeConnection> connection = Optional.empty();
-    private HttpClientRequest request;
-    private ResponseBytes body;
+    private StreamSocket socket;
     private long greetingTimer = -1;
     private boolean flushing;
     private boolean paused;
@@ -258,31 +260,43 @@ final class LeaderStream {
         return Future.failedFuture("no longer wanted");
       }
       state = State.GREETING;
-      request = opened;
-      body = new ResponseBytes(request, this::onBytes);
+      connection.orElseThrow().handOverTo(opened).onSuccess(this::onSocket);
       greetingTimer =
           vertx.setTimer(Limits.GREETING_TIMEOUT_MS, late -> end("it did not answer the greeting"));
-      request.drainHandler(drained -> flush());
       ReplicaHello hello =
           ReplicaHello.newBuilder()
               .setBrokerId(brokerId)
               .setBrokerEpoch(image.broker(brokerId).map(BrokerImage::epoch).orElse(-1L))
               .setToBrokerId(leaderId)
               .build();
-      write(ReplicaFrameWriter.hello(OUTGOING, hello));
-      return request.response().onSuccess(this::listen);
+      opened
+          .write(BufferInternal.buffer(ReplicaFrameWriter.hello(UNPOOLED, hello)))
+          .onFailure(broken -> end(String.valueOf(broken.getMessage())));
+      return opened.response().onSuccess(this::listen);
     }
 
     private void listen(HttpClientResponse response) {
       response.exceptionHandler(broken -> end(String.valueOf(broken.getMessage())));
       response.endHandler(over -> end("it ended the stream"));
-      body.begin(response);
       if (response.statusCode() != 200) {
         end("it answers with status " + response.statusCode());
       }
     }
 
-    private void onBytes(ByteBuf bytes) {
+    private void onSocket(StreamSocket answered) {
+      socket = answered;
+      socket
+          .open(this, dialer.idleTimeoutMs())
+          .onComplete(opened -> socket.resume(), closed -> end(closed.getMessage()));
+    }
+
+    @Override
+    public void onClosed(String why) {
+      end(why);
+    }
+
+    @Override
+    public void onBytes(ByteBuf bytes) {
       try {
         assembler.onBytes(bytes);
       } catch (IllegalArgumentException unreadable) {
@@ -318,7 +332,7 @@ final class LeaderStream {
         return;
       }
       state = State.ANNOUNCING;
-      body.pause();
+      socket.pause();
       announce(true)
           .onComplete(
               told -> onAnnounced(),
@@ -344,7 +358,7 @@ final class LeaderStream {
             leaderId,
             leader.nodeId(),
             leader.address().orElseThrow());
-        body.resume();
+        socket.resume();
         flush();
       }
     }
@@ -380,7 +394,7 @@ final class LeaderStream {
           untakenBytes > Limits.MAX_UNTAKEN_BYTES || untakenFrames > Limits.MAX_UNTAKEN_FRAMES;
       if (enough && !paused) {
         paused = true;
-        body.pause();
+        socket.pause();
       }
       return true;
     }
@@ -400,7 +414,7 @@ final class LeaderStream {
               && untakenFrames <= Limits.MAX_UNTAKEN_FRAMES / 2;
       if (paused && little && state == State.OPEN) {
         paused = false;
-        body.resume();
+        socket.resume();
       }
     }
 
@@ -418,18 +432,15 @@ final class LeaderStream {
       return Future.succeededFuture();
     }
 
+    /** While the leader doesn't read, later messages replace earlier messages in the queue. */
     private void flush() {
-      if (state == State.OPEN && !queue.isEmpty() && !request.writeQueueFull()) {
+      if (state == State.OPEN && !queue.isEmpty() && socket.unsentBytes() <= MAX_UNSENT_BYTES) {
         List<ReplicaEntry> entries = new ArrayList<>();
         queue.take().forEach(message -> entries.add(ReplicaForms.entry(message)));
-        write(ReplicaFrameWriter.entries(OUTGOING, entries));
+        socket
+            .send(ReplicaFrameWriter.entries(PooledByteBufAllocator.DEFAULT, entries))
+            .onSuccess(sent -> flush()); // A failure closes the socket.
       }
-    }
-
-    private void write(ByteBuf frames) {
-      request
-          .write(BufferInternal.buffer(frames))
-          .onFailure(broken -> end(String.valueOf(broken.getMessage())));
     }
 
     void end(String why) {

@@ -1,387 +1,45 @@
 package io.gofka.cluster.rpc.replica;
 
-import io.gofka.cluster.rpc.Limits;
-import io.gofka.cluster.rpc.MessageAssembler;
-import io.gofka.cluster.rpc.NodeMethods;
-import io.gofka.cluster.rpc.NodeServer;
-import io.gofka.cluster.rpc.Refusals;
-import io.gofka.cluster.rpc.proto.ReplicaHello;
-import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
+import io.gofka.cluster.rpc.socket.StreamSocket;
 import io.gofka.common.Loggers;
-import io.gofka.log.replica.FollowerMessage;
-import io.gofka.log.replica.FollowerMessage.Follow;
-import io.gofka.log.replica.FromFollower;
-import io.gofka.log.replica.LeaderMessage;
-import io.gofka.log.replica.LeaderMessage.Refused;
-import io.gofka.log.replica.ReplicaAddresses;
-import io.gofka.log.replica.StreamChanged;
-import io.gofka.log.replica.ToFollower;
-import io.gofka.metadata.image.BrokerImage;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ImageShell;
-import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.NodeStatus;
+import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.bus.BusHandlers;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.PooledByteBufAllocator;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.internal.buffer.BufferInternal;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.OptionalInt;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 
-/**
- * The leader's side of replication: one stream from each broker that follows partitions led here.
- *
- * <p>A stream belongs to the follower's registered process and is closed when another process
- * registers as that broker. A new stream replaces an older one of the same process, which may be
- * broken without this node knowing it.
- *
- * <p>All log shards are informed about a stream before any message is received or sent on it.
- */
+/** Passes a follower's new stream from the control loop to its {@link ReplicaServerVerticle}. */
 public final class ReplicaServer {
+  /**
+   * Serves a new stream. Answered by ReplicaServerVerticle, when the socket is on its event loop.
+   * Fails when the connection is closed meanwhile.
+   */
+  static final Address<Accepted, Void> SERVE_FOLLOWER = new Address<>("replica.serve-follower");
+
   private static final Logger LOG = Loggers.of(ReplicaServer.class);
 
-  private static final ByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
+  /**
+   * @param node the follower, as it has greeted
+   */
+  record Accepted(StreamSocket socket, NodeStatus node) {}
 
-  private final Vertx vertx;
   private final Bus bus;
-  private final BusHandlers handlers;
-  private final ImageShell metadata;
-  private final NodeServer server;
-  private final String selfNodeId;
   private final ReplicaShards shards;
-  private final Map<Integer, Session> sessions = new HashMap<>();
 
-  public ReplicaServer(
-      Vertx vertx, Bus bus, NodeServer server, String selfNodeId, ReplicaShards shards) {
-    this.vertx = vertx;
+  public ReplicaServer(Bus bus, ReplicaShards shards) {
     this.bus = bus;
-    this.handlers = new BusHandlers(bus);
-    this.metadata = new ImageShell(bus);
-    this.server = server;
-    this.selfNodeId = selfNodeId;
     this.shards = shards;
   }
 
-  public Future<Void> start() {
-    server.serve(NodeMethods.REPLICATE_PATH, Session::new);
-    return metadata
-        .follow(this::onImage)
-        .compose(first -> handlers.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER, this::send));
-  }
-
-  public Future<Void> stop() {
-    List.copyOf(sessions.values()).forEach(session -> session.close("this node stops"));
-    metadata.stop();
-    return handlers.withdraw();
-  }
-
-  private void onImage(ClusterImage current) {
-    for (Session session : List.copyOf(sessions.values())) {
-      if (current.broker(session.followerId).filter(session::isOf).isEmpty()) {
-        session.close("that broker has restarted or is no longer registered");
-      }
-    }
-  }
-
-  private Future<Void> send(ToFollower message) {
-    Session session = sessions.get(message.followerId());
-    return session == null
-        ? Future.failedFuture(noStream(message.followerId()))
-        : session.send(message.messages());
-  }
-
-  private static ApiException noStream(int followerId) {
-    return new ApiException(
-        ErrorCode.NETWORK_EXCEPTION,
-        "broker " + followerId + " has no replication stream to this broker");
-  }
-
-  /** One follower's stream: GREETING → ANNOUNCING (to the log shards) → OPEN → CLOSED. */
-  private final class Session {
-    private enum State {
-      GREETING,
-      ANNOUNCING,
-      OPEN,
-      CLOSED
-    }
-
-    private final HttpServerRequest request;
-    private final NodeStatus node;
-    private final ReplicaOutput output;
-    private final MessageAssembler assembler =
-        new MessageAssembler(
-            ALLOCATOR::directBuffer, Limits.MAX_REPLICA_FRAME_BYTES, this::onFrame);
-    private final long greetingTimer;
-    private State state = State.GREETING;
-    private int followerId = -1;
-    private long followerEpoch;
-    private int untakenFrames;
-    private boolean paused;
-
-    Session(HttpServerRequest request, NodeStatus node) {
-      this.request = request;
-      this.node = node;
-      HttpServerResponse response = request.response();
-      this.output = new ReplicaOutput(response);
-      greetingTimer =
-          vertx.setTimer(Limits.GREETING_TIMEOUT_MS, late -> close("it did not send a greeting"));
-      response.putHeader("content-type", "application/grpc");
-      response.exceptionHandler(broken -> close(String.valueOf(broken.getMessage())));
-      request.exceptionHandler(broken -> close(String.valueOf(broken.getMessage())));
-      server.onClosed(
-          request.connection(),
-          () -> {
-            close("the connection is closed");
-            output.onConnectionClosed();
-          });
-      request.endHandler(over -> close("it ended the stream"));
-      request.handler(
-          bytes -> {
-            try {
-              assembler.onBytes(((BufferInternal) bytes).getByteBuf());
-            } catch (IllegalArgumentException unreadable) {
-              LOG.warn("{} sent an invalid message as follower", node.nodeId(), unreadable);
-              close("it sent an invalid message");
-            }
-          });
-    }
-
-    private boolean isOf(BrokerImage broker) {
-      return broker.epoch() == followerEpoch;
-    }
-
-    private void onFrame(ByteBuf message) {
-      try {
-        ReplicaFrameReader.Frame frame = ReplicaFrameReader.read(message);
-        if (state == State.OPEN) {
-          onEntries(frame.entries());
-        } else if (state == State.GREETING && frame.hello().isPresent()) {
-          onHello(frame.hello().get());
-        } else if (state != State.CLOSED) {
-          throw new IllegalArgumentException("a frame while " + state);
-        }
-      } finally {
-        message.release(); // Messages from followers contain no records.
-      }
-    }
-
-    private void onHello(ReplicaHello hello) {
-      vertx.cancelTimer(greetingTimer);
-      try {
-        check(hello);
-      } catch (ApiException refused) {
-        refuse(refused);
-        return;
-      }
-      followerId = hello.getBrokerId();
-      followerEpoch = hello.getBrokerEpoch();
-      Session before = sessions.put(followerId, this);
-      if (before != null) {
-        before.close("the broker has opened a new stream");
-      }
-      state = State.ANNOUNCING;
-      request.pause();
-      announce(true)
-          .onComplete(
-              told -> open(),
-              failed ->
-                  refuse(
-                      new ApiException(
-                          ErrorCode.BROKER_NOT_AVAILABLE,
-                          "the logs of this broker are not available: " + failed.getMessage())));
-    }
-
-    private void check(ReplicaHello hello) {
-      OptionalInt self = metadata.image().numericId(selfNodeId);
-      if (self.isEmpty() || self.getAsInt() != hello.getToBrokerId()) {
-        throw new ApiException(
-            ErrorCode.BROKER_ID_NOT_REGISTERED,
-            String.format(
-                Locale.ROOT,
-                "node %s is not registered as broker %d",
-                selfNodeId,
-                hello.getToBrokerId()));
-      }
-      BrokerImage broker = metadata.image().brokers().get(hello.getBrokerId());
-      if (broker == null
-          || broker.epoch() < hello.getBrokerEpoch()
-          || !broker.nodeId().equals(node.nodeId())) {
-        throw new ApiException(
-            ErrorCode.BROKER_ID_NOT_REGISTERED,
-            String.format(
-                Locale.ROOT,
-                "node %s is not registered as broker %d with epoch %d, according to node %s",
-                node.nodeId(),
-                hello.getBrokerId(),
-                hello.getBrokerEpoch(),
-                selfNodeId));
-      }
-      if (broker.epoch() > hello.getBrokerEpoch()
-          || !broker.incarnationId().equals(node.incarnationId())) {
-        throw new ApiException(
-            ErrorCode.STALE_BROKER_EPOCH,
-            String.format(
-                Locale.ROOT,
-                "broker %d has restarted and has epoch %d now",
-                hello.getBrokerId(),
-                broker.epoch()));
-      }
-    }
-
-    private void refuse(ApiException why) {
-      if (state != State.CLOSED) {
-        leave(why.getMessage());
-        output
-            .write(ReplicaFrameWriter.refusal(ALLOCATOR, Refusals.of(why)))
-            .onComplete(told -> request.connection().close());
-      }
-    }
-
-    private Future<?> announce(boolean up) {
-      List<Future<?>> told = new ArrayList<>();
-      for (int shard = 0; shard < shards.count(); shard++) {
-        told.add(
-            bus.request(
-                ReplicaAddresses.REPLICA_STREAM.at(shard),
-                new StreamChanged(followerId, false, up)));
-      }
-      return Future.all(told);
-    }
-
-    private void open() {
-      if (state != State.ANNOUNCING) {
-        return;
-      }
-      state = State.OPEN;
-      LOG.info("Broker {} ({}) replicates from this one", followerId, node.nodeId());
-      int selfId = metadata.image().numericId(selfNodeId).orElse(-1);
-      output.write(
-          ReplicaFrameWriter.hello(
-              ALLOCATOR,
-              ReplicaHello.newBuilder()
-                  .setBrokerId(selfId)
-                  .setBrokerEpoch(
-                      metadata.image().broker(selfId).map(BrokerImage::epoch).orElse(-1L))
-                  .setToBrokerId(followerId)
-                  .build()));
-      request.resume();
-    }
-
-    private void onEntries(List<ReplicaEntry> entries) {
-      Map<Integer, List<FollowerMessage>> byShard = new TreeMap<>();
-      for (ReplicaEntry entry : entries) {
-        FollowerMessage message = ReplicaForms.followerMessage(entry);
-        TopicImage topic = metadata.image().topicsById().get(message.topicId());
-        if (topic == null) {
-          refuse(List.of(message), ErrorCode.UNKNOWN_TOPIC_ID);
-        } else {
-          int shard = shards.of().applyAsInt(topic.partition(message.partition()));
-          byShard.computeIfAbsent(shard, first -> new ArrayList<>()).add(message);
-        }
-      }
-      byShard.forEach(this::deliver);
-    }
-
-    private void deliver(int shard, List<FollowerMessage> messages) {
-      untakenFrames++;
-      bus.request(
-              ReplicaAddresses.REPLICA_FROM_FOLLOWER.at(shard),
-              new FromFollower(followerId, followerEpoch, messages))
-          .onFailure(
-              cause -> {
-                LOG.debug("Shard {} refused messages from broker {}", shard, followerId, cause);
-                refuse(messages, ErrorCode.NOT_LEADER_OR_FOLLOWER);
-              })
-          .onComplete(
-              taken -> {
-                untakenFrames--;
-                maybeResume();
-              });
-      if (untakenFrames > Limits.MAX_UNTAKEN_FRAMES && !paused) {
-        paused = true;
-        request.pause();
-      }
-    }
-
-    private void maybeResume() {
-      if (paused && untakenFrames <= Limits.MAX_UNTAKEN_FRAMES / 2 && state == State.OPEN) {
-        paused = false;
-        request.resume();
-      }
-    }
-
-    /** A request to follow a partition always gets an answer. */
-    private void refuse(List<FollowerMessage> messages, ErrorCode why) {
-      List<LeaderMessage> refusals = new ArrayList<>();
-      for (FollowerMessage message : messages) {
-        if (message instanceof Follow) {
-          refusals.add(
-              new Refused(
-                  message.topicId(),
-                  message.partition(),
-                  message.leaderEpoch(),
-                  message.session(),
-                  why,
-                  -1));
-        }
-      }
-      if (!refusals.isEmpty() && state == State.OPEN) {
-        send(refusals).onFailure(gone -> {}); // The stream has ended; the follower notices that.
-      }
-    }
-
-    private Future<Void> send(List<LeaderMessage> messages) {
-      if (state != State.OPEN) {
-        return Future.failedFuture(noStream(followerId));
-      }
-      if (output.unsentBytes() > Limits.MAX_UNSENT_BYTES) {
-        close("it is too slow: " + output.unsentBytes() + " bytes wait for it");
-        return Future.failedFuture(noStream(followerId));
-      }
-      List<ReplicaEntry> entries = new ArrayList<>(messages.size());
-      messages.forEach(message -> entries.add(ReplicaForms.entry(message)));
-      return output
-          .write(ReplicaFrameWriter.entries(ALLOCATOR, entries))
-          .recover(broken -> Future.failedFuture(noStream(followerId)));
-    }
-
-    /** Also closes the connection, which has no other stream; see {@link ReplicaOutput}. */
-    private void close(String why) {
-      if (state != State.CLOSED) {
-        leave(why);
-        request.connection().close();
-      }
-    }
-
-    private void leave(String why) {
-      State before = state;
-      state = State.CLOSED;
-      vertx.cancelTimer(greetingTimer);
-      assembler.close();
-      if (before == State.GREETING) {
-        LOG.debug("No stream from {}: {}", node.nodeId(), why);
-      } else {
-        LOG.info(
-            "Broker {} ({}) no longer replicates from this one: {}",
-            followerId,
-            node.nodeId(),
-            why);
-        sessions.remove(followerId, this);
-        announce(false).onFailure(stopped -> LOG.debug("A log shard has stopped", stopped));
-      }
-    }
+  /** Verticle 0 refuses a node that isn't a known broker. */
+  public void accept(StreamSocket socket, NodeStatus node) {
+    bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .map(image -> image.numericId(node.nodeId()).orElse(0) % shards.count())
+        .compose(number -> bus.request(SERVE_FOLLOWER.at(number), new Accepted(socket, node)))
+        .onFailure(
+            cause -> {
+              LOG.debug("The stream from {} can't be served", node.nodeId(), cause);
+              socket.close();
+            });
   }
 }

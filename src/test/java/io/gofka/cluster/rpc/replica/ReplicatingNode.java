@@ -71,6 +71,7 @@ final class ReplicatingNode implements AutoCloseable {
             "node-" + brokerId, "one", settings, Optional.of(shards), LOOPS, this::serve);
     this.address = node.address();
     for (int number = 0; number < SHARDS; number++) {
+      node.deploy(new ReplicaServerVerticle(node.bus, settings, node.nodeId, number, shards));
       node.deploy(new ReplicaFetcherVerticle(node.bus, settings, brokerId, number, shards));
     }
   }
@@ -200,7 +201,7 @@ final class ReplicatingNode implements AutoCloseable {
         () ->
             node.bus
                 .request(
-                    ReplicaAddresses.REPLICA_TO_FOLLOWER,
+                    ReplicaAddresses.REPLICA_TO_FOLLOWER.at(followerId % SHARDS),
                     new ToFollower(followerId, List.of(messages)))
                 .onComplete(
                     answered -> {

@@ -1,0 +1,163 @@
+package io.gofka.cluster.rpc.socket;
+
+import static io.netty.handler.codec.http2.Http2CodecUtil.CONNECTION_STREAM_ID;
+import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.vertx.core.Promise;
+import java.nio.channels.ClosedChannelException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Writes the HTTP/2 frames of a connection that has one stream. All frames of one turn of the event
+ * loop leave with one system call.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+final class OutgoingFrames {
+  /** Further data waits in the queue, so that the answer to a ping can overtake it. */
+  private static final int MAX_IN_CHANNEL_BYTES = 1 << 20;
+
+  /** Up to this size, a copy of the data costs less than a second buffer. */
+  private static final int MAX_COPIED_BYTES = 8 * 1024;
+
+  private record Queued(ByteBuf data, Promise<Void> written) {}
+
+  private final Channel channel;
+  private final int streamId;
+  private final Windows windows;
+  private final int maxFrameBytes;
+  private final Deque<Queued> queue = new ArrayDeque<>();
+  private final Runnable flushing = this::flush;
+  private long unsentBytes;
+  private long inChannelBytes;
+  private boolean isFlushDue;
+
+  /**
+   * @param windows what the other node accepts
+   * @param maxFrameBytes the other node's limit
+   */
+  OutgoingFrames(Channel channel, int streamId, Windows windows, int maxFrameBytes) {
+    this.channel = channel;
+    this.streamId = streamId;
+    this.windows = windows;
+    this.maxFrameBytes = maxFrameBytes;
+  }
+
+  /** Releases {@code data}, and then completes {@code written}. */
+  void send(ByteBuf data, Promise<Void> written) {
+    unsentBytes += data.readableBytes();
+    queue.add(new Queued(data, written));
+    flushSoon();
+  }
+
+  long unsentBytes() {
+    return unsentBytes;
+  }
+
+  void onConnectionWindow(int moreBytes) {
+    windows.enlargeConnection(moreBytes);
+    flushSoon();
+  }
+
+  void onStreamWindow(int moreBytes) {
+    windows.enlargeStream(moreBytes);
+    flushSoon();
+  }
+
+  private void flushSoon() {
+    if (!isFlushDue && !queue.isEmpty()) {
+      isFlushDue = true;
+      channel.eventLoop().execute(flushing);
+    }
+  }
+
+  private void flush() {
+    isFlushDue = false;
+    while (!queue.isEmpty() && windows.freeBytes() > 0 && inChannelBytes < MAX_IN_CHANNEL_BYTES) {
+      writeData(queue.element());
+    }
+    channel.flush();
+  }
+
+  private void writeData(Queued next) {
+    ByteBuf data = next.data();
+    int bytes = (int) Math.min(windows.freeBytes(), Math.min(maxFrameBytes, data.readableBytes()));
+    windows.use(bytes);
+    inChannelBytes += bytes;
+    boolean copies = bytes <= MAX_COPIED_BYTES;
+    ByteBuf header = header(bytes, Http2FrameTypes.DATA, 0, streamId, copies ? bytes : 0);
+    ByteBuf last = copies ? header.writeBytes(data, bytes) : data.readRetainedSlice(bytes);
+    boolean isComplete = !data.isReadable();
+    if (isComplete) {
+      queue.remove();
+      data.release();
+    }
+    if (!copies) {
+      channel.write(header, channel.voidPromise());
+    }
+    channel
+        .write(last)
+        .addListener(
+            result -> {
+              inChannelBytes -= bytes;
+              unsentBytes -= bytes;
+              if (result.isSuccess()) {
+                flushSoon();
+              } else {
+                channel.close(); // The other node would take the next frame for this frame's rest.
+              }
+              if (isComplete) {
+                next.written().complete(null, result.cause());
+              }
+            });
+  }
+
+  void ping() {
+    sendAtOnce(header(Long.BYTES, Http2FrameTypes.PING, 0, CONNECTION_STREAM_ID).writeLong(0));
+  }
+
+  void answerPing(long payload) {
+    sendAtOnce(
+        header(Long.BYTES, Http2FrameTypes.PING, Http2Flags.ACK, CONNECTION_STREAM_ID)
+            .writeLong(payload));
+  }
+
+  /**
+   * Lets the other node send more.
+   *
+   * @param ofStream 0 for the window of the connection
+   */
+  void enlargeWindow(int ofStream, int bytes) {
+    sendAtOnce(header(Integer.BYTES, Http2FrameTypes.WINDOW_UPDATE, 0, ofStream).writeInt(bytes));
+  }
+
+  private void sendAtOnce(ByteBuf frame) {
+    channel.writeAndFlush(frame, channel.voidPromise());
+  }
+
+  private static ByteBuf header(int length, byte type, int flags, int ofStream) {
+    return header(length, type, flags, ofStream, length);
+  }
+
+  private static ByteBuf header(int length, byte type, int flags, int ofStream, int roomBytes) {
+    return PooledByteBufAllocator.DEFAULT
+        .directBuffer(FRAME_HEADER_LENGTH + roomBytes)
+        .writeInt(length << Byte.SIZE | type)
+        .writeByte(flags)
+        .writeInt(ofStream);
+  }
+
+  /** The connection is closed: drops what waits. */
+  void onClosed() {
+    for (Queued dropped = queue.poll(); dropped != null; dropped = queue.poll()) {
+      unsentBytes -= dropped.data().readableBytes();
+      dropped.data().release();
+      dropped.written().fail(new ClosedChannelException());
+    }
+  }
+}

@@ -24,6 +24,22 @@ public record TopicIdPartition(UUID topicId, String topic, int partition)
     return new TopicPartition(topic, partition);
   }
 
+  /**
+   * Written out: every request looks up partitions, and a record's generated methods start slow.
+   */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof TopicIdPartition that
+        && partition == that.partition
+        && topicId.equals(that.topicId)
+        && topic.equals(that.topic);
+  }
+
+  @Override
+  public int hashCode() {
+    return (topicId.hashCode() * 31 + topic.hashCode()) * 31 + partition;
+  }
+
   @Override
   public int compareTo(TopicIdPartition other) {
     return ORDER.compare(this, other);

@@ -1,10 +1,12 @@
 package io.gofka.broker.api;
 
+import io.gofka.common.ErrorCode;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.ReadResult;
 import io.gofka.protocol.message.FetchResponse;
 import io.gofka.protocol.message.ProduceResponse;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Tells a client that asked the wrong broker who leads the partition and where that broker is, so
@@ -17,13 +19,22 @@ public final class LeaderHints {
 
   private LeaderHints() {}
 
+  private static <R> boolean hasWrongLeader(List<R> results, Function<R, ErrorCode> errorOf) {
+    for (R result : results) {
+      if (CurrentLeaders.isWrongLeader(errorOf.apply(result))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public static void add(
       ProduceResponse response,
       List<AppendResult> results,
       BrokerContext broker,
       RequestContext context) {
     if (context.apiVersion() < FIRST_PRODUCE_VERSION
-        || results.stream().noneMatch(result -> CurrentLeaders.isWrongLeader(result.error()))) {
+        || !hasWrongLeader(results, AppendResult::error)) {
       return;
     }
     CurrentLeaders leaders = new CurrentLeaders(broker, context);
@@ -56,8 +67,7 @@ public final class LeaderHints {
       List<ReadResult> results,
       BrokerContext broker,
       RequestContext context) {
-    if (context.apiVersion() < FIRST_FETCH_VERSION
-        || results.stream().noneMatch(result -> CurrentLeaders.isWrongLeader(result.error()))) {
+    if (context.apiVersion() < FIRST_FETCH_VERSION || !hasWrongLeader(results, ReadResult::error)) {
       return;
     }
     CurrentLeaders leaders = new CurrentLeaders(broker, context);

@@ -54,7 +54,7 @@ final class ShardFollowing {
   private final LogTruncations truncations;
   private final ShardAdoptions adoptions;
   private final Set<Integer> streams = new HashSet<>();
-  private final Map<Integer, List<FollowerMessage>> outgoing = new TreeMap<>();
+  private Map<Integer, List<FollowerMessage>> outgoing = new TreeMap<>();
   private final Deque<Runnable> waitingForRoom = new ArrayDeque<>();
   private long lastSession;
   private long queuedBytes;
@@ -301,8 +301,8 @@ final class ShardFollowing {
     if (shard.isStopping()) {
       outgoing.clear(); // The shard stops: the streams are closed already.
     } else if (!outgoing.isEmpty()) {
-      Map<Integer, List<FollowerMessage>> due = new TreeMap<>(outgoing);
-      outgoing.clear();
+      Map<Integer, List<FollowerMessage>> due = outgoing;
+      outgoing = new TreeMap<>();
       due.forEach(this::sendToLeader);
     }
   }

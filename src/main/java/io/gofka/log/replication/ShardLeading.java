@@ -398,6 +398,9 @@ public final class ShardLeading {
           partition.id()
               + " was written, but not all in-sync replicas have copied the records in time");
     }
+    if (led.deletions().isEmpty()) {
+      return;
+    }
     List<PendingDeletion> overdue =
         led.deletions().stream().filter(each -> each.deadlineMs() <= nowMs).toList();
     led.deletions().removeAll(overdue);

@@ -1,6 +1,8 @@
 package io.gofka.platform.bus;
 
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Where one kind of request is answered. The type parameters make the compiler check the message
@@ -15,9 +17,18 @@ import java.util.Objects;
  * @param <Q> message
  * @param <R> reply
  */
-public record Address<Q, R>(String name) {
-  public Address {
-    Objects.requireNonNull(name, "name");
+public final class Address<Q, R> {
+  private final String name;
+
+  /** What {@link #at} has returned, by number: most requests ask for such an address. */
+  private final Map<Integer, Address<Q, R>> numbered = new ConcurrentHashMap<>();
+
+  public Address(String name) {
+    this.name = Objects.requireNonNull(name, "name");
+  }
+
+  public String name() {
+    return name;
   }
 
   /**
@@ -25,7 +36,10 @@ public record Address<Q, R>(String name) {
    * shard.
    */
   public Address<Q, R> at(int number) {
-    return new Address<>(name + "." + number);
+    Address<Q, R> known = numbered.get(number);
+    return known != null
+        ? known
+        : numbered.computeIfAbsent(number, first -> new Address<>(name + "." + first));
   }
 
   /**
@@ -35,5 +49,20 @@ public record Address<Q, R>(String name) {
    */
   public Address<ToBroker<Q>, R> elsewhere() {
     return new Address<>("rpc." + name);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Address<?, ?> that && name.equals(that.name);
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 }

@@ -382,14 +382,14 @@ final class LeaderStream {
       untakenFrames++;
       List<Future<Void>> taken = new ArrayList<>(byShard.size());
       byShard.forEach((shard, said) -> taken.add(deliver(shard, said)));
-      Future.join(taken)
-          .onComplete(
-              done -> {
-                message.release();
-                untakenBytes -= bytes;
-                untakenFrames--;
-                maybeResume();
-              });
+      Future<?> allTaken = taken.size() == 1 ? taken.get(0) : Future.join(taken);
+      allTaken.onComplete(
+          done -> {
+            message.release();
+            untakenBytes -= bytes;
+            untakenFrames--;
+            maybeResume();
+          });
       boolean enough =
           untakenBytes > Limits.MAX_UNTAKEN_BYTES || untakenFrames > Limits.MAX_UNTAKEN_FRAMES;
       if (enough && !paused) {

@@ -49,6 +49,8 @@ public final class Benchmark {
     var all = new LinkedHashMap<String, Measurement>();
     all.put("start", inTurn(Launch.JAR, new StartRound(Launch.JAR)));
     all.put("start-script", inTurn(Launch.SCRIPT, new StartRound(Launch.SCRIPT)));
+    all.put("command", CommandRound::runAll);
+    all.put("test-clusters", TestClusters::runAll);
     all.put("requests-1mb", inTurn(new RequestsRound("1 MB", 1_000, 0.5)));
     all.put("requests-16kb", inTurn(new RequestsRound("16 KB", 16, 0.3)));
     all.put("cold-fetch", inTurn(new ColdFetchRound()));
@@ -139,14 +141,17 @@ public final class Benchmark {
             "cold-fetch",
             "tls-records",
             "deletion",
-            "many-groups",
-            "scrape"),
+            "many-groups"),
         new Section("Three nodes", rounds, "replication-256kb", "low-rate"),
         new Section("Client", rounds, "library-short"),
         new Section("Streams", rounds, "streams-short"),
         new Section("Mirror", rounds, "mirror-short"),
         new Section("Tiered storage", rounds, "tiered-short"),
         new Section("Share groups", rounds, "queue-short"),
+        new Section("The command", rounds, "command"),
+        new Section("Clusters inside a test", rounds, "test-clusters"),
+        new Section("Cost of a scrape", rounds, "scrape"),
+        new Section("Cost of schema validation", 1, "validation"),
         new Section("Stop and start with many partitions", 1, "restart"),
         new Section("Ten times the usual", 1, "restart-50000"),
         new Section(

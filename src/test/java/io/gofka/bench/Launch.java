@@ -25,7 +25,10 @@ enum Launch {
       Comparison.variable("GOFKA_BENCH_NO_SCRIPT").isPresent() ? JAR : SCRIPT;
 
   private static final long MIN_ARCHIVE_BYTES = 1 << 20;
-  private static final Map<Path, Function<BrokerSettings, Broker>> INSTALLED = new HashMap<>();
+  private static final Map<Path, Installed> INSTALLED = new HashMap<>();
+
+  /** A script, and the variables with which it finds its filled cache. */
+  record Installed(Path script, Map<String, String> variables) {}
 
   String command() {
     return this == JAR ? "java -jar" : "gofka";
@@ -40,10 +43,8 @@ enum Launch {
       throw new IllegalArgumentException("there is no jar " + jar);
     }
     if (this == SCRIPT) {
-      if (!INSTALLED.containsKey(jar)) {
-        INSTALLED.put(jar, byScript(jar));
-      }
-      return INSTALLED.get(jar);
+      Installed installed = installed(jar);
+      return settings -> GofkaProcess.byScript(settings, installed.script(), installed.variables());
     }
     return settings -> {
       var node = new GofkaProcess(settings);
@@ -52,7 +53,14 @@ enum Launch {
     };
   }
 
-  private static Function<BrokerSettings, Broker> byScript(Path jar) throws IOException {
+  static Installed installed(Path jar) throws IOException {
+    if (!INSTALLED.containsKey(jar)) {
+      INSTALLED.put(jar, installAndUse(jar));
+    }
+    return INSTALLED.get(jar);
+  }
+
+  private static Installed installAndUse(Path jar) throws IOException {
     // It outlasts the run, so that the archive is made once for each jar and JDK.
     String name = Integer.toHexString((jar + System.getProperty("java.home")).hashCode());
     Path home = GofkaProcess.jar().resolveSibling("bench/installed-" + name);
@@ -74,7 +82,7 @@ enum Launch {
         throw new IllegalStateException("no archive was made; delete " + cache + " and try again");
       }
     }
-    return settings -> GofkaProcess.byScript(settings, script, variables);
+    return new Installed(script, variables);
   }
 
   /** Lays out jar and script as in the archive of a release, and returns the script. */

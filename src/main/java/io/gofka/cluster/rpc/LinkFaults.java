@@ -3,6 +3,7 @@ package io.gofka.cluster.rpc;
 import io.gofka.common.NodeFaults;
 import io.gofka.common.NodeFaults.LinkFault;
 import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -13,6 +14,8 @@ import io.vertx.core.net.impl.ConnectionBase;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,6 +23,9 @@ import java.util.concurrent.TimeUnit;
  * those that are open, and later ones. Without a fault it only knows which connections are open.
  */
 final class LinkFaults {
+  private static final AttributeKey<Queue<Runnable>> ACTIONS =
+      AttributeKey.valueOf(LinkFaults.class, "actions");
+
   private final Vertx vertx;
   private final Map<Channel, String> open = new HashMap<>();
   private final Map<Channel, LinkFaultHandler> broken = new HashMap<>();
@@ -99,16 +105,25 @@ final class LinkFaults {
     }
   }
 
-  /** A follower's connection moves to another event loop, possibly while the action waits. */
+  /**
+   * Runs the actions for a connection in the order of the calls. A follower's connection moves to
+   * another event loop, possibly while an action waits.
+   */
   static void onLoopOf(Channel channel, Runnable action) {
+    channel.attr(ACTIONS).setIfAbsent(new ConcurrentLinkedQueue<>());
+    channel.attr(ACTIONS).get().add(action);
+    runOldestAction(channel);
+  }
+
+  private static void runOldestAction(Channel channel) {
     channel
         .eventLoop()
         .execute(
             () -> {
               if (channel.eventLoop().inEventLoop()) {
-                action.run();
+                channel.attr(ACTIONS).get().remove().run();
               } else {
-                onLoopOf(channel, action);
+                runOldestAction(channel);
               }
             });
   }

@@ -22,11 +22,14 @@ import io.gofka.platform.bus.Announcement;
 import io.gofka.platform.bus.Bus;
 import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
+import io.netty.channel.Channel;
+import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +42,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,13 +63,14 @@ public final class TalkingNode implements AutoCloseable {
 
   public final Vertx vertx;
   public final Bus bus;
+  public final Context controlLoop;
   public final String nodeId;
   final UUID directoryId = UUID.randomUUID();
   public final UUID incarnationId = UUID.randomUUID();
   public final BlockingQueue<RaftEnvelope> received = new LinkedBlockingQueue<>();
   final BlockingQueue<String> unreachable = new LinkedBlockingQueue<>();
   private final RpcVerticle rpc;
-  private final io.vertx.core.Context context;
+  private final Context context;
   private volatile String clusterId;
   private volatile Map<String, UUID> formedWith;
   private volatile HostPort address;
@@ -125,7 +130,7 @@ public final class TalkingNode implements AutoCloseable {
     listen(
         RaftAddresses.PEER_UNREACHABLE, (PeerUnreachable gone) -> unreachable.add(gone.nodeId()));
     beforeStart.accept(this);
-    deploy(rpc);
+    this.controlLoop = deploy(rpc);
     address = new HostPort("127.0.0.1", rpc.actualPort());
   }
 
@@ -175,8 +180,28 @@ public final class TalkingNode implements AutoCloseable {
     address = told;
   }
 
-  public void deploy(Deployable verticle) {
-    await(vertx.deployVerticle(verticle));
+  /** Returns the verticle's context, which is on the next event loop. */
+  public Context deploy(Deployable verticle) {
+    AtomicReference<Context> deployed = new AtomicReference<>();
+    await(
+        vertx.deployVerticle(
+            new Deployable() {
+              @Override
+              public Future<?> deploy(Context own) throws Exception {
+                deployed.set(own);
+                return verticle.deploy(own);
+              }
+
+              @Override
+              public Future<?> undeploy(Context own) throws Exception {
+                return verticle.undeploy(own);
+              }
+            }));
+    return deployed.get();
+  }
+
+  public static Channel channel(HttpConnection connection) {
+    return LinkFaults.channel(connection);
   }
 
   public <Q, R> void serve(Address<Q, R> where, Function<Q, Future<R>> handler) {

@@ -24,6 +24,7 @@ import io.gofka.log.message.ReadRecords.Source;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.replica.LeaderMessage.Pushed;
+import io.gofka.log.replication.ShardPush;
 import io.gofka.log.shard.ReplicatedShards.Broker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -438,7 +439,7 @@ class ReplicatedRequestsTest {
   void highWatermarkIsKnownAgainAfterARestart() throws IOException {
     cluster.append(topic, 1, "a");
     cluster.append(topic, 1, "b");
-    cluster.advance(10);
+    cluster.advance(ShardPush.WATERMARK_DELAY_MS);
     assertEquals(2, two.log(topic).highWatermark());
     cutOff(2);
     two.restart();

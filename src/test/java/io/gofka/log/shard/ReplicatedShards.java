@@ -71,6 +71,7 @@ public final class ReplicatedShards {
   private static final int MAX_ROUNDS = 100_000;
 
   private final SortedMap<Integer, Broker> brokers = new TreeMap<>();
+  private final boolean followersServeReads;
   private ClusterImage image = ClusterImage.EMPTY;
 
   /** A broker, the streams to it, and what it has sent. */
@@ -82,6 +83,7 @@ public final class ReplicatedShards {
     private final Deque<Runnable> toLeaders = new ArrayDeque<>();
     private final Set<Integer> streams = new HashSet<>();
     private LogShard shard;
+    private int sentWatermarks;
 
     Broker(int id) {
       this.id = id;
@@ -97,7 +99,7 @@ public final class ReplicatedShards {
               List.of(LogDirectory.open(used, (topic, partition) -> true)),
               new TreeMap<>(),
               ReplicatedShards::configOf,
-              new ReplicaSettings(0, 30_000, 5_000, false),
+              new ReplicaSettings(0, 30_000, 5_000, followersServeReads),
               host,
               host.connect(1));
       shard.start(
@@ -177,6 +179,11 @@ public final class ReplicatedShards {
       return outbox;
     }
 
+    /** Messages with a high watermark and no records. */
+    public int sentWatermarks() {
+      return sentWatermarks;
+    }
+
     /** What has left for leaders; running it is its arrival. */
     public Deque<Runnable> toLeaders() {
       return toLeaders;
@@ -198,6 +205,8 @@ public final class ReplicatedShards {
       @Override
       public void toFollower(
           int followerId, List<LeaderMessage> messages, Runnable written, Runnable lost) {
+        sentWatermarks +=
+            (int) messages.stream().filter(LeaderMessage.Watermark.class::isInstance).count();
         outbox.add(new ToFollower(id, followerId, messages, written, lost));
       }
 
@@ -221,6 +230,11 @@ public final class ReplicatedShards {
   }
 
   public ReplicatedShards(int count) throws IOException {
+    this(count, false);
+  }
+
+  public ReplicatedShards(int count, boolean followersServeReads) throws IOException {
+    this.followersServeReads = followersServeReads;
     TreeMap<Integer, BrokerImage> registered = new TreeMap<>();
     for (int id = 1; id <= count; id++) {
       registered.put(

@@ -1,6 +1,5 @@
 package io.gofka.broker.api.data;
 
-
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;

@@ -309,7 +309,7 @@ final class LeaderStream {
       boolean kept = false;
       try {
         ReplicaFrameReader.Frame frame = ReplicaFrameReader.read(message);
-        if (state == State.OPEN) {
+        if (takesMessages()) { // A pause doesn't stop the bytes that came with the greeting.
           kept = onEntries(frame.entries(), message);
         } else if (frame.refusal().isPresent()) {
           end("refused: " + frame.refusal().get().getMessage());
@@ -332,6 +332,7 @@ final class LeaderStream {
         return;
       }
       state = State.ANNOUNCING;
+      paused = true;
       socket.pause();
       announce(true)
           .onComplete(
@@ -358,7 +359,7 @@ final class LeaderStream {
             leaderId,
             leader.nodeId(),
             leader.address().orElseThrow());
-        socket.resume();
+        maybeResume();
         flush();
       }
     }

@@ -5,6 +5,7 @@ import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
@@ -14,8 +15,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Writes the HTTP/2 frames of a connection that has one stream. All frames of one turn of the event
- * loop leave with one system call.
+ * Writes the HTTP/2 frames of a connection that has one stream. The data of one turn of the event
+ * loop leaves with one flush.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
 final class OutgoingFrames {
@@ -78,27 +79,33 @@ final class OutgoingFrames {
 
   private void flush() {
     isFlushDue = false;
-    while (!queue.isEmpty() && windows.freeBytes() > 0 && inChannelBytes < MAX_IN_CHANNEL_BYTES) {
-      writeData(queue.element());
+    try {
+      while (!queue.isEmpty() && windows.freeBytes() > 0 && inChannelBytes < MAX_IN_CHANNEL_BYTES) {
+        writeData(queue.element());
+      }
+      channel.flush();
+    } catch (RuntimeException | Error failure) {
+      // Closes the socket. Otherwise pings would keep a stream open that sends nothing.
+      channel.pipeline().fireExceptionCaught(failure);
     }
-    channel.flush();
   }
 
   private void writeData(Queued next) {
     ByteBuf data = next.data();
     int bytes = (int) Math.min(windows.freeBytes(), Math.min(maxFrameBytes, data.readableBytes()));
+    ByteBuf last;
+    if (bytes <= MAX_COPIED_BYTES) {
+      last = dataHeader(bytes, bytes).writeBytes(data, bytes);
+    } else {
+      channel.write(dataHeader(bytes, 0), channel.voidPromise());
+      last = data.readRetainedSlice(bytes);
+    }
     windows.use(bytes);
     inChannelBytes += bytes;
-    boolean copies = bytes <= MAX_COPIED_BYTES;
-    ByteBuf header = header(bytes, Http2FrameTypes.DATA, 0, streamId, copies ? bytes : 0);
-    ByteBuf last = copies ? header.writeBytes(data, bytes) : data.readRetainedSlice(bytes);
     boolean isComplete = !data.isReadable();
     if (isComplete) {
       queue.remove();
       data.release();
-    }
-    if (!copies) {
-      channel.write(header, channel.voidPromise());
     }
     channel
         .write(last)
@@ -140,16 +147,19 @@ final class OutgoingFrames {
     channel.writeAndFlush(frame, channel.voidPromise());
   }
 
-  private static ByteBuf header(int length, byte type, int flags, int ofStream) {
-    return header(length, type, flags, ofStream, length);
+  private ByteBuf dataHeader(int length, int roomBytes) {
+    ByteBuf frame = PooledByteBufAllocator.DEFAULT.directBuffer(FRAME_HEADER_LENGTH + roomBytes);
+    return writeHeader(frame, length, Http2FrameTypes.DATA, 0, streamId);
   }
 
-  private static ByteBuf header(int length, byte type, int flags, int ofStream, int roomBytes) {
-    return PooledByteBufAllocator.DEFAULT
-        .directBuffer(FRAME_HEADER_LENGTH + roomBytes)
-        .writeInt(length << Byte.SIZE | type)
-        .writeByte(flags)
-        .writeInt(ofStream);
+  /** On the heap, so that a lack of direct memory fails the write, which closes the socket. */
+  private static ByteBuf header(int length, byte type, int flags, int ofStream) {
+    return writeHeader(
+        Unpooled.buffer(FRAME_HEADER_LENGTH + length), length, type, flags, ofStream);
+  }
+
+  private static ByteBuf writeHeader(ByteBuf out, int length, byte type, int flags, int ofStream) {
+    return out.writeInt(length << Byte.SIZE | type).writeByte(flags).writeInt(ofStream);
   }
 
   /** The connection is closed: drops what waits. */

@@ -119,9 +119,11 @@ public final class StreamSocket {
             moved.fail(new ApiException(ErrorCode.NETWORK_EXCEPTION, "the connection is closed"));
           }
         };
-    channel
-        .deregister()
-        .addListener(left -> owner.nettyEventLoop().register(channel).addListener(arrived));
+    // The listener is added first, so that no task finds the channel between the two event loops.
+    channel.deregister(
+        channel
+            .newPromise()
+            .addListener(left -> owner.nettyEventLoop().register(channel).addListener(arrived)));
     return moved.future();
   }
 
@@ -170,7 +172,7 @@ public final class StreamSocket {
     }
   }
 
-  /** Any thread may call this method. */
+  /** Any thread may call this method; during the move, only the connection's former event loop. */
   public void close() {
     channel.close();
   }

@@ -44,6 +44,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -152,6 +153,34 @@ class ReplicaStreamTest {
     heard.sort(Comparator.comparing(FollowerMessage::partition));
     assertEquals(List.of(follow(0, 1, 40), follow(1, 1, 40)), heard);
     assertEquals(0, refused.get());
+  }
+
+  /** A shard of the leader may still have messages for the stream that this stream replaces. */
+  @Test
+  void messagesThatArriveWithTheLeadersGreetingDoNotEndTheStream() {
+    CompletableFuture<BlockedLoop> reading = new CompletableFuture<>();
+    leader.onStream =
+        (shard, change) -> {
+          if (!reading.isDone()) {
+            reading.complete(new BlockedLoop(follower.fetcherLoop(LEADER)));
+          }
+        };
+    leader.sees(image(30));
+    follower.sees(image(30));
+    Watermark early = new Watermark(TOPIC, 2, 3, 1, 12, 4);
+    try {
+      awaitTrue(() -> leader.push(FOLLOWER, early));
+    } finally {
+      reading.join().release();
+    }
+    follower.awaitStream(LEADER, true, true);
+    Await.until(
+        "the follower has read the message",
+        () -> !follower.fromLeaders.isEmpty() || !follower.streams.isEmpty());
+    assertEquals(List.of(), List.copyOf(follower.streams));
+    assertEquals(early, TalkingNode.next(follower.fromLeaders));
+    TalkingNode.await(leader.push(FOLLOWER, early));
+    assertEquals(early, TalkingNode.next(follower.fromLeaders));
   }
 
   private static int byTurn(FollowerMessage one, FollowerMessage other) {

@@ -22,7 +22,9 @@ import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.netty.buffer.Unpooled;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +42,8 @@ final class ReplicatingNode implements AutoCloseable {
   /** Partition n is with shard n % SHARDS. */
   static final int SHARDS = 2;
 
-  private static final int LOOPS = 3;
+  /** The shards share an event loop, and each verticle has its own. */
+  private static final int LOOPS = 2 + 2 * SHARDS;
 
   /** Where each stream changed: told by one shard. */
   record Told(int shard, StreamChanged change) {}
@@ -54,6 +57,8 @@ final class ReplicatingNode implements AutoCloseable {
   volatile Function<FromLeader, Future<Void>> taking = message -> Future.succeededFuture();
   volatile boolean takesFollowers = true;
   volatile BiConsumer<Integer, StreamChanged> onStream = (shard, change) -> {};
+  private final List<Context> servers = new ArrayList<>();
+  private final List<Context> fetchers = new ArrayList<>();
   private volatile ClusterImage image = ClusterImage.EMPTY;
   private HostPort address;
 
@@ -71,8 +76,10 @@ final class ReplicatingNode implements AutoCloseable {
             "node-" + brokerId, "one", settings, Optional.of(shards), LOOPS, this::serve);
     this.address = node.address();
     for (int number = 0; number < SHARDS; number++) {
-      node.deploy(new ReplicaServerVerticle(node.bus, settings, node.nodeId, number, shards));
-      node.deploy(new ReplicaFetcherVerticle(node.bus, settings, brokerId, number, shards));
+      servers.add(
+          node.deploy(new ReplicaServerVerticle(node.bus, settings, node.nodeId, number, shards)));
+      fetchers.add(
+          node.deploy(new ReplicaFetcherVerticle(node.bus, settings, brokerId, number, shards)));
     }
   }
 
@@ -125,6 +132,38 @@ final class ReplicatingNode implements AutoCloseable {
           Unpooled.wrappedBuffer(bytes));
     }
     return message;
+  }
+
+  Context serverLoop(int followerId) {
+    return servers.get(followerId % SHARDS);
+  }
+
+  Context fetcherLoop(int leaderId) {
+    return fetchers.get(leaderId % SHARDS);
+  }
+
+  /** Returns when the event loops have run their tasks, and the tasks that those have caused. */
+  void awaitTurns() {
+    List<Context> loops = new ArrayList<>(List.of(node.controlLoop));
+    loops.addAll(servers);
+    loops.addAll(fetchers);
+    for (int turn = 0; turn < 3; turn++) {
+      node.call(Future::succeededFuture);
+      for (Context loop : loops) {
+        Promise<Void> done = Promise.promise();
+        loop.runOnContext(done::complete);
+        TalkingNode.await(done.future());
+      }
+    }
+  }
+
+  /** Returns when the stream to the leader is open. */
+  void follow(ReplicatingNode leader) {
+    ClusterImage both = image(30, leader.brokerId, List.of(leader.registration(), registration()));
+    leader.sees(both);
+    sees(both);
+    leader.awaitStream(brokerId, false, true);
+    awaitStream(leader.brokerId, true, true);
   }
 
   /** Others reach it there. */

@@ -49,7 +49,7 @@ import org.slf4j.Logger;
 
 /**
  * An open connection to another node, after the greeting. It is pinged regularly and closed when a
- * ping has no answer.
+ * ping has no answer. After {@link #handOverTo}, the stream's socket does the pinging.
  */
 public final class NodeConnection {
   private static final Logger LOG = Loggers.of(NodeConnection.class);

@@ -8,7 +8,7 @@
  * There are up to three connections to a peer: for urgent messages (Raft, heartbeats), for
  * commands, and temporarily for large transfers (snapshots). All are pinged and closed when there
  * is no answer. After a connection breaks, an immediate reconnect shows within milliseconds whether
- * the process has ended.
+ * the process has ended. Each replication stream has a further connection.
  *
  * <p>With a secret, both sides prove it before the greeting ({@link
  * io.gofka.cluster.rpc.SecretProofs}). {@link io.gofka.cluster.rpc.NodeTls} encrypts the
@@ -47,10 +47,12 @@
  *
  * <p>{@code node.proto} has the rules in full.
  *
- * <p>Everything here runs on the control loop, except for the streams to leaders in {@code
- * rpc/replica}. {@link io.gofka.cluster.rpc.Limits} has the sizes and timeouts.
+ * <p>Everything here runs on the control loop, except for the replication streams in {@code
+ * rpc/replica}, which run on the data loops. {@link io.gofka.cluster.rpc.Limits} has the sizes and
+ * timeouts.
  *
  * <p>{@code metadata}, {@code replica} and {@code report} have the streams, {@code transaction},
- * {@code share} and {@code schema} the calls of those features.
+ * {@code share} and {@code schema} the calls of those features. {@code socket} takes the connection
+ * of a replication stream over from Vert.x.
  */
 package io.gofka.cluster.rpc;

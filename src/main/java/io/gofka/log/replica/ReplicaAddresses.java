@@ -42,9 +42,9 @@ public final class ReplicaAddresses {
       new Address<>("replica.to-leader");
 
   /**
-   * Sends messages to a broker that follows partitions which this one leads. Answered by
-   * ReplicaServerVerticle, when they are written to the stream. Error: NETWORK_EXCEPTION when there
-   * is no stream to that broker; the messages are lost.
+   * Sends messages to a broker that follows partitions which this one leads, at {@code followerId %
+   * shards}. Answered by ReplicaServerVerticle, when they are written to the stream. Error:
+   * NETWORK_EXCEPTION when there is no stream to that broker; the messages are lost.
    */
   public static final Address<ToFollower, Void> REPLICA_TO_FOLLOWER =
       new Address<>("replica.to-follower");

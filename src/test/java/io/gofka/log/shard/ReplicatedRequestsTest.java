@@ -439,6 +439,7 @@ class ReplicatedRequestsTest {
   void highWatermarkIsKnownAgainAfterARestart() throws IOException {
     cluster.append(topic, 1, "a");
     cluster.append(topic, 1, "b");
+    cluster.settle();
     cluster.advance(ShardPush.WATERMARK_DELAY_MS);
     assertEquals(2, two.log(topic).highWatermark());
     cutOff(2);

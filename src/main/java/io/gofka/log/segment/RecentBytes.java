@@ -1,11 +1,14 @@
 package io.gofka.log.segment;
 
 /**
- * Remembers which end of a segment was written in the last half minute or so: those pages are still
- * in memory, because the kernel keeps pages until they are written to disk.
+ * Remembers which end of a segment was written in the last half minute or so. Its last {@link
+ * #MAX_BYTES} count as being in the page cache, without a question to the kernel.
  */
 final class RecentBytes {
-  private static final long WINDOW_MS = 15_000;
+  /** A fast producer can write more than the page cache holds within seconds. */
+  static final int MAX_BYTES = 8 << 20;
+
+  static final long WINDOW_MS = 15_000;
 
   private long windowStartMs;
   private int windowStartPosition;
@@ -17,16 +20,17 @@ final class RecentBytes {
    * @param nowMs monotonic
    */
   void onAppend(int position, long nowMs) {
-    lastAppendMs = nowMs;
-    if (recentFrom == Integer.MAX_VALUE) {
+    if (recentFrom == Integer.MAX_VALUE || nowMs - lastAppendMs >= WINDOW_MS) {
       recentFrom = position;
       windowStartPosition = position;
       windowStartMs = nowMs;
     } else if (nowMs - windowStartMs >= WINDOW_MS) {
-      recentFrom = windowStartPosition;
+      recentFrom = Math.max(recentFrom, windowStartPosition);
       windowStartPosition = position;
       windowStartMs = nowMs;
     }
+    recentFrom = Math.max(recentFrom, position - MAX_BYTES);
+    lastAppendMs = nowMs;
   }
 
   /** Whether everything from {@code position} on was written recently. */

@@ -2,9 +2,11 @@ package io.gofka.log.shard;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Part;
 import io.gofka.log.message.ReadResult;
+import io.gofka.log.segment.Segment;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +26,8 @@ final class ActiveRead {
   private OptionalLong waitsUntilMs = OptionalLong.empty();
   private Set<TopicIdPartition> unreadable = Set.of();
   private Map<Part, ReadRemote.Result> remote = Map.of();
+  private Map<PartitionRead, Segment> loaded = Map.of();
+  private int preparedPartitions = Integer.MAX_VALUE;
   private boolean hasAskedRemote;
   private boolean parked;
   private boolean mustAnswerNow;
@@ -85,9 +89,31 @@ final class ActiveRead {
     return unreadable.contains(partition);
   }
 
+  /** A worker has loaded the partition's records. That holds until this read is parked. */
+  void onLoaded(PartitionRead partition, Segment segment) {
+    if (loaded.isEmpty()) {
+      loaded = new HashMap<>();
+    }
+    loaded.put(partition, segment);
+  }
+
+  boolean hasLoaded(PartitionRead partition, Segment segment) {
+    return !loaded.isEmpty() && loaded.get(partition) == segment;
+  }
+
+  /** Only the first {@code count} partitions of the request may return records. */
+  void preparedPartitions(int count) {
+    preparedPartitions = count;
+  }
+
+  int preparedPartitions() {
+    return preparedPartitions;
+  }
+
   /** Waits for appends; {@code available} bytes can be read already. */
   void park(long available, long itsTimer) {
     releaseRemote();
+    loaded = Map.of();
     parked = true;
     availableBytes = available;
     timer = itsTimer;

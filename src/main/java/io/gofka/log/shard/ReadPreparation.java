@@ -4,6 +4,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentRange;
 import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.segment.SegmentScan.Part;
 import io.gofka.platform.disk.DiskFile;
@@ -16,16 +17,16 @@ import java.util.Optional;
  */
 public final class ReadPreparation {
   private final DiskFile file;
-  private final boolean last;
+  private final Optional<SegmentRange> loads;
   private final Work work;
 
   private interface Work {
     Runnable run(DiskFile file) throws IOException;
   }
 
-  private ReadPreparation(DiskFile file, boolean last, Work work) {
+  private ReadPreparation(DiskFile file, Optional<SegmentRange> loads, Work work) {
     this.file = file.retain();
-    this.last = last;
+    this.loads = loads;
     this.work = work;
   }
 
@@ -47,25 +48,32 @@ public final class ReadPreparation {
     if (!segment.isIndexed()) {
       return Optional.of(ofIndex(id, log, segment));
     }
-    int start = segment.searchStart(offset);
-    // The search ends before the next index entry, whatever index interval was configured when the
-    // segment was written.
-    long wanted = (long) Math.max(maxBytes, 0) + segment.searchEnd(start) - start;
-    int length = (int) Math.min(segment.sizeBytes() - start, wanted);
-    if (length <= 0 || segment.isServable(start, length, nowMs)) {
+    return of(id, SegmentRange.ofRead(segment, offset, maxBytes), nowMs);
+  }
+
+  /** The work needed before a range can be read; empty when there is none. */
+  static Optional<ReadPreparation> of(TopicIdPartition id, SegmentRange range, long nowMs)
+      throws IOException {
+    Segment segment = range.segment();
+    if (range.length() <= 0 || segment.isServable(range.from(), range.length(), nowMs)) {
       return Optional.empty();
     }
     Indexed known = segment.indexed();
-    Part part = SegmentScan.around(known, start, start + length);
+    Part part = SegmentScan.around(known, range.from(), range.to());
     return Optional.of(
         new ReadPreparation(
             segment.file(),
-            true,
+            Optional.of(new SegmentRange(segment, part.from(), part.to())),
             file -> {
               // Also loads it into the page cache.
               SegmentScan.verify(file, id, segment.baseOffset(), known, part);
               return () -> segment.verified(part.from(), part.to());
             }));
+  }
+
+  /** Does nothing, but ends after the work that the worker has already. */
+  static ReadPreparation afterEarlierWork(Segment segment) throws IOException {
+    return new ReadPreparation(segment.file(), Optional.empty(), file -> () -> {});
   }
 
   /** Loads the index of a segment that has none in memory. */
@@ -74,7 +82,7 @@ public final class ReadPreparation {
     int intervalBytes = log.config().indexIntervalBytes();
     return new ReadPreparation(
         segment.file(),
-        false,
+        Optional.empty(),
         file -> {
           Indexed indexed = segment.loadIndex(id, file, intervalBytes);
           return () -> log.reader().install(segment, indexed);
@@ -86,7 +94,12 @@ public final class ReadPreparation {
    * needed.
    */
   public boolean isLast() {
-    return last;
+    return loads.isPresent();
+  }
+
+  /** The bytes that this work loads and verifies. */
+  Optional<SegmentRange> loads() {
+    return loads;
   }
 
   /**

@@ -15,6 +15,8 @@ import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.LogSlice;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentRange;
 import io.gofka.log.shard.ShardAborts.Missing;
 import io.gofka.platform.bus.Loop;
 import io.netty.buffer.Unpooled;
@@ -33,7 +35,8 @@ import org.slf4j.Logger;
 /**
  * Serves the read requests of a {@link LogShard}: answers at once, or parks a read until enough
  * records are available. Data that isn't in memory is loaded by a worker first; the shard's thread
- * never reads from disk. Records below a tiered log's local start come from {@link ShardTier}.
+ * never reads from disk. {@link ShardReadAhead} loads what a lagging consumer will read next.
+ * Records below a tiered log's local start come from {@link ShardTier}.
  */
 public final class ShardReads {
   private static final Logger LOG = Loggers.of(ShardReads.class);
@@ -50,6 +53,12 @@ public final class ShardReads {
    */
   static final int MAX_PARTITIONS_WITH_RECORDS = 500;
 
+  /**
+   * Partitions are prepared until their records fill the response, and at least this many bytes.
+   * The sizes are estimates, so a small response is filled from all partitions.
+   */
+  static final int MIN_PREPARED_BYTES = 8 << 20;
+
   /** How often a worker may load data for a read before it is answered with what is in memory. */
   private static final int MAX_PREPARATIONS = 3;
 
@@ -58,6 +67,7 @@ public final class ShardReads {
   private final LogShard shard;
   private final Loop loop;
   private final ShardAborts aborts;
+  private final ShardReadAhead readAhead;
   private final Map<Long, ActiveRead> active = new HashMap<>();
   private final Set<ActiveRead> enough = new LinkedHashSet<>();
   private final Set<ActiveRead> released = new LinkedHashSet<>();
@@ -68,6 +78,7 @@ public final class ShardReads {
     this.shard = shard;
     this.loop = loop;
     this.aborts = new ShardAborts(shard, loop);
+    this.readAhead = new ShardReadAhead(shard, loop);
   }
 
   void read(ReadRecords request, Consumer<List<ReadResult>> reply) {
@@ -182,10 +193,12 @@ public final class ShardReads {
     int withRecords = 0;
     List<ReadRemote.Part> inBucket = new ArrayList<>();
     for (PartitionRead partition : request.partitions()) {
+      boolean isPrepared = findings.size() < read.preparedPartitions();
+      budget = isPrepared ? budget : 0;
       Finding finding =
           read.isUnreadable(partition.partition())
               ? Finding.Failed.UNREADABLE
-              : find(partition, read, budget, foundBytes == 0, inBucket);
+              : find(partition, read, budget, isPrepared && foundBytes == 0, inBucket);
       findings.add(finding);
       conclusive |= finding.isConclusive(request.form());
       foundBytes += finding.length();
@@ -402,6 +415,7 @@ public final class ShardReads {
       results.add(result(id, findings.get(i), read.request()));
     }
     read.answer(results);
+    readAhead.maybeLoad();
   }
 
   private ReadResult result(TopicIdPartition id, Finding finding, ReadRecords request) {
@@ -469,7 +483,7 @@ public final class ShardReads {
   // ---- work for a worker before reading
 
   /** Work on a worker thread for one partition. */
-  private record Preparation(ShardPartition partition, ReadPreparation work) {}
+  private record Preparation(ShardPartition partition, PartitionRead read, ReadPreparation work) {}
 
   private void prepare(ActiveRead read, List<Preparation> needed, int preparations) {
     active.put(read.request().readId(), read);
@@ -496,6 +510,9 @@ public final class ShardReads {
             results -> {
               results.forEach(Runnable::run);
               failed.forEach(Runnable::run);
+              for (Preparation done : needed) {
+                done.work().loads().ifPresent(range -> read.onLoaded(done.read(), range.segment()));
+              }
               attempt(read, failed.isEmpty() ? preparations + 1 : MAX_PREPARATIONS);
             },
             failure -> {
@@ -505,39 +522,62 @@ public final class ShardReads {
   }
 
   private List<Preparation> preparations(ActiveRead active) {
+    ReadRecords request = active.request();
     List<Preparation> needed = List.of();
+    long room = Math.max(request.maxBytes(), MIN_PREPARED_BYTES);
     int withRecords = 0;
-    for (PartitionRead read : active.request().partitions()) {
-      if (withRecords == MAX_PARTITIONS_WITH_RECORDS) {
+    int prepared = 0;
+    for (PartitionRead read : request.partitions()) {
+      if (withRecords == MAX_PARTITIONS_WITH_RECORDS || room <= 0) {
         break;
       }
+      prepared++;
       Optional<ShardPartition> partition =
           shard
               .partition(read.partition())
-              .filter(found -> shard.isReadable(found) && mayRead(found, active.request()));
-      if (partition.isEmpty()
-          || visibleEnd(partition.get().log(), active.request()) <= read.fetchOffset()) {
-        continue; // The usual case, a reader that keeps up: nothing to read, nothing to prepare.
+              .filter(found -> shard.isReadable(found) && mayRead(found, request));
+      if (partition.isEmpty()) {
+        continue;
       }
-      withRecords += read.fetchOffset() < partition.get().log().logStartOffset() ? 0 : 1;
+      PartitionLog log = partition.get().log();
+      long endOffset = visibleEnd(log, request);
+      if (read.fetchOffset() >= endOffset || read.fetchOffset() < log.logStartOffset()) {
+        continue; // Usually a reader that keeps up: nothing to read, nothing to prepare.
+      }
+      Segment segment = log.reader().segmentFor(read.fetchOffset());
+      withRecords++;
+      room -= Math.min(read.maxBytes(), segment.estimateBytes(read.fetchOffset(), endOffset));
       try {
-        Optional<ReadPreparation> preparation =
-            ReadPreparation.of(
-                read.partition(),
-                partition.get().log(),
-                read.fetchOffset(),
-                read.maxBytes(),
-                loop.nowMs());
+        Optional<ReadPreparation> preparation = preparation(active, read, log, segment);
         if (preparation.isPresent()) {
           needed = needed.isEmpty() ? new ArrayList<>() : needed;
-          needed.add(new Preparation(partition.get(), preparation.get()));
+          needed.add(new Preparation(partition.get(), read, preparation.get()));
         }
       } catch (IOException failure) {
         active.onUnreadable(read.partition());
         onReadFailure(read.partition(), failure);
       }
     }
+    active.preparedPartitions(room <= 0 ? prepared : Integer.MAX_VALUE);
     return needed;
+  }
+
+  private Optional<ReadPreparation> preparation(
+      ActiveRead active, PartitionRead read, PartitionLog log, Segment segment) throws IOException {
+    TopicIdPartition id = read.partition();
+    if (!segment.isIndexed()) {
+      return ReadPreparation.of(id, log, read.fetchOffset(), read.maxBytes(), loop.nowMs());
+    }
+    if (active.hasLoaded(read, segment)) {
+      return Optional.empty();
+    }
+    SegmentRange range = SegmentRange.ofRead(segment, read.fetchOffset(), read.maxBytes());
+    if (readAhead.isLoading(range)) {
+      return Optional.of(ReadPreparation.afterEarlierWork(segment));
+    }
+    Optional<ReadPreparation> load = ReadPreparation.of(id, range, loop.nowMs());
+    readAhead.onRead(id, read.fetchOffset(), range, load.flatMap(ReadPreparation::loads));
+    return load;
   }
 
   /** Whether a worker may load data for the request. */

@@ -63,6 +63,8 @@ public class ManualShardHost implements Loop {
   private final ManualClock clock = new ManualClock(0, NOW);
   private final Map<Address<?, ?>, Handler<?, ?>> handlers = new HashMap<>();
   private long nextId;
+  private int workerTasks;
+  private boolean onWorker;
 
   /** Serves the requests of shard 0 of {@code shards}, and returns its resources. */
   ShardResources connect(int shards) {
@@ -191,10 +193,30 @@ public class ManualShardHost implements Loop {
     return pool.equals(ShardPools.cleaner(pool.threads())) ? cleaning : beside;
   }
 
-  private static <T> void run(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+  private <T> T callOnWorker(Callable<T> work) throws Exception {
+    workerTasks++;
+    onWorker = true;
+    try {
+      return work.call();
+    } finally {
+      onWorker = false;
+    }
+  }
+
+  /** Whether the caller is work that would not run on the event loop. */
+  boolean isOnWorker() {
+    return onWorker;
+  }
+
+  /** How many pieces of work have begun. */
+  int workerTasks() {
+    return workerTasks;
+  }
+
+  private <T> void run(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
     T result;
     try {
-      result = work.call();
+      result = callOnWorker(work);
     } catch (Throwable failure) {
       failed.accept(failure);
       return;

@@ -31,7 +31,7 @@ final class CachedShard {
   static final int MIB = 1 << 20;
 
   private static final int PAGE_BYTES = 4_096;
-  
+
   /** Is also in its record's key, so a batch has 100 KB. */
   static final String VALUE = "x".repeat(50_000);
 

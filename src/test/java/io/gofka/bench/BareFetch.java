@@ -42,7 +42,6 @@ final class BareFetch implements AutoCloseable {
 
   BareCost fromDisk() throws Exception {
     PageCache.evict(List.of(path));
-    PageCache.touch();
     return fromPageCache();
   }
 

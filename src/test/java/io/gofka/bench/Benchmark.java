@@ -225,6 +225,7 @@ public final class Benchmark {
       System.exit(2);
     }
     try {
+      HostMemory.keep();
       entry.program().run(args.length == 2 ? Integer.parseInt(args[1]) : entry.number());
     } catch (Exception | AssertionError failure) {
       Leftovers.removeAfter(failure);

@@ -88,7 +88,6 @@ final class ColdFetchRound implements Round {
               .toList();
     }
     PageCache.evict(segments);
-    PageCache.touch();
   }
 
   @Override

@@ -55,7 +55,6 @@ record FreshClusterRound(Batching batching, long megabytes) implements Round {
       throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
     try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
-      PageCache.touch();
       results.put(START, StartRound.launchMs(cluster.nodes()));
       var topic = ReplicatedTopic.create(cluster, "first", batching.partitions(), Map.of());
       topic.awaitWhole();

@@ -2,8 +2,6 @@ package io.gofka.bench;
 
 import io.gofka.support.Hang;
 import io.gofka.system.process.ForkedProcess;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -12,20 +10,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The pages of files that the machine keeps in memory. Once they fill it, each new one costs its
- * writer the eviction of another, or on a virtual machine the first touch of memory that the host
- * has yet to give: up to ten times the copy itself, and nothing that a broker could help. So each
- * pass begins with an empty cache, for every broker alike.
+ * The pages of files that the machine keeps in memory. Each pass begins with an empty cache, for
+ * every broker alike, so that the pass fits into the {@link HostMemory} and waits for no disk.
  */
 final class PageCache {
-  /** More than a pass writes. */
-  private static final int TOUCHED_BYTES = (int) Math.min(Scale.of(640L << 20), 640 << 20);
-
   private static final Path DROP = Path.of("/proc/sys/vm/drop_caches");
 
   private PageCache() {}
 
-  /** Writes out and forgets what is cached, then {@link #touch}; nothing where only root may. */
+  /** Writes out and forgets what is cached; does nothing where only root may. */
   static void empty() {
     if (!Files.isWritable(DROP) || Comparison.variable("GOFKA_BENCH_KEEP_CACHE").isPresent()) {
       return;
@@ -33,7 +26,6 @@ final class PageCache {
     try {
       new ProcessBuilder("sync").inheritIO().start().waitFor();
       Files.writeString(DROP, "3");
-      touch();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -54,12 +46,5 @@ final class PageCache {
         throw new IllegalStateException(command + " has failed: " + result.all());
       }
     }
-  }
-
-  /** Takes as much memory as a pass needs and gives it back, so that it is there for the pass. */
-  static void touch() {
-    ByteBuf touched = UnpooledByteBufAllocator.DEFAULT.directBuffer(TOUCHED_BYTES);
-    touched.setZero(0, TOUCHED_BYTES);
-    touched.release();
   }
 }

@@ -46,7 +46,6 @@ record ThroughputRound(FreshClusterRound first) implements Round {
       int partitions = first.batching().partitions();
       var topic = ReplicatedTopic.create(cluster, "replicated", partitions, retention(partitions));
       topic.awaitWhole();
-      PageCache.touch();
       var results = new LinkedHashMap<>(first.produce(cluster, topic));
 
       var producer = new Producer(cluster, topic, first.batching(), first.records());

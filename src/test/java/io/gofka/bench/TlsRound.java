@@ -143,7 +143,6 @@ final class TlsRound {
       if (i == cold) {
         before = CpuTime.of(broker);
       }
-      PageCache.touch();
       pass.run();
     }
     double gigabytes = passBytes * (passes - cold) / GB;

@@ -1430,6 +1430,8 @@
                     <exclude>**/*JNI*</exclude>
                     <exclude>**/*Unsafe*</exclude>
                     <exclude>net/jpountz/util/*/*/*</exclude>
+                    <!-- For Java 7 and 8. A relocation puts the class for later versions in its place. -->
+                    <exclude>net/jpountz/util/ByteArrays.class</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -1441,7 +1443,7 @@
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/**</exclude>
-                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>%regex[META-INF.versions.(?!9.net.jpountz.util.ByteArrays.class).*]</exclude>
                     <exclude>module-info.class</exclude>
                   </excludes>
                 </filter>
@@ -1458,6 +1460,11 @@
                 <relocation>
                   <pattern>net.jpountz.</pattern>
                   <shadedPattern>io.gofka.shaded.net.jpountz.</shadedPattern>
+                </relocation>
+                <!-- With this class, lz4 compares and copies eight bytes at a time. Test: ClientJarIT. -->
+                <relocation>
+                  <pattern>META-INF/versions/9/net/jpountz/</pattern>
+                  <shadedPattern>io/gofka/shaded/net/jpountz/</shadedPattern>
                 </relocation>
                 <!-- Users can't call a method with a relocated type, so its marker becomes @Deprecated. Test: ClientJarIT. -->
                 <relocation>

@@ -117,6 +117,16 @@ class ClientJarIT {
     assertEquals(Set.of(), missing);
   }
 
+  /** The class of the same name for Java 8 makes compression take half as long again. */
+  @Test
+  void lz4HasItsCodeForJava9AndLater() throws IOException {
+    try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
+      JarEntry entry = jar.getJarEntry("io/gofka/shaded/net/jpountz/util/ByteArrays.class");
+      String code = new String(jar.getInputStream(entry).readAllBytes(), ISO_8859_1);
+      assertTrue(code.contains("java/lang/invoke/VarHandle"));
+    }
+  }
+
   @Test
   void methodsWithTypesOfVertxAreDeprecated() throws IOException {
     JavaClasses types;

@@ -12,7 +12,8 @@ import java.util.Arrays;
 /**
  * The bytes of a batch's records as an array in which the current record is complete: the answer
  * itself when the batch isn't compressed, otherwise what has been inflated so far and isn't read
- * yet. Memory is bounded by the largest record and one piece of the codec.
+ * yet. A piece on the heap that begins with a record is read in place. Memory is bounded by the
+ * largest record and one piece of the codec.
  *
  * <p>All methods throw an {@link IOException} when the bytes are invalid.
  */
@@ -27,6 +28,8 @@ final class RecordWindow implements AutoCloseable {
 
   private final InflatedPieces pieces; // Null when there is nothing more to inflate.
   private byte[] bytes;
+  // The array belongs to the codec: it must not be written, and is valid until the next piece.
+  private boolean isInPiece;
   private int at;
   private int limit;
   private int recordEnd;
@@ -155,6 +158,9 @@ final class RecordWindow implements AutoCloseable {
   /** Inflates until so many bytes can be read, or until nothing is left. */
   private void fill(int wanted) throws IOException {
     while (pieces != null && limit - at < wanted) {
+      if (isInPiece) {
+        leavePiece();
+      }
       ByteBuffer piece = nextPiece();
       int length = piece.remaining();
       if (length == 0) {
@@ -164,12 +170,34 @@ final class RecordWindow implements AutoCloseable {
       if (inflatedBytes > MAX_INFLATED_BYTES) {
         throw new IOException("it inflates to more than " + MAX_INFLATED_BYTES + " bytes");
       }
-      if (limit + length > bytes.length) {
-        makeRoom(length);
+      if (at == limit && piece.hasArray()) {
+        enterPiece(piece);
+      } else {
+        append(piece, length);
       }
-      piece.get(bytes, limit, length);
-      limit += length;
     }
+  }
+
+  private void enterPiece(ByteBuffer piece) {
+    bytes = piece.array();
+    at = piece.arrayOffset() + piece.position();
+    limit = at + piece.remaining();
+    isInPiece = true;
+  }
+
+  private void leavePiece() {
+    bytes = Arrays.copyOfRange(bytes, at, limit);
+    at = 0;
+    limit = bytes.length;
+    isInPiece = false;
+  }
+
+  private void append(ByteBuffer piece, int length) {
+    if (limit + length > bytes.length) {
+      makeRoom(length);
+    }
+    piece.get(bytes, limit, length);
+    limit += length;
   }
 
   /** Grows with the bytes that are there, not with the stated length of a record. */

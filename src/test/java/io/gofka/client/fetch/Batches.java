@@ -12,6 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
  * A log as a broker would send it: each batch follows the one before, unless a test leaves a gap.
@@ -53,6 +57,17 @@ final class Batches {
   Batches transactional(long producerId, int count) {
     return add(
         new RecordBatchBuilder(HEAP).producer(producerId, (short) 0, 0).transactional(), count);
+  }
+
+  /** One batch as Kafka's producer writes it. */
+  Batches ofKafka(CompressionType codec, List<byte[]> values) {
+    SimpleRecord[] records =
+        values.stream()
+            .map(value -> new SimpleRecord(TIMESTAMP_MS, value))
+            .toArray(SimpleRecord[]::new);
+    return add(
+        Unpooled.wrappedBuffer(
+            MemoryRecords.withRecords(Compression.of(codec).build(), records).buffer()));
   }
 
   private Batches add(RecordBatchBuilder batch, int count) {

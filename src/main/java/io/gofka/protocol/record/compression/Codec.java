@@ -87,8 +87,8 @@ public enum Codec {
       case NONE -> plain;
       case GZIP -> new LevelledGzip(plain, level);
       case SNAPPY -> new SnappyFrameOutputStream(plain);
-      case LZ4 -> NativeStreams.Lz4.deflating(plain, level);
-      case ZSTD -> NativeStreams.Zstd.deflating(plain, level);
+      case LZ4 -> new Lz4FrameWriter(plain, level);
+      case ZSTD -> ZstdStreams.deflating(plain, level);
     };
   }
 

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A pool of idle native helpers of one kind: creating one costs more than inflating a small batch
- * with it. Any thread.
+ * A pool of idle helpers of one kind, such as native contexts: creating a helper costs more than
+ * inflating a small batch with it. Any thread.
  */
 final class IdlePool<T> {
   /** More are used at the same time only with more processors than that. */

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.Optional;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
@@ -33,13 +34,16 @@ final class Lz4Pieces implements InflatedPieces {
   private static final int MIN_BLOCK_SIZE_ID = 4;
 
   /** The highest bit of a block's size: the block is stored uncompressed. */
-  private static final int STORED_BIT = 0x80000000;
+  static final int STORED_BIT = 0x80000000;
 
   /** The highest compression ratio that the format can reach. */
   private static final int MAX_RATIO = 255;
 
   /** Text usually stays below this ratio. */
   private static final int USUAL_RATIO = 8;
+
+  /** A piece on the heap keeps at most so many times its size in memory. */
+  private static final int MAX_SHARED_FACTOR = 4;
 
   private static final int SLACK_BYTES = 64;
   private static final int COPY_BYTES = 8 * 1024;
@@ -49,6 +53,7 @@ final class Lz4Pieces implements InflatedPieces {
   private final int maxBlockBytes;
   private final boolean hasBlockChecksums;
   private final Optional<StreamingXXHash32> content;
+  private byte[] borrowed; // From BlockArrays, while the current piece is in it.
   private boolean finished;
 
   /** Reads from position to limit; takes over the buffer's position and order. */
@@ -87,6 +92,7 @@ final class Lz4Pieces implements InflatedPieces {
   @Override
   public ByteBuffer next() throws IOException {
     while (!finished) {
+      giveBack();
       int header = readInt();
       if (header == 0) {
         end();
@@ -132,9 +138,44 @@ final class Lz4Pieces implements InflatedPieces {
   }
 
   private ByteBuffer inflate(int from, int size, int room) {
+    if (in.hasArray()) {
+      return inflateToArray(in.arrayOffset() + from, size, room);
+    }
     ByteBuffer out = buffer.room(room);
     int length = DECOMPRESSOR.decompress(in, from, size, out, 0, out.capacity());
     return out.limit(length);
+  }
+
+  /**
+   * A consumer reads such a piece in place. A small piece gets an array of its own size, because a
+   * consumer can have an open batch for each of thousands of partitions.
+   */
+  private ByteBuffer inflateToArray(int from, int size, int room) {
+    giveBack();
+    byte[] out;
+    if (room <= BlockArrays.BLOCK_BYTES) {
+      borrowed = BlockArrays.take();
+      out = borrowed;
+    } else {
+      out = new byte[room];
+    }
+    int most = Math.min(out.length, maxBlockBytes);
+    int length =
+        Library.IS_IN_JAVA
+            ? Lz4Block.inflate(in.array(), from, from + size, out, most)
+            : DECOMPRESSOR.decompress(in.array(), from, size, out, 0, most);
+    if (length < most / MAX_SHARED_FACTOR) {
+      out = Arrays.copyOf(out, length);
+      giveBack();
+    }
+    return ByteBuffer.wrap(out, 0, length);
+  }
+
+  private void giveBack() {
+    if (borrowed != null) {
+      BlockArrays.giveBack(borrowed);
+      borrowed = null;
+    }
   }
 
   private void end() throws IOException {
@@ -174,6 +215,12 @@ final class Lz4Pieces implements InflatedPieces {
 
   @Override
   public void close() {
+    giveBack();
     buffer.close();
+  }
+
+  /** Looked up with the first frame that is on the heap. */
+  private static final class Library {
+    static final boolean IS_IN_JAVA = LZ4Factory.fastestInstance() == LZ4Factory.safeInstance();
   }
 }

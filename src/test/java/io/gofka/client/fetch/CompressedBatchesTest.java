@@ -26,7 +26,7 @@ class CompressedBatchesTest {
     List<byte[]> values = new ArrayList<>();
     for (int i = 0; i < RECORDS; i++) {
       byte[] value = new byte[random.nextInt(i % 97 == 0 ? 200_000 : 2_000)];
-      if (i / 100 % 2 == 0) {
+      if (i / 100 % 2 == 1) {
         Arrays.fill(value, (byte) random.nextInt());
       } else {
         random.nextBytes(value);

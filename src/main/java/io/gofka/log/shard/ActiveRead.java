@@ -28,6 +28,7 @@ final class ActiveRead {
   private Map<Part, ReadRemote.Result> remote = Map.of();
   private Map<PartitionRead, Segment> loaded = Map.of();
   private int preparedPartitions = Integer.MAX_VALUE;
+  private boolean preparesAll;
   private boolean hasAskedRemote;
   private boolean parked;
   private boolean mustAnswerNow;
@@ -108,6 +109,19 @@ final class ActiveRead {
 
   int preparedPartitions() {
     return preparedPartitions;
+  }
+
+  boolean hasUnpreparedPartitions() {
+    return !preparesAll && preparedPartitions < request.partitions().size();
+  }
+
+  /** From now on, partitions are prepared even if the response seems to be full without them. */
+  void prepareAll() {
+    preparesAll = true;
+  }
+
+  boolean preparesAll() {
+    return preparesAll;
   }
 
   /** Waits for appends; {@code available} bytes can be read already. */

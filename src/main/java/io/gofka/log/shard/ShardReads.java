@@ -199,6 +199,12 @@ public final class ShardReads {
           read.isUnreadable(partition.partition())
               ? Finding.Failed.UNREADABLE
               : find(partition, read, budget, isPrepared && foundBytes == 0, inBucket);
+      if (finding instanceof Finding.Failed && isPrepared && read.hasUnpreparedPartitions()) {
+        // Otherwise a partition that keeps failing would take the room of the others in each fetch.
+        read.prepareAll();
+        attempt(read, 0);
+        return;
+      }
       findings.add(finding);
       conclusive |= finding.isConclusive(request.form());
       foundBytes += finding.length();
@@ -524,7 +530,8 @@ public final class ShardReads {
   private List<Preparation> preparations(ActiveRead active) {
     ReadRecords request = active.request();
     List<Preparation> needed = List.of();
-    long room = Math.max(request.maxBytes(), MIN_PREPARED_BYTES);
+    long room =
+        active.preparesAll() ? Long.MAX_VALUE : Math.max(request.maxBytes(), MIN_PREPARED_BYTES);
     int withRecords = 0;
     int prepared = 0;
     for (PartitionRead read : request.partitions()) {
@@ -536,7 +543,7 @@ public final class ShardReads {
           shard
               .partition(read.partition())
               .filter(found -> shard.isReadable(found) && mayRead(found, request));
-      if (partition.isEmpty()) {
+      if (partition.isEmpty() || active.isUnreadable(read.partition())) {
         continue;
       }
       PartitionLog log = partition.get().log();
@@ -546,7 +553,8 @@ public final class ShardReads {
       }
       Segment segment = log.reader().segmentFor(read.fetchOffset());
       withRecords++;
-      room -= Math.min(read.maxBytes(), segment.estimateBytes(read.fetchOffset(), endOffset));
+      int estimatedBytes = segment.estimateBytes(read.fetchOffset(), endOffset);
+      room -= Math.max(0, Math.min(read.maxBytes(), estimatedBytes));
       try {
         Optional<ReadPreparation> preparation = preparation(active, read, log, segment);
         if (preparation.isPresent()) {

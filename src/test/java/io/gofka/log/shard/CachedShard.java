@@ -23,8 +23,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A shard whose page cache is in the test's hands, with counts of what happens to segments. */
 final class CachedShard {
@@ -53,6 +55,7 @@ final class CachedShard {
   Counts counts = new Counts();
 
   private final Map<String, BitSet> evictedPages = new HashMap<>();
+  private final Set<String> unreadableFiles = new HashSet<>();
   private boolean hidesResidence;
 
   CachedShard(Path directory) throws IOException {
@@ -92,6 +95,10 @@ final class CachedShard {
 
   void evict() {
     evictedPages.values().forEach(pages -> pages.set(0, 1 << 16));
+  }
+
+  void failReads(TopicIdPartition partition) {
+    unreadableFiles.add(LogFiles.segment(partition.toString(), 0));
   }
 
   /** As on Windows. */
@@ -159,15 +166,20 @@ final class CachedShard {
   }
 
   private final class CachedFile extends ForwardingFile {
+    private final String name;
     private final BitSet evicted;
 
     CachedFile(DiskFile file, String name) {
       super(file);
+      this.name = name;
       evicted = evictedPages.computeIfAbsent(name, first -> new BitSet());
     }
 
     @Override
     public void read(ByteBuffer target, long position) throws IOException {
+      if (unreadableFiles.contains(name)) {
+        throw new IOException("Input/output error");
+      }
       if (host.isOnWorker()) {
         counts.bytesReadByWorkers += target.remaining();
       } else {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
@@ -108,6 +109,19 @@ class ShardReadsBudgetTest {
     assertEquals(0, shard.counts.pagesAwaitedByLoop);
     assertAtMost(12 * MIB, shard.counts.bytesReadByWorkers, "bytes read");
     assertAtMost(10, shard.counts.residenceChecks, "checks of the page cache");
+  }
+
+  @Test
+  void unreadablePartitionLeavesItsShareOfTheResponseToTheOthers() {
+    TopicIdPartition unreadable = shard.fill("unreadable", 100);
+    TopicIdPartition healthy = shard.fill("healthy", 5);
+    shard.evictLater();
+    shard.failReads(unreadable);
+    var large = new PartitionRead(unreadable, 0, 8 * MIB, -1, -1);
+    List<ReadResult> results = shard.fetch(List.of(large, CachedShard.read(healthy, 0)), 8 * MIB);
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, results.get(0).error());
+    assertEquals(5L * BATCH_BYTES, results.get(1).records().size());
+    assertEquals(0, shard.counts.pagesAwaitedByLoop);
   }
 
   @Test

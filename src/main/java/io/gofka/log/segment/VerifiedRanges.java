@@ -3,7 +3,7 @@ package io.gofka.log.segment;
 /**
  * Parts of a segment that were read from disk and verified, ordered by position and not adjacent.
  * Readers go forward, so there are few; when there are too many, the smallest is dropped, and
- * verified again when needed.
+ * verified again when needed. The newest range always stays, because a read waits for it.
  */
 final class VerifiedRanges {
   static final int MAX_RANGES = 16;
@@ -46,7 +46,7 @@ final class VerifiedRanges {
     to[at] = mergedTo;
     count = kept + 1;
     if (count > MAX_RANGES) {
-      forgetSmallest();
+      forgetSmallestExcept(at);
     }
   }
 
@@ -63,10 +63,10 @@ final class VerifiedRanges {
     count = kept;
   }
 
-  private void forgetSmallest() {
-    int smallest = 0;
+  private void forgetSmallestExcept(int newest) {
+    int smallest = newest == 0 ? 1 : 0;
     for (int i = 1; i < count; i++) {
-      smallest = to[i] - from[i] < to[smallest] - from[smallest] ? i : smallest;
+      smallest = i != newest && to[i] - from[i] < to[smallest] - from[smallest] ? i : smallest;
     }
     count--;
     System.arraycopy(from, smallest + 1, from, smallest, count - smallest);

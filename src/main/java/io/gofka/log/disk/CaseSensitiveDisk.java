@@ -1,5 +1,6 @@
 package io.gofka.log.disk;
 
+import java.util.stream.Stream;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.ForwardingDisk;
@@ -160,6 +161,12 @@ public final class CaseSensitiveDisk extends ForwardingDisk {
       }
     }
     disk.syncFolder(folder(folder));
+  }
+
+  @Override
+  public boolean syncTogether(List<String> folders) {
+    return disk.syncTogether(
+        Stream.concat(subfolders.stream(), folders.stream().map(this::folder)).toList());
   }
 
   // ---- files

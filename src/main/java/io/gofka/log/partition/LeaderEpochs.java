@@ -117,6 +117,11 @@ public final class LeaderEpochs {
     return List.copyOf(entries);
   }
 
+  /** Whether {@link #takeChanged} has a result. */
+  boolean isChanged() {
+    return changed;
+  }
+
   /** The file's content if it has changed since the last call. */
   Optional<byte[]> takeChanged() {
     if (!changed) {

@@ -127,4 +127,9 @@ public record LogConfig(
           Optional.of(new Compression(Codec.ZSTD, topic.get(TopicConfigs.COMPRESSION_ZSTD_LEVEL)));
     };
   }
+
+  /** Whether records are synced because of the topic's settings. */
+  boolean asksForSyncs() {
+    return fsync || flushMessages != Long.MAX_VALUE || flushMs != Long.MAX_VALUE;
+  }
 }

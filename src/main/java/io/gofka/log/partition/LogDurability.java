@@ -4,7 +4,6 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
-import io.gofka.log.segment.SegmentTail;
 import io.gofka.log.segment.TailRewrite;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
@@ -26,30 +25,25 @@ public final class LogDurability {
   private final SyncedOffsetFile syncedOffset;
   private LogConfig config;
   private long flushedOffset;
+  // What recovery has read from the page cache: it has to be written again before a sync counts.
   private Optional<TailRewrite> unproven;
   // Removed from the log, but part of it again after a power failure now.
   private final List<Segment> leaving = new ArrayList<>(0);
 
-  /**
-   * @param flushedOffset everything below is known to be durable
-   * @param unproven the part of the last segment that recovery has read from the page cache: it has
-   *     to be written again before a sync counts
-   */
   LogDurability(
       Disk disk,
       String folder,
       TopicIdPartition partition,
       SegmentList segments,
       LogConfig config,
-      long flushedOffset,
-      Optional<SegmentTail> unproven) {
+      RecoveredLog recovered) {
     this.disk = disk;
     this.folder = folder;
     this.segments = segments;
-    this.syncedOffset = new SyncedOffsetFile(disk, folder, partition);
+    this.syncedOffset = new SyncedOffsetFile(disk, folder, partition, recovered.syncedOffset());
     this.config = config;
-    this.flushedOffset = flushedOffset;
-    this.unproven = unproven.map(tail -> new TailRewrite(segments.last(), tail));
+    this.flushedOffset = recovered.flushedOffset();
+    this.unproven = recovered.unproven().map(tail -> new TailRewrite(segments.last(), tail));
   }
 
   void updateConfig(LogConfig changed) {
@@ -59,6 +53,28 @@ public final class LogDurability {
   /** Records below this offset are durable. */
   long flushedOffset() {
     return flushedOffset;
+  }
+
+  /** The next start learns from the {@link SyncedOffsetFile} that records below are durable. */
+  long storedSyncedOffset() {
+    return syncedOffset.stored();
+  }
+
+  /** Writes the tail again that recovery has read, so that the next sync doesn't have to. */
+  Optional<DiskTask> rewriteUnproven() {
+    return unproven.map(
+        tail ->
+            new DiskTask() {
+              @Override
+              public void run() throws IOException {
+                tail.run();
+              }
+
+              @Override
+              public void done() {
+                unproven = Optional.empty();
+              }
+            });
   }
 
   /**

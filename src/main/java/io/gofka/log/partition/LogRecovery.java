@@ -167,7 +167,10 @@ public final class LogRecovery {
     RecoveryPoint recoveryPoint =
         new RecoveryPoint(disk, folder, partition, epochs, snapshot.state(), snapshots, thresholds);
     freeSpace();
-    Proven proven = prove(found, active, recoveryPoint);
+    if (snapshot.offset() < found.provenOffset() || (known.isEmpty() && found.provenOffset() > 0)) {
+      recoveryPoint.onStateFilesBehind();
+    }
+    Proven proven = prove(found, active, recoveryPoint, synced);
     if (leftovers.contains(LogFiles.TRUNCATION)) {
       // Otherwise another crash could bring back the truncated records in the place of new ones.
       repair(List.of(active), found.provenOffset());
@@ -187,6 +190,7 @@ public final class LogRecovery {
         segments,
         logStartOffset,
         proven.flushedOffset(),
+        synced,
         proven.unproven(),
         epochs,
         snapshot.state(),
@@ -270,8 +274,10 @@ public final class LogRecovery {
    *
    * <p>Everything else is left to the first sync of the log, as only a sync reports records as
    * durable.
+   *
+   * @param syncedOffset according to the {@link SyncedOffsetFile}
    */
-  private Proven prove(SegmentRecovery.Result found, Segment active, RecoveryPoint recoveryPoint)
+  private Proven prove(SegmentRecovery.Result found, Segment active, RecoveryPoint recoveryPoint, long syncedOffset)
       throws IOException {
     Set<Segment> toProve = new LinkedHashSet<>(found.unproven());
     Set<Segment> toSync = new LinkedHashSet<>();
@@ -281,10 +287,7 @@ public final class LogRecovery {
       toProve.add(active);
     }
     boolean synced =
-        !toProve.isEmpty()
-            || config.fsync()
-            || config.flushMessages() != Long.MAX_VALUE
-            || config.flushMs() != Long.MAX_VALUE;
+!toProve.isEmpty() || config.asksForSyncs();
     if (!toProve.isEmpty() || (tail > 0 && synced)) {
       toSync.addAll(toProve);
       toSync.remove(active);
@@ -299,7 +302,7 @@ public final class LogRecovery {
     }
     return new Proven(
         found.provenOffset(),
-        tail > 0
+        tail > 0 && syncedOffset < active.endOffset()
             ? Optional.of(SegmentTail.behind(found.proven(), active.summary()))
             : Optional.empty());
   }

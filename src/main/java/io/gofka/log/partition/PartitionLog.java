@@ -88,15 +88,7 @@ public final class PartitionLog {
     this.compaction = new LogCompaction(this, segments, disk);
     this.highWatermark = recovered.logStartOffset();
     this.producers.onCommitted(highWatermark);
-    this.durability =
-        new LogDurability(
-            disk,
-            folder,
-            partition,
-            segments,
-            config,
-            recovered.flushedOffset(),
-            recovered.unproven());
+    this.durability = new LogDurability(disk, folder, partition, segments, config, recovered);
     this.appender = new LogAppender(this, segments, recoveryPoint, jitter);
   }
 
@@ -649,17 +641,24 @@ public final class PartitionLog {
     return plan;
   }
 
+  /** Whether the next start would have something to recover. */
+  public boolean needsClose() {
+    if (!appender.isOnDisk() || (active().sizeBytes() == 0 && segments.count() == 1)) {
+      return false;
+    }
+    return logEndOffset() != flushedOffset()
+        || recoveryPoint.isBehind(active(), flushedOffset())
+        || snapshots.isStale(logEndOffset());
+  }
+
   /** Makes everything durable, so that the next start has nothing to recover. */
   public Optional<DiskTask> close() throws IOException {
-    if (!appender.isOnDisk() || (active().sizeBytes() == 0 && segments.count() == 1)) {
-      return Optional.empty();
-    }
-    if (logEndOffset() == flushedOffset()
-        && !recoveryPoint.isBehind(active(), flushedOffset())
-        && !snapshots.isStale(logEndOffset())) {
-      return Optional.empty();
-    }
-    return Optional.of(proof());
+    return needsClose() ? Optional.of(proof()) : Optional.empty();
+  }
+
+  /** In place of {@link #close}, for a log that {@link #needsClose}. */
+  public LogClosing closeAmongMany() {
+    return new LogClosing(this, segments, recoveryPoint, disk);
   }
 
   /** Closes the log's files; responses that are being sent keep theirs open. */

@@ -14,12 +14,14 @@ import java.util.Optional;
  * A log as recovery has found it on disk.
  *
  * @param flushedOffset everything below is known to be durable
+ * @param syncedOffset according to the {@link SyncedOffsetFile}
  * @param unproven the part of the last segment that has to be written again before a sync counts
  */
 record RecoveredLog(
     List<Segment> segments,
     long logStartOffset,
     long flushedOffset,
+    long syncedOffset,
     Optional<SegmentTail> unproven,
     LeaderEpochs epochs,
     ProducerState producers,
@@ -37,6 +39,7 @@ record RecoveredLog(
     LogSnapshots snapshots = new LogSnapshots(disk, folder, partition, List.of());
     return new RecoveredLog(
         List.of(Segment.empty(disk, folder, 0, timestampMs)),
+        0,
         0,
         0,
         Optional.empty(),

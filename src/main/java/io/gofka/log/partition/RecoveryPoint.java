@@ -23,7 +23,8 @@ import java.util.Optional;
  * <p>The recovery point advances:
  *
  * <ul>
- *   <li>when a segment is complete, and at a clean stop;
+ *   <li>when a segment is complete;
+ *   <li>at a clean stop, except for the short tails of many logs, see {@link LogClosing};
  *   <li>after {@link #INTERVAL_BYTES}, if they were appended over at least {@link #WRITTEN_BACK_MS}
  *       or the log has become idle;
  *   <li>after {@link #MAX_BYTES} in any case;
@@ -50,6 +51,9 @@ final class RecoveryPoint {
    */
   static final int MAX_BYTES = 256 * 1024 * 1024;
 
+  /** A start reads this much of a segment about as fast as the files of a recovery point. */
+  static final int SHORT_TAIL_BYTES = 32 * 1024;
+
   /** The producer state is written again only after this many times its size was appended. */
   private static final long BYTES_PER_PRODUCER = 16 * 128;
 
@@ -73,6 +77,7 @@ final class RecoveryPoint {
   private long lastAppendMs;
   private boolean appended;
   private long epochsVersion;
+  private boolean stateFilesBehind;
   // Used by workers only.
   private long writtenEpochs;
 
@@ -147,18 +152,46 @@ final class RecoveryPoint {
     return flushedOffset == active.endOffset() && unprovenBytes(active) > 0;
   }
 
+  /** The snapshot or the epochs are older than the index, so recovery reads more than the tail. */
+  void onStateFilesBehind() {
+    stateFilesBehind = true;
+  }
+
+  /** Whether recovery would read at most {@link #SHORT_TAIL_BYTES}. */
+  boolean isNearEnd(Segment active) {
+    return !stateFilesBehind && unprovenBytes(active) <= SHORT_TAIL_BYTES;
+  }
+
+  /** The task that stages the files which {@link #advance} would replace now. */
+  DiskTask stage(Segment segment, StagedFiles staged) {
+    DiskTask index = writeIndex(segment, staged::stage);
+    if (!epochs.isChanged()) {
+      return index;
+    }
+    byte[] content = epochs.encode();
+    return () -> {
+      writeEpochs(content, staged::stage);
+      index.run();
+    };
+  }
+
   /**
    * The tasks that advance the recovery point to the segment's current end; to be run in this
    * order, after everything up to there is synced.
    */
   List<DiskTask> advance(Segment segment) {
+    return advance(segment, disk::replaceEventually);
+  }
+
+  List<DiskTask> advance(Segment segment, Replacement how) {
     startAt(segment, segment.sizeBytes());
+    stateFilesBehind = false;
     List<DiskTask> proofs = new ArrayList<>();
     // The index comes last: it tells recovery not to scan the batches before its end, so the state
     // derived from them has to be stored before.
-    storeEpochs().ifPresent(proofs::add);
+    storeEpochs(how).ifPresent(proofs::add);
     proofs.add(snapshots.take(segment.endOffset(), producers.encode()));
-    proofs.add(writeIndex(segment));
+    proofs.add(writeIndex(segment, how));
     return proofs;
   }
 
@@ -166,8 +199,8 @@ final class RecoveryPoint {
    * Needs no sync of the folder: if a power failure leaves an outdated file, recovery notices it by
    * the index, which is written later, and reads the epochs from the batches' headers.
    */
-  private Optional<DiskTask> storeEpochs() {
-    return epochs.takeChanged().map(content -> epochsFile(content, disk::replaceEventually));
+  private Optional<DiskTask> storeEpochs(Replacement how) {
+    return epochs.takeChanged().map(content -> epochsFile(content, how));
   }
 
   /**
@@ -180,7 +213,7 @@ final class RecoveryPoint {
   }
 
   /** How a file's content is replaced. */
-  private interface Replacement {
+  interface Replacement {
     void write(String file, byte[] content) throws IOException;
   }
 
@@ -193,11 +226,15 @@ final class RecoveryPoint {
   private synchronized void writeEpochs(long version, byte[] content, Replacement how)
       throws IOException {
     if (version > writtenEpochs) {
-      how.write(
-          LogFiles.in(folder, LogFiles.LEADER_EPOCHS),
-          Stamp.text(partition, LogFiles.LEADER_EPOCHS, content));
+      writeEpochs(content, how);
       writtenEpochs = version;
     }
+  }
+
+  private void writeEpochs(byte[] content, Replacement how) throws IOException {
+    how.write(
+        LogFiles.in(folder, LogFiles.LEADER_EPOCHS),
+        Stamp.text(partition, LogFiles.LEADER_EPOCHS, content));
   }
 
   /**
@@ -208,7 +245,8 @@ final class RecoveryPoint {
   List<DiskTask> proveAgain(List<Segment> synced) {
     List<DiskTask> plan = new ArrayList<>();
     epochs.notStored();
-    storeEpochs().ifPresent(plan::add);
+    onStateFilesBehind();
+    storeEpochs(disk::replaceEventually).ifPresent(plan::add);
     for (Segment segment : synced) {
       if (segment.isIndexed() && segment.knowsAborted() && segment.sizeBytes() > 0) {
         plan.add(writeIndex(segment));
@@ -223,12 +261,16 @@ final class RecoveryPoint {
    * everything it covers is synced by then.
    */
   DiskTask writeIndex(Segment segment) {
+    return writeIndex(segment, disk::replaceEventually);
+  }
+
+  private DiskTask writeIndex(Segment segment, Replacement how) {
     long baseOffset = segment.baseOffset();
     SegmentSummary summary = segment.summary();
     SparseIndex index = segment.index().frozen();
     List<AbortedTransaction> aborted = List.copyOf(segment.aborted());
     return () ->
-        disk.replaceEventually(
+        how.write(
             LogFiles.index(folder, baseOffset),
             IndexFile.encode(partition, baseOffset, summary, index, aborted));
   }
@@ -242,7 +284,7 @@ final class RecoveryPoint {
     if (synced.isEmpty()) {
       return;
     }
-    Optional<DiskTask> epochsChanged = storeEpochs();
+    Optional<DiskTask> epochsChanged = storeEpochs(disk::replaceEventually);
     if (epochsChanged.isPresent()) {
       epochsChanged.get().run();
     }

@@ -27,12 +27,21 @@ final class SyncedOffsetFile {
   private final Disk disk;
   private final String folder;
   private final TopicIdPartition partition;
-  private long written;
+  private volatile long written;
 
-  SyncedOffsetFile(Disk disk, String folder, TopicIdPartition partition) {
+  /**
+   * @param stored the result of {@link #read}
+   */
+  SyncedOffsetFile(Disk disk, String folder, TopicIdPartition partition, long stored) {
     this.disk = disk;
     this.folder = folder;
     this.partition = partition;
+    this.written = stored;
+  }
+
+  /** The offset in the file; doesn't block. */
+  long stored() {
+    return written;
   }
 
   /** Stores that everything below {@code offset} is durable; to be run after the sync. */
@@ -93,7 +102,7 @@ final class SyncedOffsetFile {
   private static DiskFile write(Disk disk, String folder, TopicIdPartition partition, long offset)
       throws IOException {
     ByteBuf content = Unpooled.wrappedBuffer(encode(partition, offset));
-    DiskFile file = disk.open(LogFiles.in(folder, LogFiles.SYNCED_OFFSET));
+    DiskFile file = disk.openToWrite(LogFiles.in(folder, LogFiles.SYNCED_OFFSET));
     try {
       file.write(content, 0, content.readableBytes(), 0);
       return file;

@@ -24,7 +24,6 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.ConfigResource;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -310,9 +309,7 @@ public final class LogShard {
 
   private void close(Runnable stopped) {
     watermarks.store();
-    work.runInParallel();
-    partitions.values().forEach(this::close);
-    work.whenIdle(
+    new ShardClosing(this).closeAll(
         () -> {
           // A flush that failed just now has stopped the partition from accepting writes.
           allDurable = partitions.values().stream().allMatch(each -> each.state().isWhole());
@@ -320,21 +317,6 @@ public final class LogShard {
           partitions.values().forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
           stopped.run();
         });
-  }
-
-  private void close(ShardPartition partition) {
-    if (!partition.state().isWhole()) {
-      return;
-    }
-    work.runDiskTasks(partition);
-    try {
-      partition
-          .log()
-          .close()
-          .ifPresent(task -> work.doInOrder(partition, task, () -> {}, () -> {}));
-    } catch (IOException failure) {
-      failures.onFailure(partition, failure);
-    }
   }
 
   // ---- changes of the image

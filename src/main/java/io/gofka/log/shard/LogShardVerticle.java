@@ -421,6 +421,7 @@ public final class LogShardVerticle extends ImageVerticle {
     return new ShardResources(
         HeapShare.HEAP_BYTES,
         hasDisk,
+        ShardClosing.MANY_LOGS,
         () -> directories.disks().areInMemory() ? List.of() : kernel.read(usable),
         durationMs -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(durationMs)),
         uniqueIds,

@@ -101,6 +101,16 @@ public interface Disk {
   /** Makes the names in a folder durable. */
   void syncFolder(String folder) throws IOException;
 
+  /**
+   * Makes the files in these folders durable, with their names and the folders' names, faster than
+   * a sync of each could. A file's write error may remain unreported until that file is synced.
+   *
+   * @return false when the disk can't do that, or has failed: nothing is known to be durable then
+   */
+  default boolean syncTogether(List<String> folders) {
+    return false;
+  }
+
   // ---- state of the disk
 
   /**

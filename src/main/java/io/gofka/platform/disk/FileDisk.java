@@ -1,5 +1,6 @@
 package io.gofka.platform.disk;
 
+import java.util.ArrayList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -202,6 +203,19 @@ public final class FileDisk implements Disk {
       forceFolder(root);
       rootSynced.accumulateAndGet(changes, Math::max);
     }
+  }
+
+  @Override
+  public boolean syncTogether(List<String> folders) {
+    List<Path> paths = new ArrayList<>(List.of(root));
+    try {
+      for (String folder : folders) {
+        paths.add(path(folder));
+      }
+    } catch (IOException unlisted) {
+      return false;
+    }
+    return FileSystemSync.LOCAL.sync(paths);
   }
 
   private void forceFolder(Path folder) throws IOException {

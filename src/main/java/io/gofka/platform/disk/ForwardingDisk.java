@@ -100,6 +100,11 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public boolean syncTogether(List<String> folders) {
+    return disk.syncTogether(folders);
+  }
+
+  @Override
   public boolean isSyncing() {
     return disk.isSyncing();
   }

@@ -190,6 +190,16 @@ public final class KillableDisks implements Disks {
     }
 
     @Override
+    public boolean syncTogether(List<String> folders) {
+      writing.readLock().lock();
+      try {
+        return killed || disk.syncTogether(folders);
+      } finally {
+        writing.readLock().unlock();
+      }
+    }
+
+    @Override
     public void restoreReserve() throws IOException {
       unlessKilled(disk::restoreReserve);
     }

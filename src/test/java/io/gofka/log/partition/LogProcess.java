@@ -72,12 +72,26 @@ final class LogProcess {
 
   // ---- stop and start
 
-  /** Stops in order. */
-  void stop() throws IOException {
+  /** Stops in order, as one of few or of many logs. */
+  void stop(Random random) throws IOException {
     takeDiskTasks();
-    log.close().ifPresent(pending::add);
+    if (random.nextBoolean() && log.needsClose()) {
+      closeAmongMany(random.nextBoolean());
+    } else {
+      log.close().ifPresent(pending::add);
+    }
     runAllDiskTasks();
     log.closeFiles();
+  }
+
+  private void closeAmongMany(boolean syncsTogether) throws IOException {
+    LogClosing closing = log.closeAmongMany();
+    pending.addAll(closing.prepare());
+    runAllDiskTasks();
+    if (syncsTogether && disk.syncTogether(List.of(log.folder()))) {
+      closing.onFolderSynced();
+    }
+    closing.finish().ifPresent(pending::add);
   }
 
   void kill() {

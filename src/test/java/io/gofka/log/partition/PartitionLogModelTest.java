@@ -280,8 +280,12 @@ class PartitionLogModelTest {
     void stopAndStart() throws IOException {
       long start = log().logStartOffset();
       long end = log().logEndOffset();
-      process.stop();
-      process.damageSideFiles(random, DAMAGE_ODDS);
+      process.stop(random);
+      if (random.nextInt(3) == 0) {
+        process.losePower(random);
+      } else {
+        process.damageSideFiles(random, DAMAGE_ODDS);
+      }
       reopen();
       assertEquals(end, log().logEndOffset(), "a clean stop loses nothing");
       assertEquals(start, log().logStartOffset());

@@ -256,7 +256,7 @@ class TransactionModelTest {
 
     @Override
     void stopAndStart() throws IOException {
-      process.stop();
+      process.stop(random);
       process.damageSideFiles(random, DAMAGE_ODDS);
       reopen();
     }

@@ -97,6 +97,7 @@ public class ManualShardHost implements Loop {
     return new ShardResources(
         heapBytes,
         true,
+        manyLogs,
         () -> writeBack,
         this::pause,
         () -> new UUID(0, nextId++),
@@ -422,4 +423,7 @@ public class ManualShardHost implements Loop {
 
   /** For shards that are started from now on. */
   public long heapBytes = HeapShare.HEAP_BYTES;
+
+  /** For shards that are started from now on. */
+  int manyLogs = ShardClosing.MANY_LOGS;
 }

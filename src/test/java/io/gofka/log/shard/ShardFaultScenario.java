@@ -63,6 +63,7 @@ final class ShardFaultScenario {
   private final TreeMap<String, TopicIdPartition> topics = new TreeMap<>();
   private LogShard shard;
   private int nextValue;
+  private int starts;
 
   /** What a partition's producers have been told. */
   private static final class Model {
@@ -183,6 +184,7 @@ final class ShardFaultScenario {
   }
 
   private void restart() throws IOException {
+    host.manyLogs = ++starts % 2 == 0 ? 1 : ShardClosing.MANY_LOGS;
     try {
       fixture.start();
     } catch (IOException failure) {

@@ -43,6 +43,8 @@ public final class FaultyDisk implements Disk {
   private static final class Pages {
     private final BitSet dirty = new BitSet();
     private final BitSet lost = new BitSet();
+    // The file's next sync reports an error of an earlier write to the disk.
+    private boolean errorPending;
   }
 
   private final MemoryDisk disk;
@@ -281,6 +283,30 @@ public final class FaultyDisk implements Disk {
     disk.syncFolder(folder);
   }
 
+  /**
+   * With {@link Fault#EIO}, the records of the first folder don't reach the disk, and only the next sync
+   * of each file reports that, as in Linux before 5.8.
+   */
+  @Override
+  public boolean syncTogether(List<String> folders) {
+    boolean fails = mustFail(needsALittle());
+    if (fails && (fault != Fault.EIO || lasting)) {
+      return false;
+    }
+    List<String> concerned = fails ? folders.subList(0, 1) : List.of();
+    for (String folder : folders) {
+      for (String name : disk.list(folder)) {
+        Pages state = pages(folder + "/" + name);
+        if (concerned.contains(folder) && name.endsWith(RECORDS_SUFFIX)) {
+          state.lost.or(state.dirty);
+          state.errorPending = !state.dirty.isEmpty();
+        }
+        state.dirty.clear();
+      }
+    }
+    return !rootFails && disk.syncTogether(folders);
+  }
+
   private final class File extends ForwardingFile {
     private final String name;
     private boolean syncFailed;
@@ -332,8 +358,9 @@ public final class FaultyDisk implements Disk {
       if (syncFailed) {
         throw new IOException("an earlier sync has failed");
       }
-      if (mustFail(needsALittle())) {
+      if (mustFail(needsALittle()) || pages(name).errorPending) {
         syncFailed = true;
+        pages(name).errorPending = false;
         pages(name).lost.or(pages(name).dirty);
         pages(name).dirty.clear();
         throw failure();

@@ -424,6 +424,23 @@ public final class MemoryDisk implements Disk {
         });
   }
 
+  @Override
+  public boolean syncTogether(List<String> together) {
+    if (syncFails) {
+      return false;
+    }
+    try {
+      syncFolder(ROOT);
+      for (String folder : together) {
+        syncFolder(folder);
+        list(folder).forEach(name -> names.get(in(folder, name)).data.sync());
+      }
+      return true;
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
   private final class File implements DiskFile {
     private final Content content;
 

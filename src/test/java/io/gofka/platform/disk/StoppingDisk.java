@@ -123,6 +123,15 @@ public final class StoppingDisk extends ForwardingDisk {
     change(() -> disk.syncFolder(folder));
   }
 
+  @Override
+  public boolean syncTogether(List<String> folders) {
+    try {
+      return count(() -> disk.syncTogether(folders));
+    } catch (IOException stopped) {
+      return false;
+    }
+  }
+
   private final class File extends ForwardingFile {
     File(DiskFile file) {
       super(file);

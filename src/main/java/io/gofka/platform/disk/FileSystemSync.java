@@ -1,0 +1,92 @@
+package io.gofka.platform.disk;
+
+import io.gofka.common.Loggers;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+
+/**
+ * Syncs whole file systems with Linux's {@code syncfs}. Java lacks that call, so the program {@code
+ * sync -f} makes it.
+ */
+final class FileSystemSync {
+  private static final Logger LOG = Loggers.of(FileSystemSync.class);
+
+  /**
+   * On these file systems, {@code syncfs} waits for the disk. On FUSE and on some network file
+   * systems, it returns before the data is durable.
+   */
+  private static final Set<String> TYPES = Set.of("ext4", "xfs", "btrfs");
+
+  /**
+   * The call also waits for what other programs have written. So it gets only about the time that
+   * syncing the folders one by one would take.
+   */
+  private static final long WAIT_MS_PER_FOLDER = 2;
+
+  static final FileSystemSync LOCAL = new FileSystemSync(Path.of("/bin/sync"), TYPES, 1_000);
+
+  private final Path program;
+  private final Set<String> types;
+  private final long minWaitMs;
+
+  FileSystemSync(Path program, Set<String> types, long minWaitMs) {
+    this.program = program;
+    this.types = types;
+    this.minWaitMs = minWaitMs;
+  }
+
+  /** Syncs the file systems of all folders; false when that is impossible, late or has failed. */
+  boolean sync(List<Path> folders) {
+    if (!Files.isExecutable(program)) {
+      return false;
+    }
+    try {
+      List<String> command = new ArrayList<>(List.of(program.toString(), "-f"));
+      Set<Object> devices = new HashSet<>();
+      for (Path folder : folders) {
+        // A folder may be a mount point, or a link to another file system.
+        if (devices.add(Files.getAttribute(folder, "unix:dev"))) {
+          if (!types.contains(Files.getFileStore(folder).type())) {
+            return false;
+          }
+          command.add(folder.toString());
+        }
+      }
+      return run(command, minWaitMs + WAIT_MS_PER_FOLDER * folders.size());
+    } catch (IOException | UnsupportedOperationException failure) {
+      LOG.info("Partitions are synced one by one: {}", failure.toString());
+      return false;
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private static boolean run(List<String> command, long waitMs)
+      throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder(command)
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(Redirect.DISCARD)
+            .start();
+    try {
+      if (!process.waitFor(waitMs, TimeUnit.MILLISECONDS)) {
+        throw new IOException(String.join(" ", command) + " takes more than " + waitMs + " ms");
+      }
+      if (process.exitValue() != 0) {
+        throw new IOException(String.join(" ", command) + " has exit code " + process.exitValue());
+      }
+      return true;
+    } finally {
+      process.destroy();
+    }
+  }
+}

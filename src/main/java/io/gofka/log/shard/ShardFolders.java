@@ -36,9 +36,11 @@ final class ShardFolders {
   private final LogShard shard;
   private final Loop loop;
   private final Consumer<ShardPartition> onFree;
+  private final FolderRemovals removals;
   private final Map<String, ShardPartition> waiting = new HashMap<>();
   private final Set<String> inUse = new HashSet<>();
   private final Map<String, Throwable> stuck = new HashMap<>();
+  private final Map<String, FolderRenames> renames = new HashMap<>();
   private final List<OldCopy> oldCopies = new ArrayList<>();
 
   /** A folder to be removed while its partition is served from another directory. */
@@ -51,6 +53,7 @@ final class ShardFolders {
     this.shard = shard;
     this.loop = loop;
     this.onFree = onFree;
+    this.removals = new FolderRemovals(shard, loop);
   }
 
   /**
@@ -94,7 +97,7 @@ final class ShardFolders {
         directory,
         folder,
         deleted,
-        full -> loop.after(full ? 1 : delayMs, () -> delete(directory, deleted)));
+        full -> removals.deleteAfter(full ? 1 : delayMs, directory, deleted));
   }
 
   /** Renames the folder of a removed replica, and never deletes it. */
@@ -114,17 +117,12 @@ final class ShardFolders {
    */
   private void rename(
       LogDirectory directory, String folder, String renamed, Consumer<Boolean> done) {
-    shard
-        .work()
-        .inOrder(
-            () -> {
-              // If only the sync failed, the folder is renamed already, and the old name is free.
-              if (directory.disk().isFolder(folder)) {
-                directory.disk().rename(folder, renamed);
-                directory.disk().syncFolder(Disk.ROOT);
-              }
-              return directory.disk().isFull();
-            },
+    renames
+        .computeIfAbsent(
+            directory.name(), name -> new FolderRenames(shard.work(), directory.disk()))
+        .rename(
+            folder,
+            renamed,
             full -> {
               release(folder);
               done.accept(full);
@@ -191,20 +189,7 @@ final class ShardFolders {
 
   /** Deletes a folder that is renamed already. */
   void delete(LogDirectory directory, String deleted) {
-    if (shard.isStopping()) {
-      return; // The next start deletes it.
-    }
-    loop.work(
-        ShardPools.REMOVAL,
-        () -> {
-          directory.disk().delete(deleted);
-          return true;
-        },
-        done -> {},
-        failure -> {
-          LOG.warn("Failed to delete {} in {}", deleted, directory.name(), failure);
-          loop.after(REMOVAL_RETRY_MS, () -> delete(directory, deleted));
-        });
+    removals.delete(directory, deleted);
   }
 
   /**

@@ -23,6 +23,9 @@ record ManyTopics(int partitions, int perTopic) {
   static final String PREFIX = "many-";
   static final int RECORD_BYTES = 100;
 
+  /** For 50,000 partitions in one call, Kafka's admin client itself computes for many seconds. */
+  private static final int ASKED_AT_ONCE = 5_000;
+
   ManyTopics {
     if (partitions % perTopic != 0) {
       throw new IllegalArgumentException(partitions + " partitions are no multiple of " + perTopic);
@@ -93,8 +96,16 @@ record ManyTopics(int partitions, int perTopic) {
   }
 
   private void checkEnds(Admin admin, long endOffset) throws Exception {
+    List<TopicPartition> all = all();
+    for (int from = 0; from < all.size(); from += ASKED_AT_ONCE) {
+      checkEnds(admin, all.subList(from, Math.min(all.size(), from + ASKED_AT_ONCE)), endOffset);
+    }
+  }
+
+  private static void checkEnds(Admin admin, List<TopicPartition> some, long endOffset)
+      throws Exception {
     Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
-    all().forEach(partition -> asked.put(partition, OffsetSpec.latest()));
+    some.forEach(partition -> asked.put(partition, OffsetSpec.latest()));
     for (var end : admin.listOffsets(asked).all().get().entrySet()) {
       if (end.getValue().offset() != endOffset) {
         throw new AssertionError(

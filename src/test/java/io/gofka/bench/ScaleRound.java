@@ -38,7 +38,8 @@ final class ScaleRound {
       Measure.atMost("End-to-end p99 right after they were deleted", "ms", 0.5);
 
   private static final int IDLE_SECONDS = Scale.of(10);
-  private static final int LATENCY_WARM_UP_SECONDS = Scale.of(15);
+  private static final int REHEARSALS = 2;
+  private static final int LATENCY_WARM_UP_SECONDS = Scale.of(5);
   private static final int LATENCY_SECONDS = Scale.of(10);
   private static final double MIB = 1024 * 1024;
 
@@ -93,6 +94,9 @@ final class ScaleRound {
     var load = new Load(broker.bootstrap());
     load.createTopic("latency");
     PageCache.empty(); // Otherwise the kernel writes the new partitions out during the baseline.
+    for (int i = 0; i < REHEARSALS; i++) {
+      rehearse(load, "rehearsal-" + i);
+    }
     results.put(
         P99_BEFORE,
         Load.p99Ms(load.latencies("latency", "all", LATENCY_WARM_UP_SECONDS, LATENCY_SECONDS)));
@@ -103,6 +107,18 @@ final class ScaleRound {
       Await.until(
           "only the topic latency is left",
           () -> admin.listTopics().names().get().equals(Set.of("latency")));
+    }
+  }
+
+  /**
+   * A deletion and new clients make this JVM compile the clients' code again, which takes one core
+   * for seconds. Without a rehearsal, the broker that is measured first would be blamed for that.
+   */
+  private void rehearse(Load load, String topic) throws Exception {
+    load.latencies("latency", "all", 0, LATENCY_WARM_UP_SECONDS);
+    load.createTopic(topic);
+    try (Admin admin = admin()) {
+      admin.deleteTopics(Set.of(topic)).all().get();
     }
   }
 

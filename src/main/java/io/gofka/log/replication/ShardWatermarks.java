@@ -9,7 +9,6 @@ import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 
@@ -27,7 +26,7 @@ public final class ShardWatermarks {
   private final LogShard shard;
   private final Loop loop;
   private final long intervalMs;
-  private final Map<String, SortedMap<TopicPartition, Long>> stored = new HashMap<>();
+  private final Map<String, Map<TopicPartition, Long>> stored = new HashMap<>();
   private Map<TopicPartition, Long> found = new HashMap<>();
   private boolean hadFiles;
   private boolean storeDue;
@@ -112,7 +111,7 @@ public final class ShardWatermarks {
   public void onCreated(ShardPartition partition) {
     TopicPartition name = partition.id().topicPartition();
     boolean isWritten = found.remove(name) != null;
-    for (SortedMap<TopicPartition, Long> each : stored.values()) {
+    for (Map<TopicPartition, Long> each : stored.values()) {
       isWritten |= each.containsKey(name);
     }
     if (isWritten && !storeDue) {
@@ -140,7 +139,8 @@ public final class ShardWatermarks {
    */
   public void store() {
     for (LogDirectory directory : shard.directories().all()) {
-      TreeMap<TopicPartition, Long> watermarks = new TreeMap<>();
+      // The worker sorts them: with many partitions, that would delay the event loop.
+      Map<TopicPartition, Long> watermarks = new HashMap<>();
       for (ShardPartition partition : shard.partitions()) {
         if (!partition.hasSingleReplica() && partition.isIn(directory) && partition.isOpen()) {
           watermarks.put(partition.id().topicPartition(), partition.log().highWatermark());
@@ -150,8 +150,8 @@ public final class ShardWatermarks {
     }
   }
 
-  private void store(LogDirectory directory, SortedMap<TopicPartition, Long> watermarks) {
-    SortedMap<TopicPartition, Long> before = stored.get(directory.name());
+  private void store(LogDirectory directory, Map<TopicPartition, Long> watermarks) {
+    Map<TopicPartition, Long> before = stored.get(directory.name());
     if (before == null ? watermarks.isEmpty() && !hadFiles : before.equals(watermarks)) {
       return;
     }
@@ -161,7 +161,9 @@ public final class ShardWatermarks {
         .work()
         .inOrder(
             () -> {
-              directory.disk().replaceEventually(file, WatermarkCheckpoint.encode(watermarks));
+              directory
+                  .disk()
+                  .replaceEventually(file, WatermarkCheckpoint.encode(new TreeMap<>(watermarks)));
               return true;
             },
             done -> {},

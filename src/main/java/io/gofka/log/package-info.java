@@ -90,7 +90,8 @@
  * trusted, the rest is read and its CRCs checked, and an incomplete batch at the end is truncated.
  * For the active segment, {@link io.gofka.log.partition.RecoveryPoint} says when its index is
  * written. After a clean stop the indexes cover everything, and nothing has to be read. Only a stop
- * with many logs leaves short tails without an index, see {@link io.gofka.log.partition.LogClosing}.
+ * with many logs leaves short tails without an index, see {@link
+ * io.gofka.log.partition.LogClosing}.
  *
  * <p>Data that was durable according to the indexes, producer snapshots, leader epochs or the
  * synced offset is never truncated. When it is missing or damaged, the partition goes offline with

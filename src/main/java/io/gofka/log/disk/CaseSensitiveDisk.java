@@ -1,6 +1,5 @@
 package io.gofka.log.disk;
 
-import java.util.stream.Stream;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.ForwardingDisk;
@@ -14,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A log directory on a file system that ignores case, as those of macOS and Windows do. Its users

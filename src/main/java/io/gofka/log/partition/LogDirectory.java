@@ -39,7 +39,7 @@ public record LogDirectory(
   /**
    * @param topicId stored in the folder, empty when there is none
    * @param moves how often the partition had been moved when this folder was created; {@link
-   *     MoveCount#UNKNOWN} when unreadable
+   *     MoveCount#UNKNOWN} when unreadable, and in a node's only directory
    */
   public record PartitionFolder(
       String name, String topic, int partition, Optional<UUID> topicId, long moves) {
@@ -63,6 +63,15 @@ public record LogDirectory(
    */
   public static LogDirectory open(Disk disk, BiPredicate<String, Integer> wanted)
       throws IOException {
+    return open(disk, wanted, true);
+  }
+
+  /**
+   * @param hasOthers whether the node has other log directories: only then can a partition have
+   *     several folders, which their move counts tell apart
+   */
+  public static LogDirectory open(Disk disk, BiPredicate<String, Integer> wanted, boolean hasOthers)
+      throws IOException {
     disk.createFolder(Disk.ROOT);
     List<PartitionFolder> folders = new ArrayList<>();
     List<PartitionFolder> futures = new ArrayList<>();
@@ -72,9 +81,9 @@ public record LogDirectory(
         leftovers.add(name);
       } else if (name.endsWith(FUTURE_SUFFIX)) {
         String original = name.substring(0, Math.max(0, name.length() - FUTURE_ENDING_LENGTH));
-        partitionFolder(disk, name, original, wanted).ifPresent(futures::add);
+        partitionFolder(disk, name, original, wanted, hasOthers).ifPresent(futures::add);
       } else if (!name.endsWith(STRAY_SUFFIX)) {
-        partitionFolder(disk, name, name, wanted).ifPresent(folders::add);
+        partitionFolder(disk, name, name, wanted, hasOthers).ifPresent(folders::add);
       }
     }
     return new LogDirectory(disk, folders, futures, leftovers);
@@ -89,10 +98,13 @@ public record LogDirectory(
    * @param original the folder's name, without the suffix of a copy
    */
   private static Optional<PartitionFolder> partitionFolder(
-      Disk disk, String name, String original, BiPredicate<String, Integer> wanted)
-      throws IOException {
+      Disk disk,
+      String name,
+      String original,
+      BiPredicate<String, Integer> wanted,
+      boolean hasOthers) {
     int dash = original.lastIndexOf('-');
-    if (dash <= 0 || !disk.isFolder(name)) {
+    if (dash <= 0) {
       return Optional.empty();
     }
     int partition;
@@ -114,10 +126,16 @@ public record LogDirectory(
     long moves = MoveCount.UNKNOWN;
     try {
       topicId = topicIdOf(disk, name, original);
-      moves =
-          MoveCount.read(disk, name, topicId.map(id -> new TopicIdPartition(id, topic, partition)));
+      if (hasOthers) {
+        moves =
+            MoveCount.read(
+                disk, name, topicId.map(id -> new TopicIdPartition(id, topic, partition)));
+      }
     } catch (IOException unreadable) {
       // The same failure will occur, and be handled, when the folder is opened.
+    }
+    if (topicId.isEmpty() && !disk.isFolder(name)) {
+      return Optional.empty();
     }
     return Optional.of(new PartitionFolder(name, topic, partition, topicId, moves));
   }

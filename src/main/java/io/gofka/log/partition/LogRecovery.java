@@ -46,6 +46,7 @@ public final class LogRecovery {
   private final List<String> leftovers = new ArrayList<>();
   private final AbortedRecovery aborted;
   private CleanerCheckpoint cleaned = CleanerCheckpoint.NEVER_CLEANED;
+  private boolean identified;
 
   LogRecovery(
       Disk disk,
@@ -103,6 +104,23 @@ public final class LogRecovery {
         .openLog(jitter, memory);
   }
 
+  /** The same for a folder whose {@code partition.metadata} is known to name the partition. */
+  public static PartitionLog openIdentified(
+      Disk disk,
+      String folder,
+      TopicIdPartition partition,
+      LogConfig config,
+      long timestampMs,
+      double jitter,
+      ProducerMemory memory)
+      throws IOException {
+    LogRecovery recovery =
+        new LogRecovery(
+            disk, folder, partition, config, timestampMs, RecoveryPoint.Thresholds.DEFAULT);
+    recovery.identified = true;
+    return recovery.openLog(jitter, memory);
+  }
+
   PartitionLog openLog(double jitter, ProducerMemory memory) throws IOException {
     RecoveredLog recovered = recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
@@ -130,11 +148,13 @@ public final class LogRecovery {
     }
     long synced =
         names.contains(LogFiles.SYNCED_OFFSET) ? SyncedOffsetFile.read(disk, folder, partition) : 0;
-    long storedLogStart = LogStartFile.read(disk, folder, partition);
+    long storedLogStart =
+        names.contains(LogFiles.LOG_START) ? LogStartFile.read(disk, folder, partition) : 0;
     if (leftovers.contains(LogFiles.TRUNCATION) && baseOffsets.isEmpty()) {
       removeSnapshotsAbove(storedLogStart);
     }
-    Optional<LeaderEpochs> stored = storedEpochs();
+    Optional<LeaderEpochs> stored =
+        names.contains(LogFiles.LEADER_EPOCHS) ? storedEpochs() : Optional.empty();
     // The start file may be missing: the first epoch begins where the log began when the epochs
     // were stored.
     long knownLogStart = Math.max(storedLogStart, stored.map(LeaderEpochs::firstOffset).orElse(0L));
@@ -181,7 +201,9 @@ public final class LogRecovery {
           new CleanerCheckpoint(0, active.baseOffset() + 1, new Removals(active.endOffset(), 0));
       cleaned.write(disk, folder, partition);
     }
-    nameOwner();
+    if (!identified) {
+      nameOwner();
+    }
     if (logStartOffset > storedLogStart) {
       LogStartFile.write(disk, folder, partition, logStartOffset);
     }
@@ -277,7 +299,8 @@ public final class LogRecovery {
    *
    * @param syncedOffset according to the {@link SyncedOffsetFile}
    */
-  private Proven prove(SegmentRecovery.Result found, Segment active, RecoveryPoint recoveryPoint, long syncedOffset)
+  private Proven prove(
+      SegmentRecovery.Result found, Segment active, RecoveryPoint recoveryPoint, long syncedOffset)
       throws IOException {
     Set<Segment> toProve = new LinkedHashSet<>(found.unproven());
     Set<Segment> toSync = new LinkedHashSet<>();
@@ -286,8 +309,7 @@ public final class LogRecovery {
       toProve.remove(active); // Last: its index proves that everything before it is durable.
       toProve.add(active);
     }
-    boolean synced =
-!toProve.isEmpty() || config.asksForSyncs();
+    boolean synced = !toProve.isEmpty() || config.asksForSyncs();
     if (!toProve.isEmpty() || (tail > 0 && synced)) {
       toSync.addAll(toProve);
       toSync.remove(active);

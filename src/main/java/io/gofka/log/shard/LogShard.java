@@ -309,14 +309,17 @@ public final class LogShard {
 
   private void close(Runnable stopped) {
     watermarks.store();
-    new ShardClosing(this).closeAll(
-        () -> {
-          // A flush that failed just now has stopped the partition from accepting writes.
-          allDurable = partitions.values().stream().allMatch(each -> each.state().isWhole());
-          partitions.values().forEach(work::abandon);
-          partitions.values().forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
-          stopped.run();
-        });
+    new ShardClosing(this)
+        .closeAll(
+            () -> {
+              // A flush that failed just now has stopped the partition from accepting writes.
+              allDurable = partitions.values().stream().allMatch(each -> each.state().isWhole());
+              partitions.values().forEach(work::abandon);
+              partitions
+                  .values()
+                  .forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
+              stopped.run();
+            });
   }
 
   // ---- changes of the image

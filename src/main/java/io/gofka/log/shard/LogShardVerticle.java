@@ -193,7 +193,9 @@ public final class LogShardVerticle extends ImageVerticle {
       try {
         found.add(
             LogDirectory.open(
-                disk(directory), (topic, partition) -> shards.of(topic, partition) == shard));
+                disk(directory),
+                (topic, partition) -> shards.of(topic, partition) == shard,
+                directories.usable().size() > 1));
       } catch (IOException failure) {
         LOG.error("Log directory {} can't be used until the next start", directory, failure);
         offline.put(directory, failure.toString());

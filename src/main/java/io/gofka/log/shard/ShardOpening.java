@@ -47,6 +47,11 @@ final class ShardOpening {
     return folders;
   }
 
+  /**
+   * @param identified whether the partition's topic id was just read in its folder
+   */
+  private record ToOpen(ShardPartition partition, boolean identified) {}
+
   /** The result of opening a partition: a log or a failure. */
   private record Opened(
       ShardPartition partition, Optional<PartitionLog> log, Optional<Throwable> failure) {}
@@ -63,7 +68,7 @@ final class ShardOpening {
   void openAll(
       Collection<ShardPartition> partitions, Runnable started, Consumer<Throwable> failure) {
     Map<String, List<Place>> found = directories.folders();
-    List<ShardPartition> toOpen = new ArrayList<>();
+    List<ToOpen> toOpen = new ArrayList<>();
     List<ShardPartition> missing = new ArrayList<>();
     List<Place> strays = new ArrayList<>();
     List<Place> superseded = new ArrayList<>();
@@ -85,7 +90,8 @@ final class ShardOpening {
         place(partition, places.get(0).directory());
         if (isNewestKnown(places)) {
           superseded.addAll(places.subList(1, places.size()));
-          toOpen.add(partition);
+          toOpen.add(
+              new ToOpen(partition, !own.isEmpty() && own.get(0).folder().topicId().isPresent()));
         } else {
           shard
               .failures()
@@ -159,12 +165,13 @@ final class ShardOpening {
   }
 
   /** On the worker thread. */
-  private List<Opened> openAll(Collection<ShardPartition> toOpen) {
+  private List<Opened> openAll(List<ToOpen> toOpen) {
     List<Opened> outcomes = new ArrayList<>(toOpen.size());
     ProducerMemory memory = shard.limits().producers().forWorker();
-    for (ShardPartition partition : toOpen) {
+    for (ToOpen next : toOpen) {
+      ShardPartition partition = next.partition();
       try {
-        outcomes.add(new Opened(partition, Optional.of(open(partition, memory)), Optional.empty()));
+        outcomes.add(new Opened(partition, Optional.of(open(next, memory)), Optional.empty()));
       } catch (IOException | RuntimeException failure) {
         outcomes.add(new Opened(partition, Optional.empty(), Optional.of(failure)));
       }
@@ -177,10 +184,15 @@ final class ShardOpening {
    * On the worker thread: opens the log in the partition's folder, or creates a new one if the
    * folder may belong to another topic.
    */
-  private PartitionLog open(ShardPartition partition, ProducerMemory memory) throws IOException {
+  private PartitionLog open(ToOpen next, ProducerMemory memory) throws IOException {
+    ShardPartition partition = next.partition();
     TopicIdPartition id = partition.id();
     String folder = LogDirectory.folderOf(id);
     LogDirectory directory = partition.directory();
+    if (next.identified()) {
+      return LogRecovery.openIdentified(
+          directory.disk(), folder, id, partition.config(), loop.timestampMs(), jitter(id), memory);
+    }
     if (PartitionMetadata.mayBeOfAnotherTopic(directory.disk(), folder, id)) {
       folders.setAside(directory, folder, directory.topicIdOf(folder));
       return newLog(partition);
@@ -254,7 +266,7 @@ final class ShardOpening {
     shard
         .work()
         .inOrder(
-            () -> openAll(List.of(partition)).get(0),
+            () -> openAll(List.of(new ToOpen(partition, false))).get(0),
             outcome -> {
               if (partition.state() == LogState.UNOPENED) {
                 opened(outcome);

@@ -397,6 +397,10 @@ public class ManualShardHost implements Loop {
     }
   }
 
+  int workBeside() {
+    return beside.size();
+  }
+
   boolean hasWorkBeside() {
     return !beside.isEmpty();
   }

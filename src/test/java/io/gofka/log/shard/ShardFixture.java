@@ -101,7 +101,7 @@ public final class ShardFixture {
     host.forgetWork();
     List<LogDirectory> found = new ArrayList<>();
     for (Disk disk : usable) {
-      found.add(LogDirectory.open(disk, (topic, partition) -> true));
+      found.add(LogDirectory.open(disk, (topic, partition) -> true, usable.size() > 1));
     }
     shard =
         new LogShard(

@@ -284,8 +284,8 @@ public final class FaultyDisk implements Disk {
   }
 
   /**
-   * With {@link Fault#EIO}, the records of the first folder don't reach the disk, and only the next sync
-   * of each file reports that, as in Linux before 5.8.
+   * With {@link Fault#EIO}, the records of the first folder don't reach the disk, and only the next
+   * sync of each file reports that, as in Linux before 5.8.
    */
   @Override
   public boolean syncTogether(List<String> folders) {

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A log directory on a file system that ignores case, as those of macOS and Windows do. Its users
@@ -160,6 +161,12 @@ public final class CaseSensitiveDisk extends ForwardingDisk {
       }
     }
     disk.syncFolder(folder(folder));
+  }
+
+  @Override
+  public boolean syncTogether(List<String> folders) {
+    return disk.syncTogether(
+        Stream.concat(subfolders.stream(), folders.stream().map(this::folder)).toList());
   }
 
   // ---- files

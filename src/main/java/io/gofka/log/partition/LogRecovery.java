@@ -46,6 +46,7 @@ public final class LogRecovery {
   private final List<String> leftovers = new ArrayList<>();
   private final AbortedRecovery aborted;
   private CleanerCheckpoint cleaned = CleanerCheckpoint.NEVER_CLEANED;
+  private boolean identified;
 
   LogRecovery(
       Disk disk,
@@ -103,6 +104,23 @@ public final class LogRecovery {
         .openLog(jitter, memory);
   }
 
+  /** The same for a folder whose {@code partition.metadata} is known to name the partition. */
+  public static PartitionLog openIdentified(
+      Disk disk,
+      String folder,
+      TopicIdPartition partition,
+      LogConfig config,
+      long timestampMs,
+      double jitter,
+      ProducerMemory memory)
+      throws IOException {
+    LogRecovery recovery =
+        new LogRecovery(
+            disk, folder, partition, config, timestampMs, RecoveryPoint.Thresholds.DEFAULT);
+    recovery.identified = true;
+    return recovery.openLog(jitter, memory);
+  }
+
   PartitionLog openLog(double jitter, ProducerMemory memory) throws IOException {
     RecoveredLog recovered = recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
@@ -130,11 +148,13 @@ public final class LogRecovery {
     }
     long synced =
         names.contains(LogFiles.SYNCED_OFFSET) ? SyncedOffsetFile.read(disk, folder, partition) : 0;
-    long storedLogStart = LogStartFile.read(disk, folder, partition);
+    long storedLogStart =
+        names.contains(LogFiles.LOG_START) ? LogStartFile.read(disk, folder, partition) : 0;
     if (leftovers.contains(LogFiles.TRUNCATION) && baseOffsets.isEmpty()) {
       removeSnapshotsAbove(storedLogStart);
     }
-    Optional<LeaderEpochs> stored = storedEpochs();
+    Optional<LeaderEpochs> stored =
+        names.contains(LogFiles.LEADER_EPOCHS) ? storedEpochs() : Optional.empty();
     // The start file may be missing: the first epoch begins where the log began when the epochs
     // were stored.
     long knownLogStart = Math.max(storedLogStart, stored.map(LeaderEpochs::firstOffset).orElse(0L));
@@ -167,7 +187,10 @@ public final class LogRecovery {
     RecoveryPoint recoveryPoint =
         new RecoveryPoint(disk, folder, partition, epochs, snapshot.state(), snapshots, thresholds);
     freeSpace();
-    Proven proven = prove(found, active, recoveryPoint);
+    if (snapshot.offset() < found.provenOffset() || (known.isEmpty() && found.provenOffset() > 0)) {
+      recoveryPoint.onStateFilesBehind();
+    }
+    Proven proven = prove(found, active, recoveryPoint, synced);
     if (leftovers.contains(LogFiles.TRUNCATION)) {
       // Otherwise another crash could bring back the truncated records in the place of new ones.
       repair(List.of(active), found.provenOffset());
@@ -178,7 +201,9 @@ public final class LogRecovery {
           new CleanerCheckpoint(0, active.baseOffset() + 1, new Removals(active.endOffset(), 0));
       cleaned.write(disk, folder, partition);
     }
-    nameOwner();
+    if (!identified) {
+      nameOwner();
+    }
     if (logStartOffset > storedLogStart) {
       LogStartFile.write(disk, folder, partition, logStartOffset);
     }
@@ -187,6 +212,7 @@ public final class LogRecovery {
         segments,
         logStartOffset,
         proven.flushedOffset(),
+        synced,
         proven.unproven(),
         epochs,
         snapshot.state(),
@@ -270,8 +296,11 @@ public final class LogRecovery {
    *
    * <p>Everything else is left to the first sync of the log, as only a sync reports records as
    * durable.
+   *
+   * @param syncedOffset according to the {@link SyncedOffsetFile}
    */
-  private Proven prove(SegmentRecovery.Result found, Segment active, RecoveryPoint recoveryPoint)
+  private Proven prove(
+      SegmentRecovery.Result found, Segment active, RecoveryPoint recoveryPoint, long syncedOffset)
       throws IOException {
     Set<Segment> toProve = new LinkedHashSet<>(found.unproven());
     Set<Segment> toSync = new LinkedHashSet<>();
@@ -280,11 +309,7 @@ public final class LogRecovery {
       toProve.remove(active); // Last: its index proves that everything before it is durable.
       toProve.add(active);
     }
-    boolean synced =
-        !toProve.isEmpty()
-            || config.fsync()
-            || config.flushMessages() != Long.MAX_VALUE
-            || config.flushMs() != Long.MAX_VALUE;
+    boolean synced = !toProve.isEmpty() || config.asksForSyncs();
     if (!toProve.isEmpty() || (tail > 0 && synced)) {
       toSync.addAll(toProve);
       toSync.remove(active);
@@ -299,7 +324,7 @@ public final class LogRecovery {
     }
     return new Proven(
         found.provenOffset(),
-        tail > 0
+        tail > 0 && syncedOffset < active.endOffset()
             ? Optional.of(SegmentTail.behind(found.proven(), active.summary()))
             : Optional.empty());
   }

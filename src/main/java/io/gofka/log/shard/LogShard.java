@@ -24,7 +24,6 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.ConfigResource;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -310,31 +309,17 @@ public final class LogShard {
 
   private void close(Runnable stopped) {
     watermarks.store();
-    work.runInParallel();
-    partitions.values().forEach(this::close);
-    work.whenIdle(
-        () -> {
-          // A flush that failed just now has stopped the partition from accepting writes.
-          allDurable = partitions.values().stream().allMatch(each -> each.state().isWhole());
-          partitions.values().forEach(work::abandon);
-          partitions.values().forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
-          stopped.run();
-        });
-  }
-
-  private void close(ShardPartition partition) {
-    if (!partition.state().isWhole()) {
-      return;
-    }
-    work.runDiskTasks(partition);
-    try {
-      partition
-          .log()
-          .close()
-          .ifPresent(task -> work.doInOrder(partition, task, () -> {}, () -> {}));
-    } catch (IOException failure) {
-      failures.onFailure(partition, failure);
-    }
+    new ShardClosing(this)
+        .closeAll(
+            () -> {
+              // A flush that failed just now has stopped the partition from accepting writes.
+              allDurable = partitions.values().stream().allMatch(each -> each.state().isWhole());
+              partitions.values().forEach(work::abandon);
+              partitions
+                  .values()
+                  .forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
+              stopped.run();
+            });
   }
 
   // ---- changes of the image

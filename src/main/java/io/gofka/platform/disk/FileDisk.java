@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -202,6 +203,19 @@ public final class FileDisk implements Disk {
       forceFolder(root);
       rootSynced.accumulateAndGet(changes, Math::max);
     }
+  }
+
+  @Override
+  public boolean syncTogether(List<String> folders) {
+    List<Path> paths = new ArrayList<>(List.of(root));
+    try {
+      for (String folder : folders) {
+        paths.add(path(folder));
+      }
+    } catch (IOException unlisted) {
+      return false;
+    }
+    return FileSystemSync.LOCAL.sync(paths);
   }
 
   private void forceFolder(Path folder) throws IOException {

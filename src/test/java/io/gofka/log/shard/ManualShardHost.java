@@ -100,6 +100,7 @@ public class ManualShardHost implements Loop {
     return new ShardResources(
         heapBytes,
         true,
+        manyLogs,
         () -> writeBack,
         this::pause,
         () -> new UUID(0, nextId++),
@@ -419,6 +420,10 @@ public class ManualShardHost implements Loop {
     }
   }
 
+  int workBeside() {
+    return beside.size();
+  }
+
   boolean hasWorkBeside() {
     return !beside.isEmpty();
   }
@@ -445,4 +450,7 @@ public class ManualShardHost implements Loop {
 
   /** For shards that are started from now on. */
   public long heapBytes = HeapShare.HEAP_BYTES;
+
+  /** For shards that are started from now on. */
+  int manyLogs = ShardClosing.MANY_LOGS;
 }

@@ -3,7 +3,7 @@ package io.gofka.dashboard;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
-import io.gofka.coordinator.group.message.FollowGroups.Followed;
+import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.dashboard.area.figures.TrafficHistoryShell;
 import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.dashboard.call.Permissions;
@@ -175,7 +175,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   }
 
   /** How far the groups of this broker are behind. The first group loads the dashboard. */
-  public Future<List<TopicLag>> lags(List<Followed> groups) {
+  public Future<List<TopicLag>> lags(List<OffsetsInUse> groups) {
     return groups.isEmpty() && loaded == null
         ? Future.succeededFuture(List.of())
         : load().compose(shell -> shell.ownLags().measure(groups));

@@ -15,11 +15,15 @@ import io.gofka.coordinator.group.message.CommitOffsets;
 import io.gofka.coordinator.group.message.DescribeGroups.Described;
 import io.gofka.coordinator.group.message.FetchOffsets;
 import io.gofka.coordinator.group.message.FollowGroups;
+import io.gofka.coordinator.group.message.FollowGroups.Committed;
 import io.gofka.coordinator.group.message.FollowGroups.Followed;
 import io.gofka.coordinator.group.message.ListGroups;
 import io.gofka.coordinator.group.message.ListGroups.Listed;
 import io.gofka.coordinator.group.message.ListOffsetsInUse;
+import io.gofka.coordinator.group.message.ListOffsetsInUse.Offset;
+import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.coordinator.group.migration.Migration;
+import io.gofka.coordinator.group.share.ShareGroup;
 import io.gofka.coordinator.group.share.ShareGroups;
 import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.coordinator.group.story.MeasureGroups;
@@ -44,6 +48,7 @@ import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.protocol.record.EndTxnMarker;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -246,36 +251,47 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
     return new FollowGroups.Part(changes, changed, gone);
   }
 
-  List<Followed> withOffsets(ListOffsetsInUse request) {
-    return groups.ids().stream()
-        .filter(request::includes)
-        .map(groups::get)
-        .map(this::followed)
-        .toList();
+  List<OffsetsInUse> withOffsets(ListOffsetsInUse request) {
+    List<OffsetsInUse> found = new ArrayList<>();
+    groups.forEach(
+        request::includes,
+        group -> {
+          boolean isShareGroup = group instanceof ShareGroup;
+          if (isShareGroup || offsets.has(group.groupId())) {
+            found.add(
+                new OffsetsInUse(group.groupId(), isShareGroup, group.size(), offsetsInUse(group)));
+          }
+        });
+    return found;
   }
 
   private Followed followed(Group group) {
+    Map<TopicPartition, Committed> committed = new HashMap<>();
+    for (Offset offset : offsetsInUse(group)) {
+      committed.put(
+          offset.partition(),
+          new Committed(offset.offset(), offset.timestampMs(), offset.topicId()));
+    }
     return new Followed(
         group.groupId(),
         group.type(),
         group.stateName(),
         group.protocolType().orElse(""),
         group.size(),
-        offsetsInUse(group),
+        committed,
         group.news(),
         stories.unowned(group.groupId()),
         group.emptySince().map(since -> since.timestampMs()).filter(atMs -> atMs > 0));
   }
 
   /** Members that no longer subscribe to a topic are not behind there, whatever they committed. */
-  private Map<TopicPartition, FollowGroups.Committed> offsetsInUse(Group group) {
-    Map<TopicPartition, FollowGroups.Committed> committed = offsets.committed(group.groupId());
+  private List<Offset> offsetsInUse(Group group) {
+    List<Offset> committed = offsets.committed(group.groupId());
     if (group.size() > 0) {
       group
           .subscribedTopics()
           .ifPresent(
-              topics ->
-                  committed.keySet().removeIf(partition -> !topics.contains(partition.topic())));
+              topics -> committed.removeIf(offset -> !topics.contains(offset.partition().topic())));
     }
     return committed;
   }
@@ -299,10 +315,11 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
   }
 
   List<MeasureGroups.Measured> measure() {
-    return groups.ids().stream()
-        .map(groups::get)
-        .map(group -> stories.measure(group.groupId(), group.type(), group.stateName()))
-        .toList();
+    List<MeasureGroups.Measured> measured = new ArrayList<>();
+    groups.forEach(
+        groupId -> true,
+        group -> measured.add(stories.measure(group.groupId(), group.type(), group.stateName())));
+    return measured;
   }
 
   // ---- time

@@ -7,7 +7,7 @@ import io.gofka.coordinator.group.PendingOffsets.Pending;
 import io.gofka.coordinator.group.message.CommitOffsets;
 import io.gofka.coordinator.group.message.FetchOffsets;
 import io.gofka.coordinator.group.message.FetchOffsets.Fetched;
-import io.gofka.coordinator.group.message.FollowGroups;
+import io.gofka.coordinator.group.message.ListOffsetsInUse;
 import io.gofka.coordinator.group.table.Group;
 import io.gofka.coordinator.group.table.GroupChanges;
 import io.gofka.coordinator.group.table.GroupRecord.CommittedOffset;
@@ -22,6 +22,7 @@ import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -86,10 +87,13 @@ final class GroupOffsets implements GroupTable.Offsets {
 
   /** Groups with at least one offset, committed or pending. */
   @Override
-  public Set<String> groupIds() {
-    Set<String> groupIds = new HashSet<>(committed.keySet());
-    groupIds.addAll(pending.groupIds());
-    return groupIds;
+  public void forEachGroupId(Consumer<String> action) {
+    committed.keySet().forEach(action);
+    for (String groupId : pending.groupIds()) {
+      if (!committed.containsKey(groupId)) {
+        action.accept(groupId);
+      }
+    }
   }
 
   @Override
@@ -102,7 +106,7 @@ final class GroupOffsets implements GroupTable.Offsets {
   }
 
   private NavigableMap<TopicPartition, Held> of(String groupId) {
-    return committed.getOrDefault(groupId, new TreeMap<>());
+    return committed.getOrDefault(groupId, Collections.emptyNavigableMap());
   }
 
   /** The log has been replayed. */
@@ -428,17 +432,17 @@ final class GroupOffsets implements GroupTable.Offsets {
     return retention.isOver(settings.offsetsRetentionMs(), since, moment);
   }
 
-  Map<TopicPartition, FollowGroups.Committed> committed(String groupId) {
-    Map<TopicPartition, FollowGroups.Committed> offsets = new HashMap<>();
-    of(groupId)
-        .forEach(
-            (partition, held) -> {
-              CommittedOffset offset = held.offset();
-              offsets.put(
-                  partition,
-                  new FollowGroups.Committed(
-                      offset.offset(), offset.commitTimestampMs(), offset.topicId()));
-            });
+  /** A new list, in the order of the partitions. */
+  List<ListOffsetsInUse.Offset> committed(String groupId) {
+    Map<TopicPartition, Held> all = of(groupId);
+    List<ListOffsetsInUse.Offset> offsets = new ArrayList<>(all.size());
+    all.forEach(
+        (partition, held) -> {
+          CommittedOffset offset = held.offset();
+          offsets.add(
+              new ListOffsetsInUse.Offset(
+                  partition, offset.offset(), offset.commitTimestampMs(), offset.topicId()));
+        });
     return offsets;
   }
 

@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Asks for the metrics of one shard. Answered with {@link LogMeasures}. */
-public record MeasureLogs() {
+public enum MeasureLogs {
+  WITH_PARTITIONS,
+  /** Answered at once. The figures are those of a shard without partitions. */
+  WITHOUT_PARTITIONS;
+
   /** The state of a partition's log, for metrics. */
   public enum Condition {
     /** Recovery is in progress. */

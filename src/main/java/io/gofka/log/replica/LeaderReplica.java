@@ -447,6 +447,15 @@ public final class LeaderReplica {
         .toList();
   }
 
+  /** How many offsets the slowest follower is behind this end of the log. */
+  public long largestLag(long endOffset) {
+    long largest = 0;
+    for (var follower : followers.values()) {
+      largest = Math.max(largest, endOffset - Math.max(0, follower.endOffset()));
+    }
+    return largest;
+  }
+
   /** The high watermark goes first: a follower that joins the ISR must have everything below it. */
   private void update(long nowMs, List<Effect> effects) {
     detectPause(nowMs);

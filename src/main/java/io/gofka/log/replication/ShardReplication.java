@@ -70,13 +70,13 @@ public final class ShardReplication {
     loop.after(settings.lagTimeMaxMs() / 2, this::tick);
   }
 
-  public ReplicaMeasures measure() {
+  public ReplicaMeasures measure(List<ShardPartition> partitions) {
     int led = 0;
     int followed = 0;
     int underReplicated = 0;
     int underMinIsr = 0;
     long largestLag = 0;
-    for (ShardPartition partition : shard.partitions()) {
+    for (ShardPartition partition : partitions) {
       PartitionImage state = partition.image();
       if (partition.followed().isPresent()) {
         followed++;
@@ -87,14 +87,13 @@ public final class ShardReplication {
         largestLag = Math.max(largestLag, lag(partition));
       }
     }
+    return new ReplicaMeasures(led, followed, underReplicated, underMinIsr, largestLag, 0, 0);
+  }
+
+  /** The bytes that {@link #measure} leaves out. */
+  public ReplicaMeasures measureTransfers() {
     return new ReplicaMeasures(
-        led,
-        followed,
-        underReplicated,
-        underMinIsr,
-        largestLag,
-        leading.push().pushedBytes(),
-        following.copiedBytes());
+        0, 0, 0, 0, 0, leading.push().pushedBytes(), following.copiedBytes());
   }
 
   private static int minInsyncReplicas(ShardPartition partition) {
@@ -105,11 +104,7 @@ public final class ShardReplication {
     if (partition.led().isEmpty() || !partition.isOpen()) {
       return 0;
     }
-    long end = partition.log().logEndOffset();
-    return partition.led().get().replica().followers().stream()
-        .mapToLong(follower -> end - Math.max(0, follower.endOffset()))
-        .max()
-        .orElse(0);
+    return partition.led().get().replica().largestLag(partition.log().logEndOffset());
   }
 
   /**

@@ -333,16 +333,13 @@ public final class LogShardVerticle extends ImageVerticle {
                 LogAddresses.LOG_MEASURE_DIRECTORIES,
                 (query, reply) -> reply.accept(core.queries().measureDirectories())),
             serve(
-                LogAddresses.LOG_MEASURE, (query, reply) -> reply.accept(core.queries().measure())),
+                LogAddresses.LOG_MEASURE,
+                (query, reply) -> ShardMeasurement.start(core, loop, query, reply)),
             serve(
                 LogAddresses.LOG_OPEN_TRANSACTIONS,
                 (query, reply) ->
-                    reply.accept(
-                        ShardOpenTransactions.find(
-                            core,
-                            query,
-                            config.get(TRANSACTION_MAX_TIMEOUT_MS),
-                            clock.timestampMs()))),
+                    ShardOpenTransactions.find(
+                        core, loop, query, config.get(TRANSACTION_MAX_TIMEOUT_MS), reply)),
             serve(
                 LogAddresses.LOG_MEASURE_TIERS,
                 (query, reply) -> reply.accept(core.tier().measure())),

@@ -4,9 +4,11 @@ import io.gofka.log.message.FindOpenTransactions;
 import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.platform.bus.Loop;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Finds the open transactions in the partitions of a shard, for metrics and dashboard. */
 final class ShardOpenTransactions {
@@ -15,38 +17,56 @@ final class ShardOpenTransactions {
 
   private static final int MOST_OF_A_PARTITION = 20;
 
-  private ShardOpenTransactions() {}
+  /** A transaction that began before this wall-clock time is late. */
+  private final long lateBeforeMs;
+
+  private final List<Open> all = new ArrayList<>();
+  private int late;
+  private long largestLag;
+
+  private ShardOpenTransactions(long lateBeforeMs) {
+    this.lateBeforeMs = lateBeforeMs;
+  }
 
   /**
    * @param maxTimeoutMs {@code transaction.max.timeout.ms}
-   * @param timestampMs wall clock
    */
-  static Found find(
-      LogShard shard, FindOpenTransactions request, int maxTimeoutMs, long timestampMs) {
-    List<Open> all = new ArrayList<>();
-    int late = 0;
-    long largestLag = 0;
-    for (ShardPartition partition : shard.partitions()) {
-      if (!partition.isOpen() || partition.led().isEmpty()) {
-        continue;
-      }
-      PartitionLog log = partition.log();
-      if (log.producers().firstUnstableOffset().isEmpty()) {
-        continue;
-      }
-      largestLag = Math.max(largestLag, log.highWatermark() - log.lastStableOffset());
-      List<Open> open =
-          log.producers()
-              .oldestOpen(
-                  partition.id().topicPartition(), log.highWatermark(), MOST_OF_A_PARTITION);
-      if (!open.isEmpty()
-          && partition.writers().areClients()
-          && timestampMs - open.get(0).beganTimestampMs() > maxTimeoutMs + LATE_PADDING_MS) {
-        late++;
-      }
-      all.addAll(open);
+  static void find(
+      LogShard shard,
+      Loop loop,
+      FindOpenTransactions request,
+      int maxTimeoutMs,
+      Consumer<Found> reply) {
+    var search = new ShardOpenTransactions(loop.timestampMs() - maxTimeoutMs - LATE_PADDING_MS);
+    PartitionWalk.start(
+        loop,
+        shard.partitions(),
+        slice -> slice.forEach(search::add),
+        () -> reply.accept(search.oldest(request.most())));
+  }
+
+  private void add(ShardPartition partition) {
+    if (!partition.isOpen() || partition.led().isEmpty()) {
+      return;
     }
+    PartitionLog log = partition.log();
+    if (log.producers().firstUnstableOffset().isEmpty()) {
+      return;
+    }
+    largestLag = Math.max(largestLag, log.highWatermark() - log.lastStableOffset());
+    List<Open> open =
+        log.producers()
+            .oldestOpen(partition.id().topicPartition(), log.highWatermark(), MOST_OF_A_PARTITION);
+    if (!open.isEmpty()
+        && partition.writers().areClients()
+        && open.get(0).beganTimestampMs() < lateBeforeMs) {
+      late++;
+    }
+    all.addAll(open);
+  }
+
+  private Found oldest(int most) {
     all.sort(Comparator.comparingLong(Open::beganTimestampMs));
-    return new Found(all.subList(0, Math.min(all.size(), request.most())), late, largestLag);
+    return new Found(all.subList(0, Math.min(all.size(), most)), late, largestLag);
   }
 }

@@ -14,18 +14,13 @@ import io.gofka.log.message.FindOffsets.Found;
 import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.MeasureDirectories.Directory;
 import io.gofka.log.message.MeasureDirectories.Used;
-import io.gofka.log.message.MeasureLogs.Condition;
-import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
-import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasurePartitions;
 import io.gofka.log.message.MeasurePartitions.Measured;
 import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.LogDirectory;
-import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,30 +39,6 @@ final class ShardQueries {
   }
 
   // ---- metrics
-
-  LogMeasures measure() {
-    List<DirectoryMeasures> directories = new ArrayList<>();
-    for (LogDirectory directory : shard.directories().all()) {
-      directories.add(
-          measure(
-              directory.name(),
-              !shard.directories().isUsable(directory),
-              shard.partitions().stream().filter(each -> each.isIn(directory)).toList()));
-    }
-    // Partitions whose folder was not found may be in any of the offline directories; they are
-    // counted once.
-    List<ShardPartition> missing =
-        shard.partitions().stream().filter(each -> !each.isPlaced()).toList();
-    for (String name : shard.directories().offline().keySet()) {
-      directories.add(measure(name, true, missing));
-      missing = List.of();
-    }
-    return new LogMeasures(
-        directories,
-        shard.writes().isDiskSlow(),
-        shard.replication().leading().appendedBytes(),
-        shard.replication().measure());
-  }
 
   /** Quick also with very many partitions. */
   Used measureDirectories() {
@@ -113,29 +84,6 @@ final class ShardQueries {
       }
     }
     return measured;
-  }
-
-  private static DirectoryMeasures measure(
-      String name, boolean offline, List<ShardPartition> inIt) {
-    Map<Condition, Integer> partitions = new EnumMap<>(Condition.class);
-    for (Condition condition : Condition.values()) {
-      partitions.put(condition, 0);
-    }
-    long sizeBytes = 0;
-    for (ShardPartition partition : inIt) {
-      partitions.merge(condition(partition.state()), 1, Integer::sum);
-      sizeBytes += partition.openLog().map(PartitionLog::sizeBytes).orElse(0L);
-    }
-    return new DirectoryMeasures(name, offline, partitions, sizeBytes);
-  }
-
-  private static Condition condition(LogState state) {
-    return switch (state) {
-      case OPENING -> Condition.OPENING;
-      case SERVING -> Condition.SERVING;
-      case WRITES_REFUSED, FULL -> Condition.WRITES_REFUSED;
-      case UNOPENED, OFFLINE, GONE -> Condition.OFFLINE;
-    };
   }
 
   // ---- offsets

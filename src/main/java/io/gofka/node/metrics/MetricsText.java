@@ -1,6 +1,5 @@
 package io.gofka.node.metrics;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -57,16 +56,18 @@ final class MetricsText {
 
   /** Adds a sample with one label. */
   MetricsText sample(String label, String labelValue, double value) {
-    return sample(Map.of(label, labelValue), value);
+    text.append(family).append(suffix);
+    label('{', label, labelValue);
+    return end("} ", value);
   }
 
   /** Adds a sample with two labels. */
   MetricsText sample(
       String first, String firstValue, String second, String secondValue, double value) {
-    Map<String, String> labels = new LinkedHashMap<>();
-    labels.put(first, firstValue);
-    labels.put(second, secondValue);
-    return sample(labels, value);
+    text.append(family).append(suffix);
+    label('{', first, firstValue);
+    label(',', second, secondValue);
+    return end("} ", value);
   }
 
   /** Adds a sample with labels, in the order of the map. */
@@ -74,21 +75,29 @@ final class MetricsText {
     text.append(family).append(suffix);
     char separator = '{';
     for (Map.Entry<String, String> label : labels.entrySet()) {
-      text.append(separator).append(label.getKey()).append("=\"");
-      text.append(escaped(label.getValue())).append('"');
+      label(separator, label.getKey(), label.getValue());
       separator = ',';
     }
-    text.append(labels.isEmpty() ? " " : "} ").append(number(value)).append('\n');
+    return end(labels.isEmpty() ? " " : "} ", value);
+  }
+
+  private void label(char separator, String name, String value) {
+    text.append(separator).append(name).append("=\"").append(escaped(value)).append('"');
+  }
+
+  private MetricsText end(String afterLabels, double value) {
+    text.append(afterLabels);
+    if (value == Math.rint(value) && Math.abs(value) < 1e15) {
+      text.append((long) value);
+    } else {
+      text.append(value);
+    }
+    text.append('\n');
     return this;
   }
 
   private static String escaped(String value) {
     return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-  }
-
-  private static String number(double value) {
-    boolean whole = value == Math.rint(value) && Math.abs(value) < 1e15;
-    return whole ? Long.toString((long) value) : Double.toString(value);
   }
 
   @Override

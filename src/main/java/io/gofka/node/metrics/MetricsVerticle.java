@@ -1,8 +1,9 @@
 package io.gofka.node.metrics;
 
 import io.gofka.common.Loggers;
-import io.gofka.coordinator.group.message.FollowGroups.Followed;
+import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.dashboard.area.group.TopicLag;
+import io.gofka.log.message.MeasureLogs;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
@@ -57,7 +58,7 @@ public final class MetricsVerticle extends BusVerticle {
       Optional<InitialSync> sync,
       Predicate<HttpServerRequest> registry,
       Optional<Handler<HttpServerRequest>> dashboard,
-      Function<List<Followed>, Future<List<TopicLag>>> lags) {}
+      Function<List<OffsetsInUse>, Future<List<TopicLag>>> lags) {}
 
   private final HttpSettings settings;
   private final ReadinessShell readiness;
@@ -69,7 +70,8 @@ public final class MetricsVerticle extends BusVerticle {
   public MetricsVerticle(Bus bus, HttpSettings settings) {
     super(bus);
     this.settings = settings;
-    this.readiness = new ReadinessShell(bus, () -> scrape().measures());
+    this.readiness =
+        new ReadinessShell(bus, () -> scrape().measures(MeasureLogs.WITHOUT_PARTITIONS));
   }
 
   /** To be called before the start: serves HTTPS with the keys that this puts into the options. */

@@ -9,6 +9,7 @@ import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.disk.Disks;
 import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,9 +121,16 @@ public final class ResourcesVerticle extends BusVerticle {
     }
     long limit = system.getMaxFileDescriptorCount();
     try {
-      return Optional.of(new OpenFiles(system.getOpenFileDescriptorCount(), limit));
+      return Optional.of(new OpenFiles(countOpenFiles(system), limit));
     } catch (InternalError noFileLeft) { // Counting needs a file of its own.
       return Optional.of(new OpenFiles(limit, limit));
     }
+  }
+
+  /** From version 6.2 on, Linux gives the count as the size of a folder; before, the size is 0. */
+  private static long countOpenFiles(UnixOperatingSystemMXBean system) {
+    boolean isLinux = System.getProperty("os.name").equals("Linux");
+    long count = isLinux ? new File("/proc/self/fd").length() : 0;
+    return count > 0 ? count : system.getOpenFileDescriptorCount();
   }
 }

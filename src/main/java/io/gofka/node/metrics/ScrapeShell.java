@@ -72,7 +72,7 @@ public final class ScrapeShell {
   }
 
   private Future<String> node() {
-    Future<List<LogMeasures>> measures = measures();
+    Future<List<LogMeasures>> measures = measures(MeasureLogs.WITH_PARTITIONS);
     Future<List<Traffic>> traffic =
         askDataLoops(NetworkAddresses.TRAFFIC_MEASURE, new MeasureTraffic(Errors.AS_BEFORE, false));
     return Future.all(measures, traffic)
@@ -164,8 +164,8 @@ public final class ScrapeShell {
         .otherwise("");
   }
 
-  Future<List<LogMeasures>> measures() {
-    return askShards(LogAddresses.LOG_MEASURE, new MeasureLogs());
+  Future<List<LogMeasures>> measures(MeasureLogs question) {
+    return askShards(LogAddresses.LOG_MEASURE, question);
   }
 
   private Future<TransactionMetrics> transactions() {

@@ -48,10 +48,14 @@ final class TopicMetrics {
   }
 
   private void ofTopics(Map<String, Totals> all) {
-    all.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue(BY_BYTES.reversed()))
-        .limit(MAX_TOPICS)
-        .forEach(topic -> kept.put(topic.getKey(), topic.getValue()));
+    if (all.size() <= MAX_TOPICS) {
+      kept.putAll(all);
+    } else {
+      all.entrySet().stream()
+          .sorted(Map.Entry.comparingByValue(BY_BYTES.reversed()))
+          .limit(MAX_TOPICS)
+          .forEach(topic -> kept.put(topic.getKey(), topic.getValue()));
+    }
     text.counter(
         "gofka_topic_produced_records_total",
         "Records that this broker has accepted from producers since the start.");

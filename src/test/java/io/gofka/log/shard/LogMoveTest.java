@@ -11,6 +11,7 @@ import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.DescribeLogs.LogDescription;
 import io.gofka.log.message.LogDirState;
+import io.gofka.log.message.MeasureLogs;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MoveLogs;
@@ -389,8 +390,10 @@ class LogMoveTest extends TwoDirectories {
 
   /** All of one partition, and of no other, lies there. */
   private void assertMeasured(String path, boolean offline, Condition condition) {
+    List<MeasureLogs.LogMeasures> answer = new ArrayList<>();
+    ShardMeasurement.start(shard, host, MeasureLogs.WITH_PARTITIONS, answer::add);
     DirectoryMeasures measured =
-        shard.queries().measure().directories().stream()
+        answer.get(0).directories().stream()
             .filter(each -> each.path().equals(path))
             .findFirst()
             .orElseThrow();

@@ -12,6 +12,7 @@ import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,8 +40,15 @@ class ShardOpenTransactionsTest {
   }
 
   private Found find(int most, long afterMs) {
-    return ShardOpenTransactions.find(
-        fixture.shard(), new FindOpenTransactions(most), MAX_TIMEOUT_MS, beganMs + afterMs);
+    fixture.host().elapse(beganMs + afterMs - fixture.host().timestampMs());
+    List<Found> found = new ArrayList<>();
+    ShardOpenTransactions.find(
+        fixture.shard(),
+        fixture.host(),
+        new FindOpenTransactions(most),
+        MAX_TIMEOUT_MS,
+        found::add);
+    return found.get(0);
   }
 
   @Test

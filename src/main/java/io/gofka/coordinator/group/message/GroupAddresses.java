@@ -91,8 +91,8 @@ public final class GroupAddresses {
       new Address<>("group.measure");
 
   /** Some groups of this broker with their offsets. Errors as for {@link #GROUP_JOIN}. */
-  public static final Address<ListOffsetsInUse, List<FollowGroups.Followed>> GROUP_OFFSETS_IN_USE =
-      new Address<>("group.offsets-in-use");
+  public static final Address<ListOffsetsInUse, List<ListOffsetsInUse.OffsetsInUse>>
+      GROUP_OFFSETS_IN_USE = new Address<>("group.offsets-in-use");
 
   /** Deletes several groups that have no members. Errors in the results, for each group. */
   public static final Address<DeleteGroups, List<ErrorCode>> GROUP_DELETE =

@@ -18,14 +18,16 @@ import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.ToIntFunction;
 
 /** Finds the end offsets of partitions at their leaders, for the lag of groups. */
 public final class EndOffsetsShell {
@@ -43,27 +45,46 @@ public final class EndOffsetsShell {
 
   /** See {@link GroupAddresses#END_OFFSETS}. */
   public Future<List<EndOffset>> find(FindEndOffsets asked) {
-    return split(asked.partitions(), this::leader, this::askBroker);
+    return split(asked.partitions(), new Topics(image.get())::leader, this::askBroker);
   }
 
   /** See {@link GroupAddresses#END_OFFSETS_HERE}. */
   public Future<List<EndOffset>> findHere(FindEndOffsets asked) {
-    return split(asked.partitions(), partition -> shards.of(named(partition)), this::askShard);
+    Topics topics = new Topics(image.get());
+    return split(
+        asked.partitions(),
+        partition -> shards.of(topics.name(partition), partition.partition()),
+        (shard, partitions) -> askShard(shard, partitions, topics));
   }
 
-  private int leader(PartitionId partition) {
-    return image
-        .get()
-        .topic(partition.topicId())
-        .filter(topic -> partition.partition() < topic.partitions().size())
-        .map(topic -> topic.partitions().get(partition.partition()).leader())
-        .orElse(PartitionImage.NO_LEADER);
-  }
+  /** Looks a topic up once for partitions that follow each other. */
+  private static final class Topics {
+    private final ClusterImage image;
+    private Optional<TopicImage> latest = Optional.empty();
 
-  /** A topic that isn't known here gets no name; the shard refuses it. */
-  private TopicIdPartition named(PartitionId partition) {
-    String name = image.get().topic(partition.topicId()).map(TopicImage::name).orElse("");
-    return new TopicIdPartition(partition.topicId(), name, partition.partition());
+    Topics(ClusterImage image) {
+      this.image = image;
+    }
+
+    private Optional<TopicImage> of(PartitionId partition) {
+      if (latest.isEmpty() || !latest.get().id().equals(partition.topicId())) {
+        latest = image.topic(partition.topicId());
+      }
+      return latest;
+    }
+
+    int leader(PartitionId partition) {
+      Optional<TopicImage> topic = of(partition);
+      return topic.isPresent() && partition.partition() < topic.get().partitions().size()
+          ? topic.get().partitions().get(partition.partition()).leader()
+          : PartitionImage.NO_LEADER;
+    }
+
+    /** A topic that isn't known here gets no name; the shard refuses it. */
+    String name(PartitionId partition) {
+      Optional<TopicImage> topic = of(partition);
+      return topic.isPresent() ? topic.get().name() : "";
+    }
   }
 
   private Future<List<EndOffset>> askBroker(int leader, List<PartitionId> partitions) {
@@ -74,11 +95,12 @@ public final class EndOffsetsShell {
         leader, GroupAddresses.END_OFFSETS_HERE, new FindEndOffsets(partitions), this::findHere);
   }
 
-  private Future<List<EndOffset>> askShard(int shard, List<PartitionId> partitions) {
-    List<FindOffsets.Query> queries =
-        partitions.stream()
-            .map(partition -> new FindOffsets.Query(named(partition), -1, FindOffsets.LATEST))
-            .toList();
+  private Future<List<EndOffset>> askShard(int shard, List<PartitionId> partitions, Topics topics) {
+    List<FindOffsets.Query> queries = new ArrayList<>(partitions.size());
+    for (PartitionId id : partitions) {
+      var named = new TopicIdPartition(id.topicId(), topics.name(id), id.partition());
+      queries.add(new FindOffsets.Query(named, -1, FindOffsets.LATEST));
+    }
     return bus.request(
             LogAddresses.LOG_FIND_OFFSETS.at(shard),
             new FindOffsets(queries, IsolationLevel.READ_UNCOMMITTED))
@@ -92,31 +114,44 @@ public final class EndOffsetsShell {
   /** Asks about each partition where it belongs, and puts the answers in the order of all. */
   private static Future<List<EndOffset>> split(
       List<PartitionId> all,
-      Function<PartitionId, Integer> placeOf,
+      ToIntFunction<PartitionId> placeOf,
       BiFunction<Integer, List<PartitionId>, Future<List<EndOffset>>> ask) {
-    Map<PartitionId, EndOffset> found = new HashMap<>();
+    Map<Integer, Part> open = new HashMap<>();
+    List<Part> parts = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      int place = placeOf.applyAsInt(all.get(i));
+      Part part = open.get(place);
+      if (part == null || part.partitions.size() == FindEndOffsets.MAX_PARTITIONS) {
+        part = new Part(place, new ArrayList<>(), new BitSet());
+        open.put(place, part);
+        parts.add(part);
+      }
+      part.partitions.add(all.get(i));
+      part.indexes.set(i);
+    }
+    EndOffset[] found = new EndOffset[all.size()];
     List<Future<?>> asked = new ArrayList<>();
-    all.stream()
-        .collect(Collectors.groupingBy(placeOf))
-        .forEach(
-            (place, there) -> {
-              for (int from = 0; from < there.size(); from += FindEndOffsets.MAX_PARTITIONS) {
-                List<PartitionId> some =
-                    there.subList(
-                        from, Math.min(there.size(), from + FindEndOffsets.MAX_PARTITIONS));
-                asked.add(
-                    ask.apply(place, some)
-                        .otherwise(cause -> Collections.nCopies(some.size(), failed(cause)))
-                        .onSuccess(ends -> put(found, some, ends)));
-              }
-            });
-    return Future.all(asked).map(done -> all.stream().map(found::get).toList());
+    for (Part part : parts) {
+      asked.add(
+          ask.apply(part.place, part.partitions)
+              .otherwise(cause -> Collections.nCopies(part.partitions.size(), failed(cause)))
+              .onSuccess(ends -> part.put(ends, found)));
+    }
+    return Future.all(asked).map(done -> Arrays.asList(found));
   }
 
-  private static void put(
-      Map<PartitionId, EndOffset> found, List<PartitionId> partitions, List<EndOffset> ends) {
-    for (int i = 0; i < partitions.size(); i++) {
-      found.put(partitions.get(i), ends.get(i));
+  /**
+   * One question to a broker or shard.
+   *
+   * @param indexes of the partitions in the whole request
+   */
+  private record Part(int place, List<PartitionId> partitions, BitSet indexes) {
+    void put(List<EndOffset> ends, EndOffset[] found) {
+      int index = -1;
+      for (int i = 0; i < partitions.size(); i++) {
+        index = indexes.nextSetBit(index + 1);
+        found[index] = ends.get(i);
+      }
     }
   }
 

@@ -268,8 +268,9 @@ public final class Stories {
   }
 
   public MeasureGroups.Measured measure(String groupId, String type, String state) {
+    Optional<OpenRebalance> open = open(groupId);
     OptionalLong since =
-        open(groupId).stream().mapToLong(open -> open.began().timestampMs()).findAny();
+        open.isEmpty() ? OptionalLong.empty() : OptionalLong.of(open.get().began().timestampMs());
     return new MeasureGroups.Measured(groupId, type, state, unowned(groupId), since);
   }
 

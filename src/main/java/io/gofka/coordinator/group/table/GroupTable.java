@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The groups of one partition of {@code __consumer_offsets}, of all kinds, and what they share:
@@ -33,7 +34,7 @@ public final class GroupTable {
   public interface Offsets {
     boolean has(String groupId);
 
-    Set<String> groupIds();
+    void forEachGroupId(Consumer<String> action);
 
     /** An estimate of the memory of the offsets. */
     HeapUse heapUse();
@@ -72,8 +73,24 @@ public final class GroupTable {
   /** Of all groups, also of those of which there are only offsets. */
   public NavigableSet<String> ids() {
     NavigableSet<String> ids = new TreeSet<>(groups.keySet());
-    ids.addAll(offsets.groupIds());
+    offsets.forEachGroupId(ids::add);
     return ids;
+  }
+
+  /** Visits the groups with some of the {@link #ids}, without copying or sorting the ids. */
+  public void forEach(Predicate<String> wanted, Consumer<Group> action) {
+    groups.forEach(
+        (groupId, group) -> {
+          if (wanted.test(groupId)) {
+            action.accept(group);
+          }
+        });
+    offsets.forEachGroupId(
+        groupId -> {
+          if (wanted.test(groupId) && !groups.containsKey(groupId)) {
+            action.accept(new SimpleGroup(groupId));
+          }
+        });
   }
 
   /** A copy, in the order of the ids. */

@@ -121,6 +121,11 @@ final class LogEnds {
     return before.untilMs + Math.round(share * (after.fromMs - before.untilMs));
   }
 
+  void remove(TopicPartition partition) {
+    Deque<End> known = ends.remove(partition);
+    size -= known == null ? 0 : known.size();
+  }
+
   /** Nobody asks for the other partitions any more. */
   void retain(Set<TopicPartition> partitions) {
     ends.keySet().retainAll(partitions);

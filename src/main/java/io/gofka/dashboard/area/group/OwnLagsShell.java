@@ -1,16 +1,12 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.common.ErrorCode;
-import io.gofka.common.GroupType;
-import io.gofka.common.PartitionId;
-import io.gofka.common.TopicPartition;
-import io.gofka.coordinator.group.message.FollowGroups.Followed;
-import io.gofka.coordinator.group.message.FollowGroups.Part;
 import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.coordinator.group.share.DescribeShareOffsets;
-import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
+import io.gofka.dashboard.area.group.OwnGroup.Reading;
+import io.gofka.dashboard.area.group.ReadLogs.Led;
 import io.gofka.dashboard.cluster.Cluster;
-import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.log.message.FindEndOffsets;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
 import io.gofka.metadata.image.BrokerImage;
@@ -21,13 +17,11 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
  * The lag of the groups that this broker coordinates, for its metrics. It is calculated as in
@@ -47,9 +41,6 @@ public final class OwnLagsShell {
   /** Record times that come later count from the next measurement on. */
   private static final long MAX_TIMES_WAIT_MS = 100;
 
-  /** Records that came between two measurements this far apart count as having come evenly. */
-  private static final long MAX_GAP_MS = 130_000;
-
   /** Positions for which one measurement checks whether retention has overtaken them. */
   private static final int MAX_CHECKED = RecordTimes.MAX_RECORDS;
 
@@ -57,12 +48,10 @@ public final class OwnLagsShell {
   private final Bus bus;
   private final Cluster cluster;
   private final RecordTimes times;
-  private final GroupReport report = new GroupReport();
-  private final Map<String, TrackedGroup> groups = new HashMap<>();
-  private final Map<TopicPartition, LogState> logs = new HashMap<>();
-  private final LogEnds ends = new LogEnds(MAX_GAP_MS);
+  private final ReadLogs logs = new ReadLogs();
+  private final ShareStarts shares = new ShareStarts();
+  private Map<String, OwnGroup> groups = new HashMap<>();
   private Future<List<TopicLag>> latest = Future.succeededFuture(List.of());
-  private long latestMs;
   private long timer = -1;
 
   public OwnLagsShell(Vertx vertx, Bus bus, Cluster cluster) {
@@ -75,9 +64,9 @@ public final class OwnLagsShell {
   /**
    * A caller that comes during a measurement gets the result of that one.
    *
-   * @param coordinated all groups of this broker
+   * @param coordinated the groups of this broker that have offsets, and its share groups
    */
-  public Future<List<TopicLag>> measure(List<Followed> coordinated) {
+  public Future<List<TopicLag>> measure(List<OffsetsInUse> coordinated) {
     if (latest.isComplete()) {
       latest =
           takePositions(coordinated)
@@ -89,129 +78,90 @@ public final class OwnLagsShell {
     return latest;
   }
 
-  private Future<?> takePositions(List<Followed> coordinated) {
-    Set<String> ids = coordinated.stream().map(Followed::groupId).collect(Collectors.toSet());
-    List<String> gone = report.section().keySet().stream().filter(id -> !ids.contains(id)).toList();
-    report.onFollowed(List.of(new Part(this, coordinated, gone)), cluster.image());
-    return findShareOffsets(coordinated)
+  private Future<?> takePositions(List<OffsetsInUse> coordinated) {
+    Map<String, OwnGroup> before = groups;
+    groups = new LinkedHashMap<>(2 * coordinated.size());
+    List<String> shareGroups =
+        coordinated.stream().filter(OffsetsInUse::isShareGroup).map(OffsetsInUse::groupId).toList();
+    coordinated.forEach(listed -> take(listed, before));
+    before.keySet().forEach(shares::remove);
+    before.values().forEach(OwnGroup::close);
+    return shareGroups.isEmpty() ? Future.succeededFuture() : takeShareStarts(shareGroups);
+  }
+
+  /** Moves the group from the groups of the last measurement to those of this measurement. */
+  private void take(OffsetsInUse listed, Map<String, OwnGroup> before) {
+    String groupId = listed.groupId();
+    OwnGroup group =
+        groups.computeIfAbsent(
+            groupId, id -> before.containsKey(id) ? before.remove(id) : new OwnGroup(id, logs));
+    group.setMembers(listed.members());
+    if (listed.isShareGroup()) {
+      group.onShareStarts(shares.of(groupId));
+    } else {
+      shares.remove(groupId);
+      group.onOffsets(listed.offsets(), cluster.image());
+    }
+  }
+
+  private Future<Void> takeShareStarts(List<String> groupIds) {
+    List<DescribeShareOffsets.Query> queries =
+        groupIds.stream().map(id -> new DescribeShareOffsets.Query(id, Optional.empty())).toList();
+    return bus.request(GroupAddresses.SHARE_GROUP_OFFSETS, new DescribeShareOffsets(queries))
+        .timeout(MAX_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
+        .otherwise(List.of())
         .map(
             results -> {
-              long nowMs = cluster.nowMs();
-              report.onShareOffsets(results, nowMs);
-              groups.keySet().retainAll(ids);
-              report
-                  .section()
-                  .forEach(
-                      (id, group) ->
-                          groups.computeIfAbsent(id, TrackedGroup::new).onReport(group, nowMs));
+              for (String changed : shares.onAnswer(results, cluster.nowMs())) {
+                groups.get(changed).onShareStarts(shares.of(changed));
+              }
               return null;
             });
   }
 
-  private Future<List<DescribeShareOffsets.Result>> findShareOffsets(List<Followed> coordinated) {
-    List<DescribeShareOffsets.Query> queries =
-        coordinated.stream()
-            .filter(group -> group.type().equals(GroupType.SHARE.toString()))
-            .map(group -> new DescribeShareOffsets.Query(group.groupId(), Optional.empty()))
-            .toList();
-    return queries.isEmpty()
-        ? Future.succeededFuture(List.of())
-        : bus.request(GroupAddresses.SHARE_GROUP_OFFSETS, new DescribeShareOffsets(queries))
-            .timeout(MAX_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
-            .otherwise(List.of());
-  }
-
-  /** A partition with a leader. */
-  private record Led(TopicPartition partition, PartitionId id) {}
-
   /** One request for each leader, so that one that hangs doesn't hold up the answers of others. */
   private Future<?> findEnds() {
     ClusterImage image = cluster.image();
-    Set<TopicPartition> read = new HashSet<>();
-    groups.values().forEach(group -> group.positions().forEach(one -> read.add(one.partition())));
-    Map<Integer, List<Led>> byLeader = new HashMap<>();
-    Set<TopicPartition> existing = new HashSet<>();
-    for (TopicPartition partition : read) {
-      int index = partition.partition();
-      image
-          .topic(partition.topic())
-          .filter(topic -> index < topic.partitions().size())
-          .ifPresent(
-              topic -> {
-                existing.add(partition);
-                byLeader
-                    .computeIfAbsent(
-                        topic.partitions().get(index).leader(), id -> new ArrayList<>())
-                    .add(new Led(partition, new PartitionId(topic.id(), index)));
-              });
-    }
-    logs.keySet().retainAll(existing);
-    ends.retain(cluster.nowMs() - latestMs > MAX_GAP_MS ? Set.of() : existing);
-    latestMs = cluster.nowMs();
     List<Future<?>> asked = new ArrayList<>();
-    byLeader.forEach(
-        (id, led) -> image.broker(id).ifPresent(broker -> asked.add(ask(broker, led))));
+    logs.byLeader(image, cluster.nowMs())
+        .forEach((id, led) -> image.broker(id).ifPresent(broker -> asked.add(ask(broker, led, 0))));
     return Future.join(asked)
         .timeout(MAX_ALL_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
         .otherwiseEmpty();
   }
 
   /** Some partitions after the others, so that the leader serves its clients in between. */
-  private Future<Void> ask(BrokerImage leader, List<Led> led) {
-    List<Led> some = led.subList(0, Math.min(led.size(), MAX_ASKED));
+  private Future<Void> ask(BrokerImage leader, Led led, int first) {
+    int end = Math.min(led.ids().size(), first + MAX_ASKED);
     return bus.request(
-            GroupAddresses.END_OFFSETS, new FindEndOffsets(some.stream().map(Led::id).toList()))
+            GroupAddresses.END_OFFSETS, new FindEndOffsets(led.ids().subList(first, end)))
         .timeout(MAX_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
         .compose(
             found -> {
-              onEnds(leader, some, found);
-              return some.size() == led.size()
-                  ? Future.succeededFuture()
-                  : ask(leader, led.subList(some.size(), led.size()));
+              onEnds(leader, led.logs().subList(first, end), found);
+              return end == led.ids().size() ? Future.succeededFuture() : ask(leader, led, end);
             });
   }
 
-  private void onEnds(BrokerImage leader, List<Led> led, List<EndOffset> found) {
+  private void onEnds(BrokerImage leader, List<ReadLogs.Log> asked, List<EndOffset> found) {
     long nowMs = cluster.nowMs();
     for (int i = 0; i < found.size(); i++) {
       EndOffset end = found.get(i);
       if (end.error() == ErrorCode.NONE) {
-        logs.put(
-            led.get(i).partition(),
-            new LogState(0, end.offset(), end.offset(), nowMs, 0, Map.of(), leader.nodeId()));
-        ends.onSeen(led.get(i).partition(), end.offset(), nowMs);
+        logs.onEnd(asked.get(i), end.offset(), leader.nodeId(), nowMs);
       }
     }
   }
 
   private List<TopicLag> calculate() {
     long nowMs = cluster.nowMs();
-    List<TopicLag> all = new ArrayList<>();
-    groups.forEach((id, group) -> all.addAll(calculate(id, group, nowMs)));
+    List<TopicLag> all = new ArrayList<>(groups.size());
+    groups.values().forEach(group -> group.calculate(all, times, nowMs));
     return all;
   }
 
-  private List<TopicLag> calculate(String groupId, TrackedGroup group, long nowMs) {
-    Map<String, TopicLag> topics = new HashMap<>();
-    for (GroupPosition position : group.positions()) {
-      LogState log = logs.get(position.partition());
-      if (log != null) {
-        PartitionLag lag = position.lag(log, ends, nowMs);
-        String topic = position.partition().topic();
-        topics.merge(
-            topic,
-            new TopicLag(groupId, group.report().members(), topic, lag.records(), lag.behindMs()),
-            TopicLag::plus);
-        if (position.mustAsk()) {
-          times.want(log.leader(), position);
-        }
-      }
-    }
-    return List.copyOf(topics.values());
-  }
-
   private Future<List<TopicLag>> withRecordTimes(List<TopicLag> estimated) {
-    return times.isWanted()
+    return times.isDue()
         ? askForTimes()
             .timeout(MAX_TIMES_WAIT_MS, TimeUnit.MILLISECONDS)
             .otherwiseEmpty()
@@ -225,16 +175,19 @@ public final class OwnLagsShell {
    */
   private void checkOldest() {
     long nowMs = cluster.nowMs();
-    groups.values().stream()
-        .flatMap(group -> group.positions().stream())
-        .filter(position -> position.mayBeDeleted(nowMs) && logs.containsKey(position.partition()))
-        .sorted(Comparator.comparingLong(GroupPosition::checkedMs))
-        .limit(MAX_CHECKED)
-        .forEach(
-            position -> {
-              position.askAgain(nowMs);
-              times.want(logs.get(position.partition()).leader(), position);
-            });
+    List<Reading> due = new ArrayList<>();
+    for (OwnGroup group : groups.values()) {
+      for (Reading reading : group.readings()) {
+        if (reading.position().mayBeDeleted(nowMs) && reading.log().state().isPresent()) {
+          due.add(reading);
+        }
+      }
+    }
+    due.sort(Comparator.comparingLong(reading -> reading.position().checkedMs()));
+    for (Reading reading : due.subList(0, Math.min(due.size(), MAX_CHECKED))) {
+      reading.position().askAgain(nowMs);
+      times.want(reading.log().state().orElseThrow().leader(), reading.position());
+    }
     askForTimes();
   }
 

@@ -56,12 +56,22 @@ final class RecordTimes {
     return !wanted.isEmpty();
   }
 
+  /** Whether {@link #ask} may send a question now. */
+  boolean isDue() {
+    long nowMs = cluster.nowMs();
+    return wanted.keySet().stream().anyMatch(leader -> mayAsk(leader, nowMs));
+  }
+
+  private boolean mayAsk(String leader, long nowMs) {
+    return !busy.contains(leader) && nowMs >= notBeforeMs.getOrDefault(leader, 0L);
+  }
+
   /** Sends what is due; completes when that is answered. */
   Future<?> ask() {
     List<Future<?>> asked = new ArrayList<>();
     long nowMs = cluster.nowMs();
     for (String leader : List.copyOf(wanted.keySet())) {
-      if (!busy.contains(leader) && nowMs >= notBeforeMs.getOrDefault(leader, 0L)) {
+      if (mayAsk(leader, nowMs)) {
         List<Question> questions = new ArrayList<>();
         take(urgent.getOrDefault(leader, Set.of()), questions);
         take(wanted.get(leader), questions);

@@ -7,10 +7,4 @@ package io.gofka.dashboard.area.group;
  * @param records not read yet, in all partitions
  * @param behindMs age of the oldest of them; 0 when there are none
  */
-public record TopicLag(String group, int members, String topic, long records, long behindMs) {
-  /** With more partitions of the same group and topic. */
-  TopicLag plus(TopicLag other) {
-    return new TopicLag(
-        group, members, topic, records + other.records, Math.max(behindMs, other.behindMs));
-  }
-}
+public record TopicLag(String group, int members, String topic, long records, long behindMs) {}

@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicPartition;
-import io.gofka.coordinator.group.message.FollowGroups.Committed;
-import io.gofka.coordinator.group.message.FollowGroups.Followed;
 import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.message.ListOffsetsInUse.Offset;
+import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.coordinator.group.share.DescribeShareOffsets;
-import io.gofka.coordinator.group.story.Unowned;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
 import io.gofka.metadata.image.BrokerImage;
@@ -23,9 +22,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,7 +133,37 @@ class OwnLagsShellTest {
     assertEquals(List.of(), measure(group("classic", 100)));
   }
 
-  private List<TopicLag> measure(Followed... groups) throws Exception {
+  @Test
+  void eachTopicOfAGroupHasItsOwnLag() throws Exception {
+    var refunds = new TopicImage(new UUID(2, 2), "refunds", ORDERS.partitions());
+    cluster.image = Images.with(cluster.image, refunds);
+    List<Offset> both = offsets(ORDERS, 99, 98);
+    both.addAll(offsets(refunds, 90, 80));
+    assertEquals(
+        List.of(
+            new TopicLag("billing", 2, "orders", 3, 0),
+            new TopicLag("billing", 2, "refunds", 30, 0)),
+        measure(new OffsetsInUse("billing", false, 2, both)));
+  }
+
+  @Test
+  void endsOfAPartitionAreKeptWhileAnyGroupReadsIt() throws Exception {
+    measure(group("classic", 100), new OffsetsInUse("audit", false, 0, offsets(ORDERS, 100)));
+    cluster.nowMs += 30_000;
+    ends[0] = 130;
+    assertEquals(lag(6, 5_000), measure(group("classic", 124, 100)));
+    assertEquals(List.of(), cluster.asked);
+  }
+
+  @Test
+  void offsetOfAnEarlierTopicWithTheSameNameIsNoLag() throws Exception {
+    assertEquals(lag(10, 0), measure(group("classic", 90)));
+    var again = new TopicImage(new UUID(2, 2), "orders", ORDERS.partitions());
+    cluster.image = Images.with(Images.without(cluster.image, ORDERS), again);
+    assertEquals(List.of(), measure(group("classic", 90)));
+  }
+
+  private List<TopicLag> measure(OffsetsInUse... groups) throws Exception {
     return loop.run(() -> lags.measure(List.of(groups)));
   }
 
@@ -159,14 +188,17 @@ class OwnLagsShellTest {
     return List.of(new TopicLag("billing", 0, "orders", records, behindMs));
   }
 
-  private static Followed group(String type, long... offsets) {
-    Map<TopicPartition, Committed> committed = new HashMap<>();
+  private static OffsetsInUse group(String type, long... offsets) {
+    return new OffsetsInUse("billing", type.equals("share"), 0, offsets(ORDERS, offsets));
+  }
+
+  private static List<Offset> offsets(TopicImage topic, long... offsets) {
+    List<Offset> committed = new ArrayList<>();
     for (int i = 0; i < offsets.length; i++) {
-      committed.put(
-          new TopicPartition("orders", i), new Committed(offsets[i], START_MS, ORDERS.id()));
+      committed.add(
+          new Offset(new TopicPartition(topic.name(), i), offsets[i], START_MS, topic.id()));
     }
-    return new Followed(
-        "billing", type, "Empty", "", 0, committed, List.of(), Unowned.NONE, Optional.empty());
+    return committed;
   }
 
   private static PartitionImage ledBy(int broker) {

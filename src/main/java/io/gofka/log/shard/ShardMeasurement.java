@@ -1,0 +1,96 @@
+package io.gofka.log.shard;
+
+import io.gofka.log.message.MeasureLogs;
+import io.gofka.log.message.MeasureLogs.Condition;
+import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
+import io.gofka.log.message.MeasureLogs.LogMeasures;
+import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
+import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.partition.LogState;
+import io.gofka.platform.bus.Loop;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Adds up the partitions of a shard for one {@link MeasureLogs}. */
+final class ShardMeasurement {
+  private final LogShard shard;
+  private final Map<String, Sum> byDirectory = new HashMap<>();
+  private final Sum withoutFolder = new Sum();
+  private ReplicaMeasures replicas = ReplicaMeasures.NONE;
+
+  private ShardMeasurement(LogShard shard) {
+    this.shard = shard;
+  }
+
+  static void start(LogShard shard, Loop loop, MeasureLogs request, Consumer<LogMeasures> reply) {
+    var measurement = new ShardMeasurement(shard);
+    PartitionWalk.start(
+        loop,
+        request == MeasureLogs.WITH_PARTITIONS ? shard.partitions() : List.of(),
+        measurement::add,
+        () -> reply.accept(measurement.result()));
+  }
+
+  private void add(List<ShardPartition> partitions) {
+    for (ShardPartition partition : partitions) {
+      (partition.isPlaced() ? in(partition.directory()) : withoutFolder).add(partition);
+    }
+    replicas = replicas.plus(shard.replication().measure(partitions));
+  }
+
+  private Sum in(LogDirectory directory) {
+    return byDirectory.computeIfAbsent(directory.name(), first -> new Sum());
+  }
+
+  private LogMeasures result() {
+    List<DirectoryMeasures> directories = new ArrayList<>();
+    for (LogDirectory directory : shard.directories().all()) {
+      directories.add(in(directory).of(directory.name(), !shard.directories().isUsable(directory)));
+    }
+    // Partitions whose folder was not found may be in any of the offline directories; they are
+    // counted once.
+    Sum missing = withoutFolder;
+    for (String name : shard.directories().offline().keySet()) {
+      directories.add(missing.of(name, true));
+      missing = new Sum();
+    }
+    return new LogMeasures(
+        directories,
+        shard.writes().isDiskSlow(),
+        shard.replication().leading().appendedBytes(),
+        replicas.plus(shard.replication().measureTransfers()));
+  }
+
+  private static final class Sum {
+    private final Map<Condition, int[]> counts = new EnumMap<>(Condition.class);
+    private long sizeBytes;
+
+    void add(ShardPartition partition) {
+      counts.computeIfAbsent(condition(partition.state()), first -> new int[1])[0]++;
+      if (partition.openLog().isPresent()) {
+        sizeBytes += partition.log().sizeBytes();
+      }
+    }
+
+    DirectoryMeasures of(String path, boolean offline) {
+      Map<Condition, Integer> partitions = new EnumMap<>(Condition.class);
+      for (Condition condition : Condition.values()) {
+        partitions.put(condition, counts.getOrDefault(condition, new int[1])[0]);
+      }
+      return new DirectoryMeasures(path, offline, partitions, sizeBytes);
+    }
+
+    private static Condition condition(LogState state) {
+      return switch (state) {
+        case OPENING -> Condition.OPENING;
+        case SERVING -> Condition.SERVING;
+        case WRITES_REFUSED, FULL -> Condition.WRITES_REFUSED;
+        case UNOPENED, OFFLINE, GONE -> Condition.OFFLINE;
+      };
+    }
+  }
+}

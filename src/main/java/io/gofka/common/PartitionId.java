@@ -1,10 +1,10 @@
 package io.gofka.common;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
 
@@ -16,17 +16,18 @@ public record PartitionId(UUID topicId, int partition) implements Comparable<Par
    */
   public static <T> List<T> byTopic(
       Collection<PartitionId> partitions, BiFunction<UUID, List<Integer>, T> entry) {
-    Map<UUID, List<Integer>> indexes = new LinkedHashMap<>();
-    partitions.stream()
-        .sorted()
-        .forEach(
-            one ->
-                indexes
-                    .computeIfAbsent(one.topicId, first -> new ArrayList<>())
-                    .add(one.partition));
-    return indexes.entrySet().stream()
-        .map(topic -> entry.apply(topic.getKey(), topic.getValue()))
-        .toList();
+    PartitionId[] sorted = partitions.toArray(PartitionId[]::new);
+    Arrays.sort(sorted);
+    List<T> entries = new ArrayList<>();
+    for (int next = 0; next < sorted.length; ) {
+      UUID topicId = sorted[next].topicId;
+      List<Integer> indexes = new ArrayList<>();
+      while (next < sorted.length && sorted[next].topicId.equals(topicId)) {
+        indexes.add(sorted[next++].partition);
+      }
+      entries.add(entry.apply(topicId, indexes));
+    }
+    return Collections.unmodifiableList(entries);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.consumer.ConsumerHeartbeat;
@@ -85,9 +86,11 @@ public final class ConsumerGroupHeartbeatHandler
             || ((epoch == Current.JOINING || epoch == Current.AWAY)
                 && context.apiVersion() < FIRST_WITH_OWN_MEMBER_ID),
         "MemberId can't be empty.");
-    require(
-        epoch >= Current.AWAY,
-        "MemberEpoch is " + epoch + ", but must be at least " + Current.AWAY + ".");
+    if (epoch < Current.AWAY) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "MemberEpoch is " + epoch + ", but must be at least " + Current.AWAY + ".");
+    }
     require(
         epoch != Current.AWAY || request.instanceId() != null,
         "Only a member with an InstanceId can leave with epoch " + Current.AWAY + ".");

@@ -55,7 +55,11 @@ public final class RecordSizes {
 
   /** Of a list of strings in a record. */
   public static long of(Collection<String> texts) {
-    return texts.stream().mapToLong(text -> ByteBufUtil.utf8Bytes(text) + 3L).sum();
+    long bytes = 0;
+    for (String text : texts) {
+      bytes += ByteBufUtil.utf8Bytes(text) + 3L;
+    }
+    return bytes;
   }
 
   public static long of(Profile.Client client) {

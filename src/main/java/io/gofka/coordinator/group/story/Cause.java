@@ -84,6 +84,11 @@ public record Cause(Kind kind, String memberId, String clientId, String clientHo
       return "";
     }
     String cut = text.length() > maxLength ? text.substring(0, maxLength - 3) + "..." : text;
-    return cut.chars().anyMatch(Character::isISOControl) ? cut.replaceAll("\\p{Cc}", " ") : cut;
+    for (int i = 0; i < cut.length(); i++) {
+      if (Character.isISOControl(cut.charAt(i))) {
+        return cut.replaceAll("\\p{Cc}", " ");
+      }
+    }
+    return cut;
   }
 }

@@ -16,14 +16,13 @@ public final class StoryText {
   static String line(Rebalance story) {
     List<String> parts = new ArrayList<>();
     parts.add(
-        "rebalanced in %s to %s %s because %s"
-            .formatted(
-                duration(story.durationMs()),
-                epochWord(story.type()),
-                story.epoch(),
-                some(
-                    story.causes().stream().map(timed -> timed.cause().text()).toList(),
-                    story.numCauses())));
+        "rebalanced in "
+            + duration(story.durationMs())
+            + (" to " + epochWord(story.type()) + " " + story.epoch())
+            + " because "
+            + some(
+                story.causes().stream().map(timed -> timed.cause().text()).toList(),
+                story.numCauses()));
     parts.add("members " + story.membersBefore() + " -> " + story.membersAfter());
     story.slowest().ifPresent(slowest -> parts.add(waited(slowest)));
     story.moves().ifPresent(moves -> parts.add(totals(story.type(), moves) + examples(moves)));
@@ -47,8 +46,14 @@ public final class StoryText {
   }
 
   private static String waited(Rebalance.Waited slowest) {
-    return "waited longest for %s at %s (%s)"
-        .formatted(slowest.who().name(), slowest.who().host(), duration(slowest.forMs()));
+    Who who = slowest.who();
+    return "waited longest for "
+        + who.name()
+        + " at "
+        + who.host()
+        + " ("
+        + duration(slowest.forMs())
+        + ")";
   }
 
   /** Such as {@code 4 partitions moved, 2 newly assigned}. */

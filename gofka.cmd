@@ -71,6 +71,12 @@ set _chosen=. %_own% %JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %_JAVA_OPTIONS% .
 set "_chosen=%_chosen:"=%"
 if not "%_chosen:GC =%"=="%_chosen%" set "_collector="
 if not "%_chosen:@=%"=="%_chosen%" set "_collector="
+rem With this target, which Kafka's script has too, G1 keeps the young generation small while many objects survive.
+set "_pause="
+if "%_word%"=="server" set "_pause=-XX:MaxGCPauseMillis=20"
+if not "%_chosen:UseParallelGC=%"=="%_chosen%" set "_pause="
+if not "%_chosen:GCPause=%"=="%_chosen%" set "_pause="
+if not "%_chosen:@=%"=="%_chosen%" set "_pause="
 rem The JVM warns on the standard output, also about a class-data archive that is out of date.
 set "_quiet=cds*=off"
 if %_major% GEQ 25 set "_quiet=cds*=off,aot*=off"
@@ -78,7 +84,7 @@ set _log=-XX:+DisplayVMOutputToStderr -Xlog:all=off "-Xlog:all=warning,%_quiet%:
 if not "%_chosen:-Xlog=%"=="%_chosen%" set _log="-Xlog:%_quiet%"
 if %_major% GEQ 24 set "_options=%_options% --sun-misc-unsafe-memory-access=allow"
 
-rem After a command or a start, Gofka makes this archive in the background if it is missing, out of date or damaged.
+rem After a command or a start, Gofka makes the archives in the background if one is missing, out of date or damaged.
 rem The JVM crashes on a damaged archive unless it verifies the checksums.
 set "_classes="
 if not defined LOCALAPPDATA goto run
@@ -88,10 +94,11 @@ if not "%_chosen:AOT=%"=="%_chosen%" goto run
 set "_key=%_jar:\=_%"
 set "_archive=%_folder%\%_version%-%_key::=%.jsa"
 set _classes="-Dgofka.class.archive=%_archive%"
+if "%_word%"=="server" set "_archive=%_archive%.node"
 if exist "%_archive%" set _classes=%_classes% -XX:+VerifySharedSpaces "-XX:SharedArchiveFile=%_archive%"
 
 :run
-"%_java%" %_options% %_collector% %_log% %_own% %_classes% "-Dgofka.command=%~0" -jar "%_jar%" %*
+"%_java%" %_options% %_collector% %_pause% %_log% %_own% %_classes% "-Dgofka.command=%~0" -jar "%_jar%" %*
 exit /b %ERRORLEVEL%
 
 :fail

@@ -3,6 +3,7 @@ package io.gofka;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.gofka.cli.GofkaCommand;
+import io.gofka.cli.launch.ArchiveMaker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the code that belongs into a class-data archive: starts a cluster of two nodes in the
- * current folder, on free ports of 127.0.0.1, and runs the usual commands against it.
+ * Runs the code that belongs into the class-data archives. Without arguments, it starts a single
+ * node and a cluster of two nodes in the current folder, on free ports of 127.0.0.1. A second JVM
+ * gets the cluster's address as its argument, and runs the usual commands against it.
  */
 final class TrainingRun {
   private static final String NODE =
@@ -29,6 +31,13 @@ final class TrainingRun {
       kafka.default.replication.factor: 2
       kafka.offsets.topic.num.partitions: 2
       http.port: %6$s
+      """;
+
+  private static final String SINGLE_NODE =
+      """
+      server.data_dir: data
+      kafka.listeners: PLAINTEXT://127.0.0.1:0
+      http: {address: 127.0.0.1, port: 0}
       """;
 
   private static final List<String> COMMANDS =
@@ -51,6 +60,24 @@ final class TrainingRun {
   private TrainingRun() {}
 
   public static void main(String[] args) throws IOException, InterruptedException {
+    if (args.length == 0) {
+      runNodes();
+    } else {
+      runCommands(args[0]);
+    }
+    Runtime.getRuntime().halt(0); // In a clean stop, each node would wait for the other.
+  }
+
+  private static void runCommands(String bootstrap) {
+    for (String command : COMMANDS) {
+      run(command + " --bootstrap " + bootstrap, 0);
+    }
+    run("completion bash", 0);
+  }
+
+  private static void runNodes() throws IOException, InterruptedException {
+    Files.writeString(Path.of("single.yaml"), SINGLE_NODE);
+    run("server --config single.yaml", GofkaCommand.RUNNING);
     List<Ports> ports = freePorts();
     for (int id = 1; id <= ports.size(); id++) {
       Ports own = ports.get(id - 1);
@@ -63,15 +90,11 @@ final class TrainingRun {
     second.start();
     run("server --config 1.yaml", GofkaCommand.RUNNING);
     second.join();
-    for (String command : COMMANDS) {
-      run(command + " --bootstrap 127.0.0.1:" + ports.get(0).kafka, 0);
-    }
-    run("completion bash", 0);
+    ArchiveMaker.trainCommands("127.0.0.1:" + ports.get(0).kafka);
     try (Socket http = new Socket(InetAddress.getLoopbackAddress(), ports.get(0).http)) {
       http.getOutputStream().write("GET /health/ready HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
       http.getInputStream().readAllBytes();
     }
-    Runtime.getRuntime().halt(0); // In a clean stop, each node would wait for the other.
   }
 
   private static void run(String command, int expectedCode) {

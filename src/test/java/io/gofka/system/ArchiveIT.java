@@ -111,7 +111,7 @@ class ArchiveIT {
 
   @InLongRuns
   @Test
-  void commandsTakeTheirClassesFromAnArchiveThatANodeMakesInTheBackground() {
+  void nodesAndCommandsTakeTheirClassesFromArchivesThatANodeMakesInTheBackground() {
     // With a space in the path of a jar, Java 17 doesn't archive its classes.
     Path plain = TestFolders.create("archive");
     out("cp -R bin gofka.jar " + plain);
@@ -129,6 +129,11 @@ class ArchiveIT {
     Await.until(() -> "the damaged archive is made again", LONG_LIMIT, ArchiveIT::hasClassArchive);
     String loaded = out("GOFKA_OPTS='-Xmx200m -Xlog:class+load'" + gofka + "topics");
     assertTrue(loaded.contains("TopicsCommand source: shared objects file"));
+    String logged = "GOFKA_OPTS='-Xmx200m -Xlog:class+load' ";
+    try (ForkedProcess again = start(logged + own + " exec" + gofka)) {
+      Await.until(again::err, () -> again.out().contains("is ready for"));
+      assertTrue(again.out().contains("LogShard source: shared objects file"));
+    }
 
     // A command that fails leaves the archive as it is, which doesn't fit the changed jar.
     out("touch " + plain + "/gofka.jar");
@@ -136,7 +141,8 @@ class ArchiveIT {
   }
 
   private static boolean hasClassArchive() {
-    return out("ls cache/gofka || true").matches("(\\d+\\.jsa)\n\\1\\.crc\n\\1\\.txt\n");
+    return out("ls cache/gofka || true")
+        .matches("(\\d+\\.jsa)\n\\1\\.crc\n\\1\\.node\n\\1\\.node\\.crc\n\\1\\.txt\n");
   }
 
   /** The block with this text, for the archive. */

@@ -26,7 +26,7 @@ final class NodeCommand {
 
   /** With the script's class-data archive, a node starts in half the processor time. */
   private static List<String> archive() {
-    return ClassDataArchive.path()
+    return ClassDataArchive.ofNodes()
         .filter(Files::exists)
         .map(
             file ->

@@ -17,14 +17,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The process that makes a class-data archive: one JVM lists the classes of a training run, and
- * another one writes them. The archive gets its name only when it is whole and on disk.
+ * The process that makes the class-data archives. In a training run, the JVM of the nodes and the
+ * JVM of the commands list their classes; further JVMs write them. An archive gets its name only
+ * when it is whole and on disk.
  */
 public final class ArchiveMaker {
   private static final String TRAINING_RUN = "io.gofka.TrainingRun";
   private static final String WORK_SUFFIX = ".work";
 
-  /** Each Java and each installation has its own, of some 75 MB. */
+  private static final String SERIAL = "-XX:+UseSerialGC";
+
+  /** Only with G1 does Java 17 also archive objects, such as the graph of its modules. */
+  private static final String G1 = "-XX:+UseG1GC";
+
+  /** Each Java and each installation has its own pair, of some 110 MB. */
   private static final int MAX_ARCHIVES = 4;
 
   private static final long STEP_LIMIT_MINUTES = 10;
@@ -39,7 +45,7 @@ public final class ArchiveMaker {
   /** The process has none of this one's streams, so that no pipe waits for it. */
   static void start(Path archive) throws IOException {
     ProcessBuilder maker =
-        java(archive.getParent(), ArchiveMaker.class.getName(), archive.toString());
+        java(archive.getParent(), SERIAL, ArchiveMaker.class.getName(), archive.toString());
     if (NICE.isAbsolute() && Files.isExecutable(NICE)) { // On Windows, that path has no drive.
       maker.command().addAll(0, IN_BACKGROUND);
     }
@@ -54,18 +60,9 @@ public final class ArchiveMaker {
     delete(work); // Left by a process that was killed.
     Path own = Files.createTempDirectory(Files.createDirectories(work), "");
     try {
-      run(java(own, "-XX:DumpLoadedClassList=classes", "-Duser.home=.", TRAINING_RUN));
-      run(
-          java(
-              own, "-Xshare:dump", "-XX:SharedClassListFile=classes", "-XX:SharedArchiveFile=new"));
-      Path made = own.resolve("new");
-      made.toFile().setWritable(true); // Otherwise Windows couldn't delete it.
-      try (FileChannel file = FileChannel.open(made, StandardOpenOption.WRITE)) {
-        file.force(true);
-      }
-      Files.write(
-          Path.of(archive + ClassDataArchive.CHECKSUM_SUFFIX), ClassDataArchive.checksum(made));
-      Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
+      train(own, "nodes");
+      write(own, "commands", SERIAL, archive);
+      write(own, "nodes", G1, ClassDataArchive.ofNodes(archive));
     } finally {
       delete(own);
       work.toFile().delete(); // Unless the maker for a newer jar is in it.
@@ -73,10 +70,37 @@ public final class ArchiveMaker {
     }
   }
 
-  private static ProcessBuilder java(Path folder, String... arguments) {
+  /** For the training run, in its folder: runs the commands against the node at this address. */
+  public static void trainCommands(String bootstrap) throws IOException, InterruptedException {
+    train(Path.of("."), "commands", bootstrap);
+  }
+
+  private static void train(Path folder, String list, String... arguments)
+      throws IOException, InterruptedException {
+    ProcessBuilder training =
+        java(folder, SERIAL, "-XX:DumpLoadedClassList=" + list, "-Duser.home=.", TRAINING_RUN);
+    training.command().addAll(List.of(arguments));
+    run(training);
+  }
+
+  private static void write(Path folder, String list, String collector, Path archive)
+      throws IOException, InterruptedException {
+    String classes = "-XX:SharedClassListFile=" + list;
+    run(java(folder, collector, "-Xshare:dump", classes, "-XX:SharedArchiveFile=new"));
+    Path made = folder.resolve("new");
+    made.toFile().setWritable(true); // Otherwise Windows couldn't delete it.
+    try (FileChannel file = FileChannel.open(made, StandardOpenOption.WRITE)) {
+      file.force(true);
+    }
+    Files.write(
+        Path.of(archive + ClassDataArchive.CHECKSUM_SUFFIX), ClassDataArchive.checksum(made));
+    Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static ProcessBuilder java(Path folder, String collector, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(ProgramFile.java().toString());
-    command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(List.of("-Xmx256m", collector, "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-cp", ProgramFile.path().toString()));
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command)
@@ -88,6 +112,7 @@ public final class ArchiveMaker {
   private static void run(ProcessBuilder step) throws IOException, InterruptedException {
     Process process = step.start();
     if (!process.waitFor(STEP_LIMIT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().waitFor();
       throw new IOException(step.command() + " has failed");
     }
@@ -100,11 +125,12 @@ public final class ArchiveMaker {
     for (int i = MAX_ARCHIVES; i < stamps.length; i++) {
       String stamp = stamps[i].getPath();
       String archive = stamp.substring(0, stamp.length() - suffix.length());
-      for (String file :
-          List.of(
-              archive, archive + WORK_SUFFIX, archive + ClassDataArchive.CHECKSUM_SUFFIX, stamp)) {
+      for (String file : List.of(archive, archive + ClassDataArchive.NODE_SUFFIX)) {
         delete(Path.of(file));
+        delete(Path.of(file + ClassDataArchive.CHECKSUM_SUFFIX));
       }
+      delete(Path.of(archive + WORK_SUFFIX));
+      delete(Path.of(stamp));
     }
   }
 

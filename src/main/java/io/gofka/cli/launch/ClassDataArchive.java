@@ -24,13 +24,17 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * The archive that a script has named for this Java and this jar. A file beside it says for which
- * versions of them the last attempt to make it began, and its date says when. Another file has its
- * checksum.
+ * The archives for this Java and this jar: the archive for commands, which a script has named, and
+ * beside it the archive for nodes. They are separate because a JVM reads all of its archive, and
+ * keeps it in memory.
+ *
+ * <p>A file says for which versions of Java and jar the last attempt to make the archives began,
+ * and its date says when. Each archive has a file with its checksum.
  */
 public final class ClassDataArchive {
   static final String STAMP_SUFFIX = ".txt";
   static final String CHECKSUM_SUFFIX = ".crc";
+  static final String NODE_SUFFIX = ".node";
 
   private static final String PROPERTY = "gofka.class.archive";
 
@@ -42,14 +46,22 @@ public final class ClassDataArchive {
 
   private ClassDataArchive() {}
 
-  /** The file, which may be missing, out of date or damaged. */
-  public static Optional<Path> path() {
+  /** The archive for nodes, which may be missing, out of date or damaged. */
+  public static Optional<Path> ofNodes() {
+    return path().map(ClassDataArchive::ofNodes);
+  }
+
+  static Path ofNodes(Path archive) {
+    return Path.of(archive + NODE_SUFFIX);
+  }
+
+  private static Optional<Path> path() {
     String name = System.getProperty(PROPERTY);
     return name == null ? Optional.empty() : Optional.of(Path.of(name));
   }
 
   /**
-   * Starts the process that makes the archive, if that is due. Neither waits nor fails. In a
+   * Starts the process that makes the archives, if that is due. Neither waits nor fails. In a
    * container with too little memory for both, the system might kill a node instead of the maker.
    */
   public static void maybeMake() {
@@ -105,9 +117,9 @@ public final class ClassDataArchive {
   }
 
   /**
-   * Whether the caller is to make the archive. Of processes that ask together, only one is.
+   * Whether the caller is to make the archives. Of processes that ask together, only one is.
    *
-   * @param isAccepted whether the JVM has verified the archive, which then need not be read again
+   * @param isAccepted whether the JVM has verified its archive, which then need not be read again
    */
   static boolean claim(Path archive, String versions, boolean isAccepted, long timestampMs)
       throws IOException {
@@ -121,12 +133,13 @@ public final class ClassDataArchive {
         return false;
       }
       if (Arrays.equals(wanted, Channels.newInputStream(file).readNBytes(wanted.length + 1))
-          && (Files.exists(archive)
-              ? isAccepted || isIntact(archive)
+          && ((Files.exists(archive) && Files.exists(ofNodes(archive)))
+              ? isAccepted || (isIntact(archive) && isIntact(ofNodes(archive)))
               : timestampMs - Files.getLastModifiedTime(stamp).toMillis() < RETRY_MS)) {
         return false;
       }
       Files.deleteIfExists(archive);
+      Files.deleteIfExists(ofNodes(archive));
       file.truncate(0).write(ByteBuffer.wrap(wanted));
       return true;
     }

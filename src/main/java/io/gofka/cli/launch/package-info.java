@@ -1,6 +1,7 @@
 /**
- * The class-data archive with which the scripts {@code gofka} and {@code gofka.cmd} start the JVM
- * faster. They only name the file and use it. {@link io.gofka.cli.launch.ClassDataArchive} decides
- * when it is due, and {@link io.gofka.cli.launch.ArchiveMaker} makes it in the background.
+ * The class-data archives with which the scripts {@code gofka} and {@code gofka.cmd} start the JVM
+ * faster. The scripts only name the files and use them. {@link
+ * io.gofka.cli.launch.ClassDataArchive} decides when the archives are due, and {@link
+ * io.gofka.cli.launch.ArchiveMaker} makes them in the background.
  */
 package io.gofka.cli.launch;

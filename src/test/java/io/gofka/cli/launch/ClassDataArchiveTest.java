@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClassDataArchiveTest {
   private static final long MUCH_LATER_MS = Long.MAX_VALUE;
@@ -25,9 +28,11 @@ class ClassDataArchiveTest {
     assertTrue(ClassDataArchive.claim(archive, "first jar", true, MUCH_LATER_MS));
 
     Files.createFile(archive);
+    Files.createFile(ClassDataArchive.ofNodes(archive));
     assertFalse(ClassDataArchive.claim(archive, "first jar", true, MUCH_LATER_MS));
     assertTrue(ClassDataArchive.claim(archive, "first", true, 0));
     assertFalse(Files.exists(archive));
+    assertFalse(Files.exists(ClassDataArchive.ofNodes(archive)));
     assertFalse(ClassDataArchive.claim(archive, "first", true, 0));
   }
 
@@ -39,6 +44,8 @@ class ClassDataArchiveTest {
       Files.setLastModifiedTime(stamp, FileTime.fromMillis(i == 3 ? 0 : 10_000));
     }
     Files.createDirectories(folder.resolve("3.jsa.work/data"));
+    Files.createFile(folder.resolve("3.jsa.node"));
+    Files.createFile(folder.resolve("3.jsa.node.crc"));
 
     ArchiveMaker.deleteOldest(folder);
 
@@ -48,14 +55,26 @@ class ClassDataArchiveTest {
   }
 
   @Test
-  void archiveThatTheJvmRejectsIsMadeAgainOnlyIfItIsDamaged() throws IOException {
+  void archivesAreMadeAgainIfOnlyTheFirstWasWritten() throws IOException {
     Path archive = folder.resolve("a.jsa");
     assertTrue(ClassDataArchive.claim(archive, "jar", true, 0));
-    Files.writeString(archive, "classes");
-    Files.write(folder.resolve("a.jsa.crc"), ClassDataArchive.checksum(archive));
+    Files.createFile(archive);
+    assertFalse(ClassDataArchive.claim(archive, "jar", true, 0));
+    assertTrue(ClassDataArchive.claim(archive, "jar", true, MUCH_LATER_MS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a.jsa", "a.jsa.node"})
+  void archiveThatTheJvmRejectsIsMadeAgainOnlyIfItIsDamaged(String damaged) throws IOException {
+    Path archive = folder.resolve("a.jsa");
+    assertTrue(ClassDataArchive.claim(archive, "jar", true, 0));
+    for (Path file : List.of(archive, ClassDataArchive.ofNodes(archive))) {
+      Files.writeString(file, "classes");
+      Files.write(Path.of(file + ".crc"), ClassDataArchive.checksum(file));
+    }
     assertFalse(ClassDataArchive.claim(archive, "jar", false, MUCH_LATER_MS));
 
-    Files.writeString(archive, "clashes");
+    Files.writeString(folder.resolve(damaged), "clashes");
     assertTrue(ClassDataArchive.claim(archive, "jar", false, 0));
     assertFalse(Files.exists(archive));
     assertFalse(ClassDataArchive.claim(archive, "jar", false, 0));

@@ -54,6 +54,28 @@ class ScriptTest {
   }
 
   @Test
+  void nodesAndCommandsHaveArchivesOfTheirOwn() throws IOException {
+    String named = "-Dgofka.class.archive=";
+    String option =
+        run("./gofka").out().lines().filter(line -> line.startsWith(named)).findAny().orElseThrow();
+    String archive = option.substring(named.length());
+    write(archive, "");
+    write(archive + ".node", "");
+    assertTrue(run("./gofka").out().contains("SharedArchiveFile=" + archive + ".node\n"));
+    assertTrue(run("./gofka topics").out().contains("SharedArchiveFile=" + archive + "\n"));
+  }
+
+  @Test
+  void nodeHasAPauseTargetUnlessTheUserHasChosenOtherwise() {
+    String target = "-XX:MaxGCPauseMillis=20\n";
+    assertTrue(run("./gofka").out().contains(target));
+    assertTrue(run("KAFKA_OPTS=-XX:+UseG1GC ./gofka server").out().contains(target));
+    assertFalse(run("./gofka topics").out().contains(target));
+    assertFalse(run("KAFKA_OPTS=-XX:+UseParallelGC ./gofka").out().contains(target));
+    assertFalse(run("JAVA_TOOL_OPTIONS=-XX:MaxGCPauseMillis=5 ./gofka").out().contains(target));
+  }
+
+  @Test
   void collectorOfTheUserIsTheOnlyOne() {
     assertTrue(run("./gofka topics").out().contains("SerialGC"));
     for (String variable : List.of("GOFKA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {

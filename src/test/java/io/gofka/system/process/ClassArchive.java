@@ -15,7 +15,8 @@ import java.util.Optional;
  */
 public final class ClassArchive {
 
-  private static final Path ARCHIVE = GofkaProcess.jar().resolveSibling("cache/classes.jsa");
+  private static final Path OF_COMMANDS = GofkaProcess.jar().resolveSibling("cache/classes.jsa");
+  private static final Path ARCHIVE = Path.of(OF_COMMANDS + ".node");
 
   static {
     Path jar = GofkaProcess.jar();
@@ -43,7 +44,7 @@ public final class ClassArchive {
 
   /** The option with which the demo gives the archive to its nodes. */
   static String demoOption() {
-    return "-Dgofka.class.archive=" + ARCHIVE;
+    return "-Dgofka.class.archive=" + OF_COMMANDS;
   }
 
   private static Path makeIn(Path folder) throws IOException {

@@ -23,10 +23,17 @@ final class StagedFiles {
     this.disk = disk;
   }
 
-  /** Writes the next content of a file under another name, without a sync. */
-  void stage(String file, byte[] content) throws IOException {
-    disk.write(file + STAGED, content);
-    staged.add(file);
+  /**
+   * Writes the next content of a file under another name, without a sync. A failure, such as a full
+   * disk, must not prevent the sync of the log's records, so the file just stays unstaged.
+   */
+  void stage(String file, byte[] content) {
+    try {
+      disk.write(file + STAGED, content);
+      staged.add(file);
+    } catch (IOException failure) {
+      // replaceEventually writes the file again, and reports a lasting failure.
+    }
   }
 
   /** All staged files are durable. */

@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogClosing;
 import io.gofka.log.partition.LogDirectory;
@@ -8,12 +9,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
 
 /**
  * Makes the logs of a stopping shard durable. In a directory with few logs, each log syncs its own
  * files. Many logs share one sync, see {@link LogClosing}.
  */
 final class ShardClosing {
+  private static final Logger LOG = Loggers.of(ShardClosing.class);
+
   /**
    * From this number of a shard's logs in one directory on, they share a sync. Fewer logs are
    * quickly synced one by one, and need not wait for other programs' writes to the file system.
@@ -98,7 +102,10 @@ final class ShardClosing {
           }
           finish(group);
         },
-        bug -> group.closings().forEach(each -> shard.failures().onBug(each.partition(), bug)));
+        failure -> {
+          LOG.warn("Partitions in {} are synced one by one", group.disk().description(), failure);
+          finish(group);
+        });
   }
 
   private void finish(Group group) {

@@ -11,8 +11,10 @@ import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.partition.LogState;
+import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
+import io.gofka.platform.disk.ForwardingDisk;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.platform.disk.StoppingDisk;
 import io.gofka.support.Seeds;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -36,10 +39,15 @@ class ManyLogsStopTest {
     final MemoryDisk memory = new MemoryDisk();
     final FaultyDisk faulty = new FaultyDisk(memory, "memory");
     final StoppingDisk stopping = new StoppingDisk(faulty);
-    final ShardFixture fixture = new ShardFixture(stopping);
+    final ShardFixture fixture;
     final Map<TopicIdPartition, List<String>> records = new LinkedHashMap<>();
 
     Broker() throws IOException {
+      this(UnaryOperator.identity());
+    }
+
+    Broker(UnaryOperator<Disk> wrapper) throws IOException {
+      fixture = new ShardFixture(wrapper.apply(stopping));
       fixture.host().manyLogs = 2;
       fixture.start();
       append(fixture.create("short-killed", Map.of()), "a");
@@ -130,6 +138,33 @@ class ManyLogsStopTest {
         broker.startAgain(clean);
       }
     }
+  }
+
+  @Test
+  void stopOnAFullDiskSyncsAllRecords() throws IOException {
+    for (long seed : SEEDS) {
+      Broker broker = new Broker();
+      broker.faulty.fail(Fault.FULL, 0, true);
+      assertFalse(broker.stopsCleanly());
+      broker.faulty.losePower(new Random(seed));
+      broker.startAgain(true);
+    }
+  }
+
+  @Test
+  void logsAreSyncedOneByOneWhenTheSharedSyncThrows() throws IOException {
+    Broker broker =
+        new Broker(
+            disk ->
+                new ForwardingDisk(disk) {
+                  @Override
+                  public boolean syncTogether(List<String> folders) {
+                    throw new IllegalStateException("no thread can wait for the program");
+                  }
+                });
+    assertTrue(broker.stopsCleanly());
+    broker.faulty.losePower(new Random(Seeds.single(1)));
+    broker.startAgain(true);
   }
 
   @Test

@@ -65,7 +65,10 @@ public final class PartitionMetadata {
         : !names.stream().allMatch(LogFiles.PARTITION_METADATA::equals);
   }
 
-  /** Must precede the first report that records of the folder are durable. */
+  /**
+   * Must precede the first report that records of the folder are durable, unless {@link
+   * Disk#syncTogether} has synced the folder.
+   */
   static void sync(Disk disk, String folder) throws IOException {
     DiskFile file = disk.open(LogFiles.in(folder, LogFiles.PARTITION_METADATA));
     try {

@@ -22,8 +22,12 @@ final class FileSystemSync {
   /**
    * On these file systems, {@code syncfs} waits for the disk. On FUSE and on some network file
    * systems, it returns before the data is durable.
+   *
+   * <p>Their journals also keep names in order, so the mark of a clean stop is never durable before
+   * a log's synced offset. With that offset, recovery reports a {@code partition.metadata} whose
+   * write has failed unnoticed; without it, recovery would set the folder aside.
    */
-  private static final Set<String> TYPES = Set.of("ext4", "xfs", "btrfs");
+  private static final Set<String> TYPES = Set.of("ext4", "xfs");
 
   /**
    * The call also waits for what other programs have written. So it gets only about the time that

@@ -111,7 +111,8 @@ external:
   type: ""
   # A broker's name is its pod's name in this domain.
   domain: ""
-  # The node port of broker 0, usually from 30000 on; the other brokers have the following ports. Default: Kubernetes chooses.
+  # The node port of broker 0; the other brokers have the following ports. Default: Kubernetes chooses.
+  # Stay within 30000 to 30085: Kubernetes may have given a higher port to another Service.
   firstNodePort: 0
   # Whether the load balancers get private addresses at AWS, Azure, Google Cloud, Oracle and OpenStack.
   internal: true

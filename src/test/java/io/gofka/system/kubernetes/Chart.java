@@ -61,7 +61,7 @@ public final class Chart {
           SECURED
               + """
               brokers: {count: 11}
-              external: {type: NodePort, domain: kafka.example.com, firstNodePort: 30090}
+              external: {type: NodePort, domain: kafka.example.com, firstNodePort: 30010}
               ingress: {host: kafka.example.com}
               topics: {orders: {partitions: 6}}
               users: {shop: {secret: shop-login}, billing: {secret: billing-login, key: word}}

@@ -28,6 +28,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Needs({Need.KUBERNETES, Need.HELM})
 class ChartInstallIT {
+  /**
+   * Kubernetes chooses node ports above this port. The releases share a cluster, so their fixed
+   * node ports must not be above it.
+   */
+  private static final int LAST_RESERVED_NODE_PORT = 30085;
+
   private static ControlPlane api;
 
   /** Only makes a kind known. It doesn't check the fields of its objects. */
@@ -111,9 +117,10 @@ class ChartInstallIT {
     api.helm(upgrade("blue", values));
     api.helm(upgrade("green", values));
 
-    String port = ".spec.ports[0].nodePort";
-    assertNotEquals(
-        api.field("service/blue-gofka-0", port), api.field("service/green-gofka-0", port));
+    int blue = Integer.parseInt(api.field("service/blue-gofka-0", ".spec.ports[0].nodePort"));
+    int green = Integer.parseInt(api.field("service/green-gofka-0", ".spec.ports[0].nodePort"));
+    assertNotEquals(blue, green);
+    assertTrue(Math.min(blue, green) > LAST_RESERVED_NODE_PORT, blue + ", " + green);
   }
 
   private static void assertRefused(String reason, ForkedProcess.Result result) {

@@ -154,7 +154,7 @@ class ChartTest {
             .distinct()
             .toList();
 
-    assertEquals(List.of(11, 30090, 30100), List.of(ports.size(), ports.get(0), ports.get(10)));
+    assertEquals(List.of(11, 30010, 30020), List.of(ports.size(), ports.get(0), ports.get(10)));
   }
 
   @Test

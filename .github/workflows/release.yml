@@ -1,4 +1,4 @@
-# A tag such as v0.2.0, which has the version of the POM, becomes a release with its files and its images for amd64 and arm64.
+# A tag such as v0.3.0, which has the version of the POM, becomes a release with its files and its images for amd64 and arm64.
 # The images are also pushed if the repository's variable IMAGE names them, as HOST/OWNER/gofka.
 name: Release
 

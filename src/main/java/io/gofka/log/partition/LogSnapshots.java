@@ -70,6 +70,10 @@ final class LogSnapshots {
     synced = tiered;
   }
 
+  boolean existsAt(long offset) {
+    return offsets.contains(offset);
+  }
+
   /** Whether there is no snapshot at {@code offset} yet. */
   boolean isStale(long offset) {
     return offsets.isEmpty() || offsets.get(offsets.size() - 1) != offset;

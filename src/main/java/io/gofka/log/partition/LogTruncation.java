@@ -143,14 +143,23 @@ final class LogTruncation {
   /**
    * Removes all records; the log then begins at {@code offset}, whatever offsets it had before. The
    * producer state is durable before that start is.
+   *
+   * @param oldStartOffset snapshots up to this offset stay until the new start is durable: a tiered
+   *     log that keeps its old start has no other state of the producers before it
    */
-  void truncateFullyAndStartAt(long offset, Optional<byte[]> producerState) throws IOException {
+  void truncateFullyAndStartAt(long offset, Optional<byte[]> producerState, long oldStartOffset)
+      throws IOException {
     begin();
     for (long index : indexOffsets) {
       disk.delete(LogFiles.index(folder, index));
     }
+    List<Long> kept = new ArrayList<>();
     for (long snapshot : snapshotOffsets) {
-      disk.delete(LogFiles.producers(folder, snapshot));
+      if (snapshot > oldStartOffset || (snapshot == offset && producerState.isEmpty())) {
+        disk.delete(LogFiles.producers(folder, snapshot));
+      } else if (snapshot != offset) { // The snapshot at the new start is replaced below.
+        kept.add(snapshot);
+      }
     }
     disk.delete(LogFiles.in(folder, LogFiles.LEADER_EPOCHS));
     disk.delete(LogFiles.in(folder, LogFiles.SYNCED_OFFSET));
@@ -163,6 +172,12 @@ final class LogTruncation {
       disk.replace(LogFiles.in(folder, name), Stamp.binary(partition, name, producerState.get()));
     }
     LogStartFile.write(disk, folder, partition, offset);
+    for (long snapshot : kept) {
+      disk.delete(LogFiles.producers(folder, snapshot));
+      if (snapshot > offset) {
+        disk.syncFolder(folder); // After the truncation, it would look like a loss of records.
+      }
+    }
     disk.delete(LogFiles.in(folder, LogFiles.TRUNCATION));
   }
 

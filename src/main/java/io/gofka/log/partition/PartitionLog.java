@@ -529,7 +529,17 @@ public final class PartitionLog {
    * snapshots. A tiered log then needs one where it begins; a full disk may have prevented that.
    */
   public void prepareTruncationTo(long offset) {
-    if (offset >= logStartOffset() && offset < logEndOffset()) {
+    if (offset < logStartOffset()) {
+      prepareFullTruncation();
+    } else if (offset < logEndOffset()) {
+      retention.secureProducers();
+    }
+  }
+
+  /** The same for {@link #truncateFullyAndStartAt}: after a crash, the old start may stay. */
+  public void prepareFullTruncation() {
+    long firstOffset = segments.first().baseOffset();
+    if (firstOffset > 0 && firstOffset < logEndOffset() && !snapshots.existsAt(firstOffset)) {
       retention.secureProducers();
     }
   }
@@ -564,14 +574,16 @@ public final class PartitionLog {
 
   /**
    * @param producerState a snapshot at {@code offset}, see {@link ProducerState#encode}. After a
-   *     crash, the log has its old start, or both the new start and this state.
+   *     crash, the log has its old start with the producers before it, or both the new start and
+   *     this state.
    */
   public PartitionLog truncateFullyAndStartAt(
       long offset, Optional<byte[]> producerState, long timestampMs) throws IOException {
     if (!appender.isOnDisk()) {
       makeFolder();
     }
-    new LogTruncation(disk, folder, partition).truncateFullyAndStartAt(offset, producerState);
+    new LogTruncation(disk, folder, partition)
+        .truncateFullyAndStartAt(offset, producerState, logStartOffset());
     return reopened(timestampMs);
   }
 

@@ -26,8 +26,13 @@ public final class LogTruncations {
   public interface Truncation {
     PartitionLog apply(PartitionLog log, long timestampMs) throws IOException;
 
-    /** On the shard's thread, when appends are held: issues disk tasks that must come before. */
-    default void prepare(PartitionLog log) {}
+    /**
+     * On the shard's thread, when appends are held: issues disk tasks that must come before. The
+     * default is for a truncation that removes all records.
+     */
+    default void prepare(PartitionLog log) {
+      log.prepareFullTruncation();
+    }
   }
 
   /** Removes the records from {@code offset} on; otherwise as {@link #truncate}. */

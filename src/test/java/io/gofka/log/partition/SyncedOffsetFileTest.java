@@ -87,7 +87,7 @@ class SyncedOffsetFileTest {
     assertEquals(4, SyncedOffsetFile.read(disk, DamagedLog.FOLDER, log.partition));
     disk.restore(image);
     new LogTruncation(disk, DamagedLog.FOLDER, log.partition)
-        .truncateFullyAndStartAt(50, Optional.empty());
+        .truncateFullyAndStartAt(50, Optional.empty(), 0);
     assertEquals(50, log.endOf(disk));
   }
 

@@ -13,13 +13,18 @@ import io.gofka.log.segment.Segment;
 import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.TierStep.PutPiece;
 import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds, scans and puts one piece. Made on the log's thread, and run on a worker. It retains the
@@ -72,12 +77,14 @@ public final class PieceUpload {
           Math.max(segment.batchEnd(start), segment.lastWholeBatch(start, start + put.maxBytes()));
     }
     int chunkBytes = Math.min(PieceScan.CHUNK_BYTES, put.maxBytes() / 4); // For tests' tiny pieces.
+    Before before = before(bucket);
     Scanned scanned =
         new PieceScan(file, start, end - start, aborted, timestampMs)
-            .run(producers(bucket), config.producerIdExpirationMs(), chunkBytes);
+            .run(before.producers(), config.producerIdExpirationMs(), chunkBytes);
     checkLastBatch(scanned, end);
     bucket.put(put.key().toString(), this::read, start, end - start, scanned.md5());
-    return Optional.of(scanned);
+    PieceMeta meta = withEarlierAborts(scanned.meta(), before.aborted(), before.producers());
+    return Optional.of(new Scanned(meta, scanned.md5(), scanned.lastEpoch()));
   }
 
   /**
@@ -85,7 +92,7 @@ public final class PieceUpload {
    * records below a wrong end, and whole logs because of a wrong epoch.
    */
   private void checkLastBatch(Scanned scanned, int endPosition) throws IOException {
-    long end = scanned.meta().chunks().get(scanned.meta().chunks().size() - 1).endOffset();
+    long end = scanned.meta().endOffset();
     var epoch = epochStarts.stream().filter(it -> it.offset() < end).reduce((a, later) -> later);
     if (end > endOffset
         || segment.positionOf(end) != endPosition
@@ -95,12 +102,16 @@ public final class PieceUpload {
     }
   }
 
-  private ProducerState producers(Bucket bucket) {
+  /** The producers at the piece's start, and the aborts of their open transactions. */
+  private record Before(ProducerState producers, List<AbortedTransaction> aborted) {}
+
+  private Before before(Bucket bucket) {
     if (put.previous().isPresent()) {
       Piece previous = put.previous().get();
       try {
-        return TierObjects.meta(bucket, previous)
-            .producerState(previous.metaKey(), timestampMs, memory);
+        PieceMeta meta = TierObjects.meta(bucket, previous);
+        return new Before(
+            meta.producerState(previous.metaKey(), timestampMs, memory), meta.laterAborts());
       } catch (BucketException | ApiException failure) {
         if (!put.isPreviousLost() || !TierObjects.isLost(failure)) {
           throw failure;
@@ -109,7 +120,38 @@ public final class PieceUpload {
     }
     ProducerState state = ProducerState.decode(logProducers, timestampMs, memory).orElseThrow();
     state.keepBefore(put.fromOffset());
-    return state;
+    return new Before(state, List.of());
+  }
+
+  /**
+   * Adds the aborts of transactions that stay open through the piece without a batch in it. The log
+   * may have forgotten such a transaction, if it has rebuilt its producers or an index without the
+   * transaction's records. A meta without the abort would make a new leader commit it.
+   *
+   * @param producers at the piece's end
+   */
+  private PieceMeta withEarlierAborts(
+      PieceMeta meta, List<AbortedTransaction> earlier, ProducerState producers) {
+    long end = meta.endOffset();
+    Set<Long> listed =
+        meta.laterAborts().stream().map(AbortedTransaction::producerId).collect(Collectors.toSet());
+    List<AbortedTransaction> all = new ArrayList<>(meta.aborted());
+    for (AbortedTransaction abort : earlier) {
+      long producerId = abort.producerId();
+      boolean isOpen =
+          producers.describe(producerId).filter(it -> it.transactionFirstOffset() >= 0).isPresent();
+      if (isOpen
+          && !listed.contains(producerId)
+          && !producers.mayHaveBatchIn(producerId, put.fromOffset(), end)) {
+        // After an unclean election, the marker may come later than the previous meta says.
+        long markerOffset = Math.max(abort.lastOffset(), end);
+        all.add(
+            new AbortedTransaction(
+                producerId, abort.firstOffset(), markerOffset, abort.lastStableOffset()));
+      }
+    }
+    all.sort(Comparator.comparingLong(AbortedTransaction::lastOffset));
+    return new PieceMeta(meta.chunks(), all, meta.producers());
   }
 
   private void read(ByteBuffer target, long position) throws IOException {

@@ -10,6 +10,8 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendMirrored;
+import io.gofka.log.message.AppendRecords;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.MeasureTiers;
@@ -36,6 +38,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -258,6 +261,50 @@ class UploadsTest extends UploadingShards {
     var last = TierObjects.meta(bucket, manifest().from(12).get(0));
     var key = manifest().pieces().get(0).metaKey();
     assertTrue(last.producerState(key, NOW, new ProducerMemory(10)).isKnown(8));
+  }
+
+  /** The segments are older than the tiering, so no snapshot has their open transactions. */
+  @Test
+  void abortStaysInTheMetasAfterATruncationHasMadeTheLogForgetTheTransaction() {
+    cluster.tier(id, Optional.empty());
+    configure("internal.segment.bytes", "100");
+    write(Origin.CLIENT, Batches.transactional(7, 0, 0, NOW, "aborted"));
+    write(Origin.CLIENT, Batches.transactional(8, 0, 0, NOW, "committed"));
+    IntStream.range(0, 8).forEach(i -> write(Origin.CLIENT, Batches.plain(NOW, "between")));
+    cluster.connect(1, 2);
+    cluster.advance(2_000);
+    cluster.cut(1, 2);
+    elect(1);
+    write(Origin.MARKER, Batches.marker(EndTxnMarker.Type.ABORT, 7, 0, 1, NOW));
+    write(Origin.MARKER, Batches.marker(EndTxnMarker.Type.COMMIT, 8, 0, 1, NOW));
+    IntStream.range(0, 5).forEach(i -> write(Origin.CLIENT, Batches.plain(NOW, "truncated")));
+    configure("internal.segment.bytes", "100", "local.retention.bytes", "0");
+    cluster.tier(id, "cluster/again", TierPointer.EMPTY);
+    runWithRetention(4);
+    assertTrue(localStart(1) >= 2 && pointer(id).endOffset() < 10, status().toString());
+
+    elect(2); // It lacks the markers, and writes them again.
+    cluster.connect(1, 2);
+    cluster.advance(2_000);
+    assertEquals(12, log().logEndOffset());
+    elect(1);
+    runFor(20);
+
+    assertEquals(12, pointer(id).endOffset());
+    for (Piece piece : manifest().pieces()) {
+      var meta = TierObjects.meta(bucket, piece);
+      assertEquals(piece.endOffset() <= 10, meta.abortsLater(7), piece.toString());
+      assertFalse(meta.abortsLater(8), piece.toString());
+    }
+  }
+
+  private void write(Origin origin, ByteBuf batch) {
+    var appends = List.of(new AppendRecords.PartitionAppend(id, Unpooled.copiedBuffer(batch)));
+    batch.release();
+    var transaction = Optional.of(new AppendRecords.Transaction("id", Optional.empty()));
+    var request = new AppendRecords(appends, origin, (short) 1, 1_000, "", transaction);
+    shard(1).appends().append(request, results -> {});
+    cluster.settle();
   }
 
   @Test

@@ -68,9 +68,17 @@ public record PieceMeta(
 
   /** Whether the transaction that this producer has open at the piece's end was aborted later. */
   public boolean abortsLater(long producerId) {
-    long endOffset = chunks.get(chunks.size() - 1).endOffset();
-    return aborted.stream()
-        .anyMatch(one -> one.producerId() == producerId && one.lastOffset() >= endOffset);
+    return laterAborts().stream().anyMatch(abort -> abort.producerId() == producerId);
+  }
+
+  /** The aborted transactions that are open at the piece's end. */
+  public List<AbortedTransaction> laterAborts() {
+    long endOffset = endOffset();
+    return aborted.stream().filter(abort -> abort.lastOffset() >= endOffset).toList();
+  }
+
+  public long endOffset() {
+    return chunks.get(chunks.size() - 1).endOffset();
   }
 
   /**

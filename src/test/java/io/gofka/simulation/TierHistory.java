@@ -87,6 +87,7 @@ final class TierHistory {
   private final Set<Piece> checked = new HashSet<>();
   private TierPointer pointer = TierPointer.EMPTY;
   private Entry lastCommitted;
+  private long uploads;
   private long writtenBytes;
   private long deletable;
   private long untieredStart;
@@ -106,6 +107,11 @@ final class TierHistory {
   /** As the controllers have agreed on it; empty while the topic is not tiered. */
   TierPointer pointer() {
     return pointer;
+  }
+
+  /** How many commits have raised the pointer's end offset. */
+  long uploads() {
+    return uploads;
   }
 
   /** From here on, every leader has all records and knows their producers. */
@@ -341,6 +347,7 @@ final class TierHistory {
         next);
     require(isDeletable(next.startOffset()), "only expired records are deleted", next, deletable);
     boolean hasNewManifest = !next.manifest().equals(pointer.manifest());
+    uploads += next.endOffset() > pointer.endOffset() ? 1 : 0;
     pointer = next;
     if (hasNewManifest) {
       int proposerEpoch = proposedIn.getOrDefault(next.manifest(), -1); // Also -1 for a restore.

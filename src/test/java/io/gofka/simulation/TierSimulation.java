@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -120,10 +121,26 @@ public final class TierSimulation {
           });
     }
     workload.setWriting(false);
-    await("all records are uploaded", () -> workload.missing().or(this::missingUpload));
+    awaitUploads();
     for (int i = 0; i < PARTITIONS; i++) {
       requireRead(i, workload.history(i).pointer().nextOffset());
     }
+  }
+
+  /**
+   * A leader begins an upload when its image has the previous commit, and a simulated broker polls
+   * for images. So each upload of a backlog adds a polling period to the patience.
+   */
+  private void awaitUploads() {
+    long before = uploads();
+    await(
+        "all records are uploaded",
+        () -> workload.missing().or(this::missingUpload),
+        () -> (uploads() - before) * workload.followPeriodMs() * World.MILLIS);
+  }
+
+  private long uploads() {
+    return IntStream.range(0, PARTITIONS).mapToLong(i -> workload.history(i).uploads()).sum();
   }
 
   private Optional<String> missingUpload() {
@@ -233,9 +250,14 @@ public final class TierSimulation {
 
   /** Runs until nothing is missing. */
   private void await(String invariant, Supplier<Optional<String>> missing) {
+    await(invariant, missing, () -> 0);
+  }
+
+  private void await(
+      String invariant, Supplier<Optional<String>> missing, LongSupplier extraMicros) {
     long bound = world.nowMicros() + PATIENCE_MICROS;
     for (Optional<String> what = missing.get(); what.isPresent(); what = missing.get()) {
-      if (world.nowMicros() > bound) {
+      if (world.nowMicros() > bound + extraMicros.getAsLong()) {
         throw new Violation(invariant, what.get());
       }
       world.runUntil(world.nowMicros() + World.SECONDS);

@@ -209,10 +209,14 @@ public final class BrokerLifecycle {
       return effects;
     }
     registration = Optional.of(accepted);
+    if (!everRegistered) {
+      // A new process stays fenced until a later heartbeat. A process that registers again may be
+      // unfenced, with a session that has run out, so only a heartbeat extends its lease.
+      answeredSentMs = nowMs;
+    }
     everRegistered = true;
     unknownSinceMs = NEVER;
     backoff.reset();
-    answeredSentMs = nowMs;
     if (registerAgain) {
       register(effects);
       return effects;

@@ -211,6 +211,38 @@ class BrokerLifecycleTest {
     assertEquals(State.FENCED, broker.state());
   }
 
+  /** A process that registers again stays unfenced, and its session goes on running out. */
+  @Test
+  void lateAnswerToARegistrationGivesNoLease() {
+    becomeActive();
+    tickToNextBeat();
+    broker.onNoAnswer(4, ErrorCode.STALE_BROKER_EPOCH, nowMs);
+    broker.onImage(80, Optional.empty(), nowMs);
+    nowMs += SESSION_MS;
+
+    broker.onRegistered(SECOND, nowMs);
+    List<Effect> effects = broker.onImage(90, Optional.of(false), nowMs);
+
+    assertEquals(BrokerLease.NONE, broker.lease());
+    broker.onAnswer(lastBeat(effects).number(), ACTIVE, nowMs);
+    assertEquals(new BrokerLease(nowMs + LEASE_MS), broker.lease());
+  }
+
+  /** The controller doesn't count such a registration as a contact. */
+  @Test
+  void registrationThatKeepsTheEpochGivesNoLease() {
+    becomeReady();
+    nowMs += SESSION_MS;
+    broker.onChanged(nowMs);
+
+    Beat beat = lastBeat(broker.onRegistered(FIRST, nowMs));
+    broker.onImage(71, Optional.of(false), nowMs);
+
+    assertEquals(BrokerLease.NONE, broker.lease());
+    broker.onAnswer(beat.number(), ACTIVE, nowMs);
+    assertEquals(new BrokerLease(nowMs + LEASE_MS), broker.lease());
+  }
+
   @Test
   void anAnswerThatIsOlderThanTheImageChangesNothing() {
     becomeReady();

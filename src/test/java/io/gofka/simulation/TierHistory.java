@@ -1,6 +1,7 @@
 package io.gofka.simulation;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.shard.SimulatedShard.Standing;
 import io.gofka.log.tier.PieceChain;
@@ -240,6 +241,10 @@ final class TierHistory {
           now);
       untieredStart = now.logStartOffset();
     }
+    boolean mayBeRebuilt = seen == null || now.logEndOffset() < before.logEndOffset();
+    if (mayBeRebuilt && last != null && continuesBucket(replicas.get(broker))) {
+      requireOpenTransactions(broker, last, shard.openTransactions(id));
+    }
     if (now.logStartOffset() > before.logEndOffset() && seen != null && known.isPresent()) {
       boolean leads = workload.isLeader(broker, index);
       workload.count(leads ? Situation.LEADER_ADOPTS : Situation.FOLLOWER_ADOPTS);
@@ -305,12 +310,26 @@ final class TierHistory {
             && replica.last().backTo(entry.end() - 1).anyMatch(entry::equals));
   }
 
+  private boolean continuesBucket(Seen replica) {
+    return replica.standing().logEndOffset() >= pointer.nextOffset()
+        && (pointer.endOffset() <= start() || has(replica, uploaded.lastEntry().getValue()));
+  }
+
   private void requireContinued(SimulatedBroker leader) {
     Seen seen = replicas.get(leader);
-    boolean continues =
-        seen.standing().logEndOffset() >= pointer.nextOffset()
-            && (pointer.endOffset() <= start() || has(seen, uploaded.lastEntry().getValue()));
-    require(continues, "a leader continues the bucket", leader.name(), seen);
+    require(continuesBucket(seen), "a leader continues the bucket", leader.name(), seen);
+  }
+
+  /** A transaction is open if its producer's last batch on the replica's branch is no marker. */
+  private void requireOpenTransactions(SimulatedBroker broker, Entry last, List<Open> open) {
+    Set<Long> passed = new HashSet<>();
+    open.forEach(transaction -> passed.add(transaction.producerId()));
+    for (Entry entry : last.backTo(start()).toList()) {
+      RecordBatch batch = entry.batch;
+      if (batch.isTransactional() && passed.add(batch.producerId())) {
+        require(batch.isControl(), "a replica knows its open transactions", broker.name(), entry);
+      }
+    }
   }
 
   // ---- the bucket

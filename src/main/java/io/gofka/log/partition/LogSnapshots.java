@@ -25,7 +25,8 @@ final class LogSnapshots {
 
   /**
    * In the stamp of a snapshot that lacks the open transactions. It holds only where the log
-   * begins: with their records before it, their aborts would be missed.
+   * begins: with their records before it, their aborts would be missed. {@link LogTier} lets a log
+   * begin there only if the bucket has the markers of the transactions that span that offset.
    */
   private static final String PARTIAL = " partial";
 

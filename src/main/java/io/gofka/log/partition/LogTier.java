@@ -19,6 +19,7 @@ public final class LogTier {
   private Optional<TierPointer> pointer = Optional.empty();
   private boolean needsConfirmations;
   private long confirmedEndOffset;
+  private boolean confirmationNeedsSnapshot;
   private long wantedStartOffset;
   private long leaderStartOffset;
 
@@ -56,9 +57,16 @@ public final class LogTier {
         : OptionalLong.empty();
   }
 
-  /** The bucket has this log's records before the offset. */
-  public void confirm(long endOffset) {
-    confirmedEndOffset = endOffset;
+  /**
+   * The bucket has this log's records before the offset.
+   *
+   * @param needsSnapshot whether the log's first segment must have a producer snapshot
+   * @return the offset for {@link #withdraw}
+   */
+  public long confirm(long endOffset, boolean needsSnapshot) {
+    confirmationNeedsSnapshot = needsSnapshot;
+    confirmedEndOffset = needsSnapshot ? log.lastStartWithSnapshot(endOffset) : endOffset;
+    return confirmedEndOffset;
   }
 
   /** That confirmation is used, or too old. */
@@ -82,7 +90,19 @@ public final class LogTier {
     }
     long uploaded = Math.min(offset, deletableEndOffset());
     wantedStartOffset = Math.max(wantedStartOffset, uploaded);
-    return Math.min(uploaded, confirmedOrDeletedEnd());
+    long allowed = Math.min(uploaded, confirmedOrDeletedEnd());
+    long deletedEnd = pointer.get().startOffset();
+    return allowed > deletedEnd && needsSnapshot()
+        ? Math.max(deletedEnd, log.lastStartWithSnapshot(allowed))
+        : allowed;
+  }
+
+  /**
+   * Whether a transaction may be open at the bucket's end that only a snapshot would restore.
+   * Without a bucket, any marker may be the end of such a transaction.
+   */
+  private boolean needsSnapshot() {
+    return needsConfirmations ? confirmationNeedsSnapshot : log.producers().hasSeenMarker();
   }
 
   /**

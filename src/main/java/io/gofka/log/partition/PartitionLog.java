@@ -416,6 +416,21 @@ public final class PartitionLog {
     retention.deleteBefore(offset);
   }
 
+  /**
+   * The highest start up to {@code offset} at which the first segment has a producer snapshot, or
+   * stays the first segment.
+   */
+  long lastStartWithSnapshot(long offset) {
+    long start = offset;
+    for (int i = segments.countBelow(offset); i > 0; i--) {
+      if (snapshots.existsAt(segments.get(i).baseOffset())) {
+        break;
+      }
+      start = Math.max(logStartOffset(), segments.get(i - 1).baseOffset());
+    }
+    return Math.min(start, offset);
+  }
+
   /** Throws what {@link #deleteBefore} would. */
   public void checkDeletableBefore(long offset) {
     retention.checkDeletableBefore(offset);

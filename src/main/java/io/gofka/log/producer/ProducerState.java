@@ -445,6 +445,12 @@ public final class ProducerState {
     return producers.get(producerId).mayHaveBatchIn(fromOffset, toOffset);
   }
 
+  /** Whether the log has had a marker of a known producer. */
+  public boolean hasSeenMarker() {
+    return producers.values().stream()
+        .anyMatch(producer -> producer.coordinatorEpoch != ProducerEntry.NO_COORDINATOR_EPOCH);
+  }
+
   /** All known producers. */
   public List<ActiveProducer> describe() {
     return producers.entrySet().stream()

@@ -4,8 +4,7 @@ import io.gofka.common.Backoff;
 import io.gofka.common.Loggers;
 import io.gofka.common.WarningInterval;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.tier.ObjectCheck;
-import io.gofka.log.tier.ObjectCheck.Confirmation;
+import io.gofka.log.tier.RemovalCheck;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.Uploader;
 import io.gofka.metadata.image.TierPointer;
@@ -22,7 +21,7 @@ import org.slf4j.Logger;
 /**
  * Asks the bucket for the objects of uploaded records just before a replica removes these records.
  * Each replica asks for itself, because a follower may have the last copy. Without an answer, the
- * records stay.
+ * records stay. {@link RemovalCheck} has the rules.
  */
 final class ShardConfirmations {
   private static final Logger LOG = Loggers.of(ShardConfirmations.class);
@@ -99,7 +98,7 @@ final class ShardConfirmations {
     long to = log.tier().unconfirmedEndOffset().orElseThrow();
     calls++;
     tier.call(
-        bucket -> ObjectCheck.confirm(bucket, pointer, from, to),
+        new RemovalCheck(pointer, from, to, log.producers().memory().forWorker()),
         confirmation -> {
           if (folder.equals(folderOf(partition))) {
             onAnswer(partition, log, confirmation);
@@ -120,12 +119,12 @@ final class ShardConfirmations {
     return shard.image().tiers().topic(partition.id().topicId()).map(TieredTopicImage::folder);
   }
 
-  private void onAnswer(ShardPartition partition, PartitionLog log, Confirmation confirmation) {
+  private void onAnswer(
+      ShardPartition partition, PartitionLog log, RemovalCheck.Result confirmation) {
     if (shard.isStopping()) {
       return;
     }
-    long end = confirmation.endOffset();
-    log.tier().confirm(end);
+    long end = log.tier().confirm(confirmation.endOffset(), confirmation.needsSnapshot());
     shard.tidying().tidy(partition);
     if (partition.appends().isWriting()) {
       loop.after(VALID_MS, () -> log.tier().withdraw(end));
@@ -133,12 +132,13 @@ final class ShardConfirmations {
       log.tier().withdraw(end);
     }
     if (confirmation.loss().isPresent()) {
-      suspect(partition, end);
+      long lostOffset = Math.max(end, confirmation.loss().get().piece().baseOffset());
+      suspect(partition, lostOffset);
       String advice =
           partition.leads()
               ? ""
               : " If the leader lacks these records, make this broker the leader.";
-      warn(partition, end, confirmation.loss().get().sentence() + advice);
+      warn(partition, lostOffset, confirmation.loss().get().sentence() + advice);
     }
   }
 

@@ -110,6 +110,10 @@ public final class ObjectCheck {
       Bucket bucket, TierPointer pointer, long fromOffset, long toOffset) {
     Manifest manifest =
         TierObjects.manifest(bucket, ObjectKey.parse(pointer.manifest()).orElseThrow());
+    return confirm(bucket, manifest, fromOffset, toOffset);
+  }
+
+  static Confirmation confirm(Bucket bucket, Manifest manifest, long fromOffset, long toOffset) {
     List<Piece> pieces =
         manifest.from(fromOffset).stream()
             .takeWhile(piece -> piece.baseOffset() < toOffset)

@@ -372,6 +372,25 @@ class AdoptionTest {
     }
   }
 
+  /** These brokers can't ask the bucket which transactions are open at its end. */
+  @Test
+  void logWithTransactionsThatIsTieredLateBeginsOnlyAtASnapshotWithoutABucket() throws IOException {
+    stop();
+    tiered = new TieredShards();
+    tiered.cluster.configure(
+        TieredShards.TOPIC, Map.of("internal.segment.bytes", "100", "local.retention.bytes", "1"));
+    tiered.produceInTransaction(PRODUCER, 0);
+    tiered.appendPlain(3);
+    tiered.end(PRODUCER, ABORT);
+    tiered.appendPlain(5);
+    tiered.upload(4);
+    assertEquals(List.of(0L, 10L), tiered.local(1));
+
+    tiered.upload(9);
+    tiered.cluster.broker(1).shard().tidy();
+    assertEquals(List.of(9L, 10L), tiered.local(1));
+  }
+
   @Test
   void abortIsKnownAfterACrashAtAnyStepOfDeletingItsRecordsLocally() throws IOException {
     for (int step = 1; step <= 12; step++) {
@@ -390,8 +409,11 @@ class AdoptionTest {
           broker.disk().delete(LogFiles.in(tiered.log(1).folder(), name));
         }
       }
-      broker.disk().dieAfter(step);
       tiered.upload(4);
+      broker.disk().dieAfter(step);
+      tiered.log(1).deleteBefore(4);
+      broker.shard().tidy();
+      tiered.cluster.settle();
       tiered.cluster.configure(TieredShards.TOPIC, Map.of("local.retention.bytes", "-1"));
       broker.kill();
       tiered.elect(1);

@@ -3,6 +3,8 @@ package io.gofka.log.shard;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.AppendRecords;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.MeasureTiers;
@@ -21,6 +23,7 @@ import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -160,6 +163,15 @@ abstract class UploadingShards {
       cluster.append(partition, 1, "x".repeat(100));
       cluster.settle();
     }
+  }
+
+  void write(Origin origin, ByteBuf batch) {
+    var appends = List.of(new AppendRecords.PartitionAppend(id, Unpooled.copiedBuffer(batch)));
+    batch.release();
+    var transaction = Optional.of(new AppendRecords.Transaction("id", Optional.empty()));
+    var request = new AppendRecords(appends, origin, (short) 1, 1_000, "", transaction);
+    shard(1).appends().append(request, results -> {});
+    cluster.settle();
   }
 
   Manifest manifest() {

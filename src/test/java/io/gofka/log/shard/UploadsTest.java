@@ -10,7 +10,6 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendMirrored;
-import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.FindOffsets;
@@ -281,6 +280,8 @@ class UploadsTest extends UploadingShards {
     configure("internal.segment.bytes", "100", "local.retention.bytes", "0");
     cluster.tier(id, "cluster/again", TierPointer.EMPTY);
     runWithRetention(4);
+    log().deleteBefore(2); // Release 0.2.0 doesn't keep the records of such transactions.
+    runFor(1);
     assertTrue(localStart(1) >= 2 && pointer(id).endOffset() < 10, status().toString());
 
     elect(2); // It lacks the markers, and writes them again.
@@ -296,15 +297,6 @@ class UploadsTest extends UploadingShards {
       assertEquals(piece.endOffset() <= 10, meta.abortsLater(7), piece.toString());
       assertFalse(meta.abortsLater(8), piece.toString());
     }
-  }
-
-  private void write(Origin origin, ByteBuf batch) {
-    var appends = List.of(new AppendRecords.PartitionAppend(id, Unpooled.copiedBuffer(batch)));
-    batch.release();
-    var transaction = Optional.of(new AppendRecords.Transaction("id", Optional.empty()));
-    var request = new AppendRecords(appends, origin, (short) 1, 1_000, "", transaction);
-    shard(1).appends().append(request, results -> {});
-    cluster.settle();
   }
 
   @Test

@@ -1,0 +1,132 @@
+package io.gofka.log.shard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.log.Batches;
+import io.gofka.log.QuietRecovery;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.replication.LogTruncations;
+import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.protocol.record.EndTxnMarker;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * A replica may lose a marker that is not in the bucket yet. It must then still know the
+ * transaction, also if the bucket has all its records.
+ */
+@ExtendWith(QuietRecovery.class)
+class SpanningTransactionsTest extends UploadingShards {
+  private static final long PRODUCER = 7;
+  private static final long FIRST_OFFSET = 2;
+  private static final long MARKER_OFFSET = 10;
+
+  /** Each batch has a segment, and only the last segments have snapshots. */
+  @BeforeEach
+  void abortBeforeTheTopicIsTiered() {
+    cluster.tier(id, Optional.empty());
+    configure("internal.segment.bytes", "100");
+    writePlain(FIRST_OFFSET);
+    write(Origin.CLIENT, Batches.transactional(PRODUCER, 0, 0, NOW, "aborted"));
+    writePlain(MARKER_OFFSET - FIRST_OFFSET - 1);
+    write(Origin.MARKER, Batches.marker(EndTxnMarker.Type.ABORT, PRODUCER, 0, 1, NOW));
+    writePlain(5);
+    configure("internal.segment.bytes", "100", "local.retention.bytes", "0");
+    cluster.tier(id, "cluster/again", TierPointer.EMPTY);
+  }
+
+  @Test
+  void replicaThatWasTieredLateWritesTheLostMarkerAsTheLeader() {
+    uploadUpTo(8);
+    assertLostMarkerIsWrittenBy(1);
+  }
+
+  @Test
+  void replicaThatHasAdoptedWritesTheLostMarkerThoughItsRollsLeftNoSnapshots() throws IOException {
+    uploadUpTo(4);
+    cluster.connect(1, 2);
+    cluster.advance(2_000);
+    cluster.cut(1, 2);
+    assertEquals(4, localStart(2));
+    var broker = cluster.broker(2);
+    for (long offset = 5; offset <= MARKER_OFFSET; offset++) {
+      broker.disk().delete(LogFiles.producers(broker.log(id).folder(), offset));
+    }
+    broker.restart();
+    cluster.connect(1, 2);
+    cluster.advance(2_000);
+    cluster.cut(1, 2);
+    elect(1);
+    uploadUpTo(8);
+    assertLostMarkerIsWrittenBy(2);
+  }
+
+  @Test
+  void replicaThatHasAdoptedRemovesSegmentsUpToItsSnapshots() {
+    uploadUpTo(4);
+    cluster.connect(1, 2);
+    cluster.advance(2_000);
+    uploadUpTo(8);
+    assertEquals(8, localStart(2));
+  }
+
+  @Test
+  void recordsOfATransactionAlsoStayIfTheLastMetaIsLost() {
+    configure("internal.segment.bytes", "100");
+    uploadUpTo(8);
+    bucket.delete(manifest().from(7).get(0).metaKey().toString());
+    configure("internal.segment.bytes", "100", "local.retention.bytes", "0");
+    uploadUpTo(8);
+    assertEquals(FIRST_OFFSET, localStart(1));
+  }
+
+  @Test
+  void recordsOfATransactionStayUntilItsMarkerIsUploaded() {
+    uploadUpTo(MARKER_OFFSET);
+    assertEquals(FIRST_OFFSET, localStart(1));
+    runWithRetention(40); // The replica pauses before it asks the bucket again.
+    assertEquals(log().logEndOffset(), localStart(1));
+  }
+
+  private void writePlain(long batches) {
+    IntStream.range(0, (int) batches)
+        .forEach(i -> write(Origin.CLIENT, Batches.plain(NOW, "plain")));
+  }
+
+  /** Afterwards, both replicas remove what they may. */
+  private void uploadUpTo(long offset) {
+    for (int i = 0; i < 30 && pointer(id).endOffset() < offset; i++) {
+      runFor(1);
+    }
+    shard(1).tidy();
+    shard(2).tidy();
+    cluster.settle();
+    assertEquals(offset, pointer(id).endOffset());
+  }
+
+  /** The broker truncates as a follower, and is elected before its next fetch. */
+  private void assertLostMarkerIsWrittenBy(int broker) {
+    elect(3 - broker);
+    new LogTruncations(shard(broker), cluster.broker(broker).host())
+        .truncateTo(
+            shard(broker).partition(id).orElseThrow(),
+            () -> true,
+            MARKER_OFFSET,
+            isTruncated -> assertTrue(isTruncated));
+    cluster.settle();
+    assertEquals(MARKER_OFFSET, cluster.broker(broker).log(id).logEndOffset());
+
+    elect(broker);
+    assertEquals(
+        List.of(new AbortedTransaction(PRODUCER, FIRST_OFFSET, MARKER_OFFSET, MARKER_OFFSET + 1)),
+        leaderLog().reader().aborted(localStart(broker), leaderLog().logEndOffset()));
+  }
+}

@@ -70,6 +70,7 @@ class ClusterTransactionsSimulationTest {
 
   @Test
   void seedsThatFailedOnceDoSoNoMore() {
+    check(Seeds.kept("transaction-seeds.txt"), Blackouts.NONE);
     check(Seeds.kept("blackout-seeds.txt"), Blackouts.WITHOUT_FSYNC);
     check(Seeds.kept("takeover-seeds.txt"), Blackouts.AMID_TAKEOVERS);
     check(Seeds.kept("takeover-without-elr-seeds.txt"), Blackouts.AMID_TAKEOVERS_WITHOUT_ELR);

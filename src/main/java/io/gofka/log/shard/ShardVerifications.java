@@ -26,6 +26,10 @@ import java.util.function.Consumer;
  * arrives cancels the verifications of its producer, and {@link QueuedAppend} looks at the
  * verification again right before it is written.
  *
+ * <p>The producer may add the partition while the coordinator's refusal is on its way. So only the
+ * batch that caused the question gets TRANSACTION_ABORTABLE. Later batches get a retriable error,
+ * and their next attempt is verified again.
+ *
  * <p>A transaction that began before this broker's leadership is verified with each of its batches.
  * After a power failure the coordinator may have lost it, and given its epoch to a new producer,
  * whose batches would be taken for repetitions.
@@ -169,10 +173,19 @@ final class ShardVerifications {
     verification.waiting.clear();
     verification.confirmed = error == ErrorCode.NONE;
     verification.cancelled |= !verification.confirmed;
-    waiting.forEach(
-        verification.confirmed
-            ? enqueue
-            : queued -> refuse(queued, reported(error, verification, queued)));
+    for (int i = 0; i < waiting.size(); i++) {
+      QueuedAppend queued = waiting.get(i);
+      boolean arrivedAfterQuestion = i > 0;
+      if (verification.confirmed) {
+        enqueue.accept(queued);
+      } else if (arrivedAfterQuestion && error == ErrorCode.TRANSACTION_ABORTABLE) {
+        queued.refuseUnverified(
+            ErrorCode.NOT_ENOUGH_REPLICAS,
+            queued.id() + " was not in the producer's transaction before these records arrived");
+      } else {
+        refuse(queued, reported(error, verification, queued));
+      }
+    }
   }
 
   /** As in Kafka, an epoch below the log's is reported before a wrong transactional id. */

@@ -163,6 +163,22 @@ class ShardVerificationsTest {
     open(0, 0);
   }
 
+  @Test
+  void refusalOfALateBatchDoesNotAbortTheNextTransactionOfTheSameEpoch() {
+    open(0, 0);
+    mark(0, MarkerEpoch.SAME, 0, 1);
+    host.endTurn();
+    List<AppendResult> late = produce(0, 0, partition);
+    List<AppendResult> next = produce(0, 1, partition);
+    coordinatorAnswers(ErrorCode.TRANSACTION_ABORTABLE);
+
+    assertEquals(ErrorCode.TRANSACTION_ABORTABLE, late.get(0).error());
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, next.get(0).error());
+    assertFalse(isOpen());
+    open(0, 1);
+    assertTrue(isOpen());
+  }
+
   @ParameterizedTest
   @CsvSource({"INVALID_PRODUCER_ID_MAPPING", "INVALID_REQUEST"})
   void outdatedEpochIsReportedBeforeAWrongTransactionalId(ErrorCode answered) {

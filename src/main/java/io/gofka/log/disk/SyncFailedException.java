@@ -12,7 +12,7 @@ import java.io.IOException;
 public final class SyncFailedException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  private SyncFailedException(IOException cause) {
+  public SyncFailedException(IOException cause) {
     super("sync: " + cause.getMessage(), cause);
   }
 

@@ -1,6 +1,5 @@
 package io.gofka.log.partition;
 
-import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.segment.Segment;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
@@ -159,7 +158,7 @@ public final class LogAppend {
 
   /** Makes the written bytes durable; to be called by the thread that wrote them. */
   void sync() throws IOException {
-    SyncFailedException.sync(file);
+    segment.syncs().sync(file);
   }
 
   /** After a failure: whether the file is longer than before. */
@@ -173,7 +172,7 @@ public final class LogAppend {
     DiskFile other = segment.openAnother();
     try {
       other.truncate(position);
-      other.sync();
+      segment.syncs().syncTruncation(other);
     } finally {
       other.release();
     }

@@ -3,8 +3,8 @@ package io.gofka.log.partition;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
-import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentSyncs;
 import io.gofka.log.segment.SegmentTail;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
@@ -118,12 +118,13 @@ public final class LogRepair implements DiskTask {
     if (tail.active() && size > end) {
       file.truncate(end);
     }
-    if (rewrite) {
+    SegmentSyncs syncs = tail.segment().syncs();
+    if (rewrite || syncs.hasFailed()) {
       tail.part().rewrite(file, tail.segment().path());
-      file.trustSyncsAgain();
+      syncs.trustAgain(file);
     }
     tail.writtenMs().ifPresent(writtenMs -> disk.noteWritten(tail.segment().path(), writtenMs));
-    SyncFailedException.sync(file);
+    syncs.sync(file);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.gofka.log.partition;
 
 import io.gofka.log.disk.DiskTask;
-import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.TailRewrite;
 import io.gofka.platform.disk.Disk;
@@ -103,8 +102,8 @@ final class SegmentSync implements DiskTask {
         append.get().sync();
         append.get().letGo();
       }
-      for (DiskFile file : files) {
-        SyncFailedException.sync(file);
+      for (int i = 0; i < files.size(); i++) {
+        lenders.get(i).syncs().sync(files.get(i));
       }
       for (Unopened segment : toOpen) {
         sync(segment);
@@ -141,7 +140,7 @@ final class SegmentSync implements DiskTask {
     }
     DiskFile file = unopened.segment().openAnother();
     try {
-      SyncFailedException.sync(file);
+      unopened.segment().syncs().sync(file);
     } finally {
       file.release();
     }

@@ -52,6 +52,7 @@ public final class Segment {
   // Start of the part that this process has written.
   private int appendedFrom = Integer.MAX_VALUE;
   private final VerifiedRanges verified = new VerifiedRanges();
+  private final SegmentSyncs syncs = new SegmentSyncs();
 
   /** A segment of which only the summary is in memory. */
   public Segment(
@@ -209,6 +210,11 @@ public final class Segment {
   /** Opens the file for the caller. Changes no state, so a worker may call it. */
   public DiskFile openAnother() throws IOException {
     return disk.open(path());
+  }
+
+  /** Syncs the file, through any handle; for workers. */
+  public SegmentSyncs syncs() {
+    return syncs;
   }
 
   /**

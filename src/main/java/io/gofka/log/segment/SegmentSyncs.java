@@ -1,0 +1,45 @@
+package io.gofka.log.segment;
+
+import io.gofka.log.disk.SyncFailedException;
+import io.gofka.platform.disk.DiskFile;
+import java.io.IOException;
+
+/**
+ * Runs the syncs of a segment one at a time, and remembers a failure until the repair. The kernel
+ * reports a write error only once, so a sync through another handle of the file would succeed
+ * without the lost data. For workers only: every method waits for a running sync.
+ */
+public final class SegmentSyncs {
+  private boolean hasFailed;
+
+  /**
+   * @param file any handle of the segment's file
+   * @throws SyncFailedException also if an earlier sync has failed
+   */
+  public synchronized void sync(DiskFile file) throws SyncFailedException {
+    if (hasFailed) {
+      throw new SyncFailedException(new IOException("an earlier sync has failed"));
+    }
+    syncTruncation(file);
+  }
+
+  /** Syncs even after a failure: that makes the file's size durable, but proves no records. */
+  public synchronized void syncTruncation(DiskFile file) throws SyncFailedException {
+    try {
+      SyncFailedException.sync(file);
+    } catch (SyncFailedException failure) {
+      hasFailed = true;
+      throw failure;
+    }
+  }
+
+  public synchronized boolean hasFailed() {
+    return hasFailed;
+  }
+
+  /** All records that were not durable have been written again through {@code file}. */
+  public synchronized void trustAgain(DiskFile file) {
+    file.trustSyncsAgain();
+    hasFailed = false;
+  }
+}

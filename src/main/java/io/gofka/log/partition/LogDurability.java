@@ -121,9 +121,12 @@ public final class LogDurability {
    */
   List<DiskTask> repair(List<Segment> unflushed, boolean syncFailed, long upTo) throws IOException {
     boolean rewrite = syncFailed || unproven.isPresent();
-    return List.of(
-        syncedOffset.goBackTo(segments.lastBatchEnd()),
-        new LogRepair(disk, folder, unflushed, flushedOffset, rewrite, () -> onSynced(upTo)));
+    List<DiskTask> plan = new ArrayList<>();
+    plan.add(syncedOffset.goBackTo(segments.lastBatchEnd()));
+    plan.add(new LogRepair(disk, folder, unflushed, flushedOffset, rewrite, () -> onSynced(upTo)));
+    // On the worker: a waiting sync runs before this thread learns that the repair is done.
+    unproven.ifPresent(tail -> plan.add(tail::onRepaired));
+    return plan;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.gofka.log.partition;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.log.Batches;
 import io.gofka.log.QuietRecovery;
@@ -10,6 +11,7 @@ import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -36,6 +38,29 @@ class TailRewriteTest {
       List<DiskTask> ofTheStop = process.log.closeAmongMany().prepare();
       process.pending.addAll(ofTheStop);
       process.runAllDiskTasks();
+      process.losePower(new Random(seed));
+
+      assertArrayEquals(records, process.disk.content(SEGMENT), "seed " + seed);
+    }
+  }
+
+  @Test
+  void waitingSyncDoesNotWriteTheTailAgainAfterARepair() throws IOException {
+    for (int seed = 0; seed < 50; seed++) {
+      var process = new LogProcess(LogConfig.DEFAULT, NOW);
+      process.log.becomeLeader(0);
+      append(process.log);
+      process.kill();
+      process.open(NOW);
+      byte[] records = process.disk.content(SEGMENT).clone();
+
+      DiskTask waiting = process.log.flush();
+      // A worker runs all queued tasks before the log learns that any task is done.
+      for (DiskTask task : process.log.repair(false)) {
+        task.run();
+      }
+      process.disk.dieAfter(1);
+      assertThrows(UncheckedIOException.class, waiting::run);
       process.losePower(new Random(seed));
 
       assertArrayEquals(records, process.disk.content(SEGMENT), "seed " + seed);

@@ -283,8 +283,13 @@ final class LogRetention {
 
   /** The deleted records of a tiered log still exist, so their producers must stay known. */
   void secureProducers() {
+    secureProducersBefore(segments.first().baseOffset());
+  }
+
+  /** The same for a log whose first segment may begin at {@code offset} after a crash. */
+  void secureProducersBefore(long offset) {
     if (isTiered()) {
-      log.addDiskTask(snapshots.secure(segments.first().baseOffset(), log.producers()));
+      log.addDiskTask(snapshots.secure(offset, log.producers()));
     }
   }
 

@@ -155,9 +155,9 @@ final class LogTruncation {
     }
     List<Long> kept = new ArrayList<>();
     for (long snapshot : snapshotOffsets) {
-      if (snapshot > oldStartOffset || (snapshot == offset && producerState.isEmpty())) {
+      if (snapshot > oldStartOffset) {
         disk.delete(LogFiles.producers(folder, snapshot));
-      } else if (snapshot != offset) { // The snapshot at the new start is replaced below.
+      } else if (snapshot != offset) { // The snapshot at the new start is handled below.
         kept.add(snapshot);
       }
     }
@@ -170,6 +170,10 @@ final class LogTruncation {
     if (producerState.isPresent()) {
       String name = LogFiles.name(offset, LogFiles.PRODUCERS);
       disk.replace(LogFiles.in(folder, name), Stamp.binary(partition, name, producerState.get()));
+    } else if (snapshotOffsets.contains(offset)) {
+      // Only now: the old first segment may have begun there.
+      disk.delete(LogFiles.producers(folder, offset));
+      disk.syncFolder(folder);
     }
     LogStartFile.write(disk, folder, partition, offset);
     for (long snapshot : kept) {

@@ -557,6 +557,10 @@ public final class PartitionLog {
     if (firstOffset > 0 && firstOffset < logEndOffset() && !snapshots.existsAt(firstOffset)) {
       retention.secureProducers();
     }
+    if (logStartOffset() > firstOffset) {
+      // Without the first segment, recovery can use only a snapshot at the log's start.
+      retention.secureProducersBefore(logStartOffset());
+    }
   }
 
   /**
@@ -589,8 +593,8 @@ public final class PartitionLog {
 
   /**
    * @param producerState a snapshot at {@code offset}, see {@link ProducerState#encode}. After a
-   *     crash, the log has its old start with the producers before it, or both the new start and
-   *     this state.
+   *     crash, the log has both the new start and this state, or its old start. A tiered log then
+   *     still has the producers before its old start.
    */
   public PartitionLog truncateFullyAndStartAt(
       long offset, Optional<byte[]> producerState, long timestampMs) throws IOException {

@@ -44,6 +44,7 @@ class InterruptedFullTruncationTest {
   private static final Optional<TierPointer> POINTER =
       Optional.of(new TierPointer(1, "manifest", 0, 2, 0));
   private static final long OLD_START = 2;
+  private static final long INSIDE_SEGMENT = 3;
   private static final long PRODUCER_IN_BUCKET = 0;
   private static final long ADOPTED_PRODUCER = 9;
 
@@ -52,7 +53,7 @@ class InterruptedFullTruncationTest {
   @ParameterizedTest
   @CsvSource({"1, false", "1, true", "10, false", "10, true"})
   void oldStartKeepsItsProducers(long newStart, boolean adopts) throws IOException {
-    crashAtEveryStep(tieredLog(), newStart, adopts);
+    crashAtEveryStep(tieredLog(OLD_START), OLD_START, newStart, adopts);
   }
 
   /** A full disk deletes segments before it has room for that snapshot. */
@@ -60,13 +61,19 @@ class InterruptedFullTruncationTest {
   @CsvSource({"1, false", "1, true", "10, false", "10, true"})
   void oldStartKeepsItsProducersThoughItHadNoSnapshot(long newStart, boolean adopts)
       throws IOException {
-    Map<String, byte[]> image = tieredLog();
+    Map<String, byte[]> image = tieredLog(OLD_START);
     assertTrue(image.keySet().remove(LogFiles.producers(FOLDER, OLD_START)));
-    crashAtEveryStep(image, newStart, adopts);
+    crashAtEveryStep(image, OLD_START, newStart, adopts);
   }
 
-  private void crashAtEveryStep(Map<String, byte[]> image, long newStart, boolean adopts)
-      throws IOException {
+  @ParameterizedTest
+  @CsvSource({"1, false", "1, true", "2, false", "2, true", "10, false", "10, true"})
+  void oldStartInsideASegmentKeepsItsProducers(long newStart, boolean adopts) throws IOException {
+    crashAtEveryStep(tieredLog(INSIDE_SEGMENT), INSIDE_SEGMENT, newStart, adopts);
+  }
+
+  private void crashAtEveryStep(
+      Map<String, byte[]> image, long oldStart, long newStart, boolean adopts) throws IOException {
     Optional<byte[]> state = adopts ? Optional.of(adoptedState()) : Optional.empty();
     boolean hasDied = true;
     for (int step = 1; hasDied; step++) {
@@ -81,8 +88,10 @@ class InterruptedFullTruncationTest {
 
         PartitionLog log = open();
         String where = "step " + step + ", seed " + seed;
-        if (hasDied && log.logStartOffset() == OLD_START) {
-          assertTrue(log.producers().isKnown(PRODUCER_IN_BUCKET), where);
+        if (hasDied && log.logStartOffset() == oldStart) {
+          for (long producerId = 0; producerId < oldStart; producerId++) {
+            assertTrue(log.producers().isKnown(producerId), where);
+          }
         } else {
           assertEquals(newStart, log.logStartOffset(), where);
           assertEquals(newStart, log.logEndOffset(), where);
@@ -109,18 +118,22 @@ class InterruptedFullTruncationTest {
     }
   }
 
-  /** The files of a log from 2 to 5. Each offset has a segment and a producer of its own. */
-  private Map<String, byte[]> tieredLog() throws IOException {
+  /**
+   * The files of a log that ends at 5. Each offset has its own producer; 2 and 3 share a segment.
+   */
+  private Map<String, byte[]> tieredLog(long start) throws IOException {
     PartitionLog log = PartitionLog.create(disk, FOLDER, PARTITION, CONFIG, NOW, 0);
     log.tier().update(POINTER);
     log.becomeLeader(0);
     for (long producerId = 0; producerId < 5; producerId++) {
       append(log, producerId);
-      log.rollEarly(NOW);
+      if (producerId + 1 != INSIDE_SEGMENT) {
+        log.rollEarly(NOW);
+      }
       runDiskTasks(log);
     }
     log.onCommitted(5);
-    log.deleteBefore(OLD_START);
+    log.deleteBefore(start);
     runDiskTasks(log);
     return disk.image();
   }

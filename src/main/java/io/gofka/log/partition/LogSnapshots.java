@@ -10,8 +10,10 @@ import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -34,6 +36,7 @@ final class LogSnapshots {
   private final String folder;
   private final TopicIdPartition partition;
   private final List<Long> offsets;
+  private final Set<Long> knownComplete = new HashSet<>();
   private long writtenOffset;
   private Predicate<Long> kept = offset -> false;
   private BooleanSupplier synced = () -> false;
@@ -73,6 +76,28 @@ final class LogSnapshots {
 
   boolean existsAt(long offset) {
     return offsets.contains(offset);
+  }
+
+  /**
+   * Whether the snapshot at {@code offset} has the open transactions. A snapshot from before the
+   * log's recovery is read for this, because it may be partial or damaged.
+   */
+  boolean isCompleteAt(long offset) {
+    if (existsAt(offset) && !knownComplete.contains(offset) && readsAsComplete(offset)) {
+      knownComplete.add(offset);
+    }
+    return knownComplete.contains(offset);
+  }
+
+  private boolean readsAsComplete(long offset) {
+    String name = LogFiles.name(offset, LogFiles.PRODUCERS);
+    try {
+      return disk.readStart(LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)
+          .flatMap(file -> Stamp.fromBinary(partition, name, file))
+          .isPresent();
+    } catch (IOException unreadable) {
+      return false; // In doubt, the log keeps its records.
+    }
   }
 
   /** Whether there is no snapshot at {@code offset} yet. */
@@ -157,6 +182,8 @@ final class LogSnapshots {
       offsets.removeAll(old);
       offsets.remove(offset);
       offsets.add(offset);
+      old.forEach(knownComplete::remove);
+      knownComplete.add(offset);
       writtenOffset = offset;
     }
   }

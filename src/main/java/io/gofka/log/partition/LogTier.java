@@ -13,13 +13,23 @@ import java.util.OptionalLong;
  *
  * <p>Uploaded records may leave the disk only just after the bucket has confirmed their objects. A
  * removal that lacks the confirmation is noted here, so that the owner asks for it.
+ *
+ * <p>A transaction that is open at the bucket's end <em>holds</em> the segments that the log needs
+ * to restore the transaction. The owner asks for these segments again when the pointer changes.
  */
 public final class LogTier {
+  private static final long NO_HOLD = -1;
+
+  /** The arguments of {@link #confirm}. */
+  private record Answer(TierPointer pointer, long endOffset, long openOffset) {}
+
   private final PartitionLog log;
   private Optional<TierPointer> pointer = Optional.empty();
   private boolean needsConfirmations;
   private long confirmedEndOffset;
-  private boolean confirmationNeedsSnapshot;
+  private Optional<Answer> lastAnswer = Optional.empty();
+  private long heldOffset = NO_HOLD;
+  private long reportedHeldOffset = NO_HOLD;
   private long wantedStartOffset;
   private long leaderStartOffset;
 
@@ -36,6 +46,9 @@ public final class LogTier {
     if (!committed.map(LogTier::folder).equals(pointer.map(LogTier::folder))) {
       confirmedEndOffset = 0;
       wantedStartOffset = 0;
+    }
+    if (!committed.equals(pointer)) {
+      heldOffset = NO_HOLD;
     }
     pointer = committed;
   }
@@ -60,13 +73,12 @@ public final class LogTier {
   /**
    * The bucket has this log's records before the offset.
    *
-   * @param needsSnapshot whether the log's first segment must have a producer snapshot
-   * @return the offset for {@link #withdraw}
+   * @param checked the pointer at the time of the question
+   * @param openOffset where the first transaction begins that is open at that pointer's end
    */
-  public long confirm(long endOffset, boolean needsSnapshot) {
-    confirmationNeedsSnapshot = needsSnapshot;
-    confirmedEndOffset = needsSnapshot ? log.lastStartWithSnapshot(endOffset) : endOffset;
-    return confirmedEndOffset;
+  public void confirm(TierPointer checked, long endOffset, long openOffset) {
+    lastAnswer = Optional.of(new Answer(checked, endOffset, openOffset));
+    confirmedEndOffset = endOffset;
   }
 
   /** That confirmation is used, or too old. */
@@ -89,20 +101,49 @@ public final class LogTier {
       return offset;
     }
     long uploaded = Math.min(offset, deletableEndOffset());
-    wantedStartOffset = Math.max(wantedStartOffset, uploaded);
-    long allowed = Math.min(uploaded, confirmedOrDeletedEnd());
-    long deletedEnd = pointer.get().startOffset();
-    return allowed > deletedEnd && needsSnapshot()
-        ? Math.max(deletedEnd, log.lastStartWithSnapshot(allowed))
-        : allowed;
+    long wanted = knowsOpenTransactions(uploaded) ? limitByTransactions(uploaded) : uploaded;
+    if (wanted < uploaded) {
+      heldOffset = wanted;
+    }
+    wantedStartOffset = Math.max(wantedStartOffset, wanted);
+    return limitByTransactions(Math.min(wanted, confirmedOrDeletedEnd()));
+  }
+
+  /** Whether another question about the records before the offset would find the same hold. */
+  private boolean knowsOpenTransactions(long offset) {
+    return !needsConfirmations
+        || lastAnswer
+            .filter(answer -> answer.pointer().equals(pointer.orElseThrow()))
+            .filter(answer -> offset <= answer.endOffset())
+            .isPresent();
+  }
+
+  /** Deleted and expired records leave the disk in spite of a hold. */
+  private long limitByTransactions(long offset) {
+    long deletedEnd = pointer.orElseThrow().startOffset();
+    return offset > deletedEnd
+        ? Math.max(deletedEnd, log.lastStartThatRestores(openOffset(), offset))
+        : offset;
   }
 
   /**
-   * Whether a transaction may be open at the bucket's end that only a snapshot would restore.
-   * Without a bucket, any marker may be the end of such a transaction.
+   * No transaction that is open at the bucket's end begins before this offset. A broker without a
+   * bucket can't find that out, so it assumes the worst once the log has had a marker.
    */
-  private boolean needsSnapshot() {
-    return needsConfirmations ? confirmationNeedsSnapshot : log.producers().hasSeenMarker();
+  private long openOffset() {
+    if (needsConfirmations) {
+      return lastAnswer.map(Answer::openOffset).orElse(Long.MAX_VALUE);
+    }
+    return log.producers().hasSeenMarker() ? 0 : Long.MAX_VALUE;
+  }
+
+  /** The offset from which a transaction holds uploaded records. Returns each offset only once. */
+  public OptionalLong takeUnreportedHold() {
+    if (heldOffset == reportedHeldOffset || heldOffset < log.logStartOffset()) {
+      return OptionalLong.empty();
+    }
+    reportedHeldOffset = heldOffset;
+    return OptionalLong.of(heldOffset);
   }
 
   /**

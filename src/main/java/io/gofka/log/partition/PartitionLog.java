@@ -417,13 +417,15 @@ public final class PartitionLog {
   }
 
   /**
-   * The highest start up to {@code offset} at which the first segment has a producer snapshot, or
-   * stays the first segment.
+   * How far the log's start may move towards {@code offset}, if recovery must still find the
+   * transactions that begin at {@code openOffset} or later. The first segment must then begin no
+   * later than these transactions, or have a complete producer snapshot.
    */
-  long lastStartWithSnapshot(long offset) {
+  long lastStartThatRestores(long openOffset, long offset) {
     long start = offset;
     for (int i = segments.countBelow(offset); i > 0; i--) {
-      if (snapshots.existsAt(segments.get(i).baseOffset())) {
+      long baseOffset = segments.get(i).baseOffset();
+      if (baseOffset <= openOffset || snapshots.isCompleteAt(baseOffset)) {
         break;
       }
       start = Math.max(logStartOffset(), segments.get(i - 1).baseOffset());
@@ -464,7 +466,8 @@ public final class PartitionLog {
   /**
    * Applies retention without writing anything, so that it works while the disk accepts no writes.
    * Only durable segments are deleted, and the last one with records stays. Also deletes files that
-   * an earlier deletion could not. A tiered log deletes all that is in the bucket.
+   * an earlier deletion could not. A tiered log deletes the segments that the bucket has confirmed,
+   * unless a transaction holds them; see {@link LogTier}.
    *
    * @param timestampMs wall clock
    */

@@ -101,7 +101,7 @@ final class ShardConfirmations {
         new RemovalCheck(pointer, from, to, log.producers().memory().forWorker()),
         confirmation -> {
           if (folder.equals(folderOf(partition))) {
-            onAnswer(partition, log, confirmation);
+            onAnswer(partition, log, pointer, confirmation);
           }
           boolean hasRemoved = log.logStartOffset() > from;
           end(request, hasRemoved && confirmation.loss().isEmpty());
@@ -120,11 +120,15 @@ final class ShardConfirmations {
   }
 
   private void onAnswer(
-      ShardPartition partition, PartitionLog log, RemovalCheck.Result confirmation) {
+      ShardPartition partition,
+      PartitionLog log,
+      TierPointer pointer,
+      RemovalCheck.Result confirmation) {
     if (shard.isStopping()) {
       return;
     }
-    long end = log.tier().confirm(confirmation.endOffset(), confirmation.needsSnapshot());
+    long end = confirmation.endOffset();
+    log.tier().confirm(pointer, end, confirmation.openOffset());
     shard.tidying().tidy(partition);
     if (partition.appends().isWriting()) {
       loop.after(VALID_MS, () -> log.tier().withdraw(end));

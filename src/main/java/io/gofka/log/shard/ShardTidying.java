@@ -8,6 +8,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 
 /** Regular maintenance of the logs of a {@link LogShard}. */
@@ -59,6 +60,7 @@ final class ShardTidying {
     }
     if (partition.state() == LogState.WRITES_REFUSED) {
       makeRoom(partition, timestampMs);
+      warnOfHold(partition);
       shard.tier().maybeConfirm(partition);
       return;
     }
@@ -68,6 +70,7 @@ final class ShardTidying {
     try {
       if (isTiered(partition) && !shard.directories().isUsable(partition.directory())) {
         log.makeRoom(timestampMs);
+        warnOfHold(partition);
       }
       log.enforceRetention(timestampMs);
       log.tidy(timestampMs, idleSinceMs);
@@ -78,6 +81,19 @@ final class ShardTidying {
       }
     } catch (IOException failure) {
       shard.failures().onFailure(partition, failure);
+    }
+  }
+
+  private static void warnOfHold(ShardPartition partition) {
+    OptionalLong held = partition.log().tier().takeUnreportedHold();
+    if (held.isPresent()) {
+      LOG.warn(
+          "{}: uploaded records from offset {} on stay on this full disk. The bucket may lack the"
+              + " marker of a transaction, and no producer snapshot can replace these records."
+              + " Free other space so that transactions can end and uploads go on, or give up the"
+              + " records with 'gofka records delete'.",
+          partition.id(),
+          held.getAsLong());
     }
   }
 

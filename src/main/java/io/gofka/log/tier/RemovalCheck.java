@@ -17,9 +17,9 @@ import java.util.Optional;
 /**
  * Finds which uploaded records a replica may remove from its disk; for a worker.
  *
- * <p>The records of a transaction that is open at the bucket's end stay. A truncation or a crash
- * may take its marker, and a snapshot at the log's start may lack the transaction. Only a leader
- * that knows the transaction writes the marker again.
+ * <p>A replica must not forget a transaction that is open at the bucket's end. A truncation or a
+ * crash may take its marker, and only a leader that knows the transaction writes the marker again.
+ * So the replica keeps the transaction's records, or a complete producer snapshot where it begins.
  *
  * @param fromOffset the first offset on the disk that is not deleted
  * @param toOffset where the replica wants to begin
@@ -29,12 +29,12 @@ public record RemovalCheck(
     TierPointer pointer, long fromOffset, long toOffset, ProducerMemory memory)
     implements Uploader.Work<RemovalCheck.Result> {
   /**
-   * @param endOffset the records before it may be removed
-   * @param needsSnapshot whether an open transaction has records only in the bucket, so that only
-   *     snapshots have it
+   * @param endOffset the bucket has the records before it
+   * @param openOffset where the first transaction begins that is open at the bucket's end, at least
+   *     {@code fromOffset}; {@link Long#MAX_VALUE} without such a transaction
    * @param loss of the first piece that the bucket can't confirm
    */
-  public record Result(long endOffset, boolean needsSnapshot, Optional<Loss> loss) {}
+  public record Result(long endOffset, long openOffset, Optional<Loss> loss) {}
 
   /** Throws for a lost manifest. */
   @Override
@@ -43,20 +43,19 @@ public record RemovalCheck(
         TierObjects.manifest(bucket, ObjectKey.parse(pointer.manifest()).orElseThrow());
     Confirmation confirmed = ObjectCheck.confirm(bucket, manifest, fromOffset, toOffset);
     long end = confirmed.endOffset();
-    boolean needsSnapshot = false;
+    long openOffset = Long.MAX_VALUE;
     if (end > fromOffset) {
       ProducerState producers = lastProducers(bucket, manifest, end);
       for (ActiveProducer producer : producers.describe()) {
         long id = producer.producerId();
         long firstOffset = producer.transactionFirstOffset();
-        if (firstOffset >= 0 && producers.mayHaveBatchIn(id, fromOffset, Long.MAX_VALUE)) {
-          end = Math.min(end, Math.max(fromOffset, firstOffset));
-        } else if (firstOffset >= 0) {
-          needsSnapshot |= producers.mayHaveBatchIn(id, pointer.startOffset(), fromOffset);
+        if (firstOffset >= 0
+            && producers.mayHaveBatchIn(id, pointer.startOffset(), Long.MAX_VALUE)) {
+          openOffset = Math.min(openOffset, Math.max(fromOffset, firstOffset));
         }
       }
     }
-    return new Result(end, needsSnapshot, confirmed.loss());
+    return new Result(end, openOffset, confirmed.loss());
   }
 
   /**

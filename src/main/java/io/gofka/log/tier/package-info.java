@@ -40,9 +40,9 @@
  *   <li>The controller commits the new {@code TierPointer} only if it has the current leader epoch
  *       and directly follows the previous pointer. That fences former leaders.
  *   <li>A replica deletes local records only if the committed pointer covers them, and {@code
- *       ShardConfirmations} has found their objects. The records of a transaction stay until its
- *       marker is uploaded, see {@link RemovalCheck}. {@code Repairs} decides which lost objects
- *       the leader uploads again.
+ *       ShardConfirmations} has found their objects. A transaction's records or a snapshot of it
+ *       stay until its marker is uploaded, see {@link RemovalCheck}. {@code Repairs} decides which
+ *       lost objects the leader uploads again.
  *   <li>Only {@code log/tier/owner} deletes objects. It deletes an object that no manifest has
  *       listed for {@code gofka.remote.delete.delay.ms}, a day by default.
  *   <li>Brokers write only marks that their controllers have issued. Any other mark reveals a copy

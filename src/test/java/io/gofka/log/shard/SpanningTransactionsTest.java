@@ -3,8 +3,8 @@ package io.gofka.log.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
-import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.replication.LogTruncations;
@@ -17,13 +17,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A replica may lose a marker that is not in the bucket yet. It must then still know the
  * transaction, also if the bucket has all its records.
  */
-@ExtendWith(QuietRecovery.class)
 class SpanningTransactionsTest extends UploadingShards {
   private static final long PRODUCER = 7;
   private static final long FIRST_OFFSET = 2;
@@ -92,8 +90,75 @@ class SpanningTransactionsTest extends UploadingShards {
   void recordsOfATransactionStayUntilItsMarkerIsUploaded() {
     uploadUpTo(MARKER_OFFSET);
     assertEquals(FIRST_OFFSET, localStart(1));
-    runWithRetention(40); // The replica pauses before it asks the bucket again.
+    runWithRetention(20);
     assertEquals(log().logEndOffset(), localStart(1));
+  }
+
+  @Test
+  void fullDiskRemovesTheSegmentsOfATransactionThatWereWrittenWhileTiered() {
+    configure("internal.segment.bytes", "100");
+    write(Origin.CLIENT, Batches.transactional(8, 0, 0, NOW, "long"));
+    writePlain(3);
+    long stableOffset = log().logEndOffset();
+    write(Origin.CLIENT, Batches.transactional(9, 0, 0, NOW, "open"));
+    write(Origin.MARKER, Batches.marker(EndTxnMarker.Type.COMMIT, 8, 0, 1, NOW));
+    uploadUpTo(stableOffset);
+
+    try (var lines = new LogLines(ShardTidying.class)) {
+      fillDiskFor(60);
+      assertEquals(stableOffset, localStart(1));
+      assertEquals(0, lines.count("stay on this full disk"));
+    }
+  }
+
+  @Test
+  void holdOnAFullDiskIsLoggedOnce() {
+    uploadUpTo(8);
+    try (var lines = new LogLines(ShardTidying.class)) {
+      fillDiskFor(60);
+      assertEquals(FIRST_OFFSET, localStart(1));
+      assertEquals(1, lines.count("from offset 2 on stay on this full disk"));
+    }
+  }
+
+  @Test
+  void damagedSnapshotDoesNotReplaceTheRecordsOfATransaction() throws IOException {
+    configure("internal.segment.bytes", "100");
+    cluster.broker(1).disk().write(LogFiles.producers(log().folder(), 8), new byte[0]);
+    cluster.broker(1).restart();
+    elect(1);
+    configure("internal.segment.bytes", "100", "local.retention.bytes", "0");
+    uploadUpTo(8);
+    assertEquals(FIRST_OFFSET, localStart(1));
+  }
+
+  @Test
+  void heldRemovalDoesNotAskTheBucketAgainWhileThePointerStays() {
+    uploadUpTo(8);
+    int readsBefore = reads;
+    tidyWithoutUploadsFor(120);
+    assertEquals(FIRST_OFFSET, localStart(1));
+    assertEquals(readsBefore, reads);
+  }
+
+  private void fillDiskFor(int seconds) {
+    cluster
+        .broker(1)
+        .disk()
+        .beforeWrite(
+            () -> {
+              throw new IOException("No space left on device");
+            });
+    writePlain(1);
+    tidyWithoutUploadsFor(seconds);
+    cluster.broker(1).disk().beforeWrite(() -> {});
+  }
+
+  private void tidyWithoutUploadsFor(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      shard(1).tidy();
+      cluster.advance(1_000);
+    }
   }
 
   private void writePlain(long batches) {

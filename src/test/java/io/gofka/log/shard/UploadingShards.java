@@ -53,6 +53,7 @@ abstract class UploadingShards {
 
         @Override
         public synchronized long get(String key, long position, ByteBuffer target) {
+          reads++;
           if (areReadsDown) {
             throw new BucketException(DOWN);
           }
@@ -62,6 +63,7 @@ abstract class UploadingShards {
   final List<ManualUploads> hosts = new ArrayList<>();
   boolean isBucketDown;
   boolean areReadsDown;
+  int reads;
   ReplicatedShards cluster;
   ManualUploads first;
   TopicIdPartition id;

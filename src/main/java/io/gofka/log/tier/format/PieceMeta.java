@@ -13,8 +13,9 @@ import java.util.Optional;
  * What readers of a piece need beside its batches, and what a replica needs to begin at its end.
  *
  * @param chunks at least one
- * @param aborted the transactions with a record or their marker in the piece, also if the marker
- *     comes later, in the order of their markers. All its other transactions were committed.
+ * @param aborted the aborted transactions that overlap the piece, in the order of their markers.
+ *     That includes a transaction whose marker comes later, and a transaction that stays open
+ *     through the piece without a batch in it. The piece's other transactions were committed.
  * @param producers a snapshot of {@link ProducerState} at the piece's end; never changed
  * @param origin without it, the object has the format of release 0.2.0
  */

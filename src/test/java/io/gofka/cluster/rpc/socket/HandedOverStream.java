@@ -78,10 +78,12 @@ final class HandedOverStream implements AutoCloseable {
 
   private final Transport transport;
   private final VertxInternal vertx;
-  private final Context connecting;
   private final Promise<HttpServerRequest> accepted = Promise.promise();
   private final Promise<StreamSocket> taken = Promise.promise();
   private HttpClientAgent agent; // Vert.x closes a client that isn't referenced.
+
+  /** Has the connection until the socket is opened. */
+  final Context connecting;
 
   /** Opens the socket. A server's connection has to move there. */
   final Context owner;

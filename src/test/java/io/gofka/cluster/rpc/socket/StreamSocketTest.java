@@ -77,7 +77,10 @@ class StreamSocketTest {
   void framesThatArriveWithTheFirstDataAreRead(Side side, int firstReadBytes) {
     connect(side);
     stream.peerPings(); // Everything earlier has arrived.
-    stream.channel.pipeline().addFirst(new TwoReads(firstReadBytes, 41));
+    // A handler that another thread adds would miss a read that comes before the loop's next task.
+    run(
+        stream.connecting,
+        () -> stream.channel.pipeline().addFirst(new TwoReads(firstReadBytes, 41)));
     stream.peerWrites("one");
     Future<Buffer> answer =
         later(stream.peerContext, () -> stream.peer.connection().ping(Buffer.buffer("12345678")));

@@ -120,8 +120,7 @@ public final class LogRepair implements DiskTask {
     }
     SegmentSyncs syncs = tail.segment().syncs();
     if (rewrite || syncs.hasFailed()) {
-      tail.part().rewrite(file, tail.segment().path());
-      syncs.trustAgain(file);
+      syncs.rewrite(tail.part(), file, tail.segment().path());
     }
     tail.writtenMs().ifPresent(writtenMs -> disk.noteWritten(tail.segment().path(), writtenMs));
     syncs.sync(file);

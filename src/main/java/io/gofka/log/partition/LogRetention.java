@@ -5,7 +5,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
-import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
 import io.gofka.log.segment.SegmentTail;
@@ -156,9 +155,8 @@ final class LogRetention {
       }
       DiskFile file = disk.open(segment.path());
       try {
-        tail.rewrite(file, segment.path()); // The roll's sync may have failed.
-        file.trustSyncsAgain();
-        SyncFailedException.sync(file);
+        segment.syncs().rewrite(tail, file, segment.path()); // The roll's sync may have failed.
+        segment.syncs().sync(file);
       } catch (LogCorruptException lost) {
         return; // Damage to removed records must not stop the repair that deletes them.
       } finally {

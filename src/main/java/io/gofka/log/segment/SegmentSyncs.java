@@ -1,5 +1,6 @@
 package io.gofka.log.segment;
 
+import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.SyncFailedException;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
@@ -37,8 +38,15 @@ public final class SegmentSyncs {
     return hasFailed;
   }
 
-  /** All records that were not durable have been written again through {@code file}. */
-  public synchronized void trustAgain(DiskFile file) {
+  /**
+   * Writes the records again that are not durable. Afterwards, syncs count again.
+   *
+   * @param path of the segment, for errors
+   * @throws LogCorruptException when a failed sync has lost some of the records
+   */
+  public synchronized void rewrite(SegmentTail tail, DiskFile file, String path)
+      throws IOException {
+    tail.rewrite(file, path);
     file.trustSyncsAgain();
     hasFailed = false;
   }

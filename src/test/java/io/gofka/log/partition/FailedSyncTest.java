@@ -104,6 +104,32 @@ class FailedSyncTest {
     assertRecordsAreDurable();
   }
 
+  @Test
+  void truncationAfterAFailedSyncKeepsTheEarlierRecords() throws IOException {
+    appendASecondRecord();
+    failNextSync(() -> {});
+    assertThrows(SyncFailedException.class, log.flush()::run);
+
+    log.truncateTo(1, NOW).flush().run();
+    assertRecordsAreDurable();
+  }
+
+  @Test
+  void failedSyncOfATruncationKeepsTheEarlierRecords() throws IOException {
+    appendASecondRecord();
+    failNextSync(() -> {});
+    assertThrows(IOException.class, () -> log.truncateTo(1, NOW));
+
+    LogRecovery.open(faulty, FOLDER, LogProcess.PARTITION, LogConfig.DEFAULT, NOW, 0).flush().run();
+    assertRecordsAreDurable();
+  }
+
+  private void appendASecondRecord() throws IOException {
+    LogAppend append = begin();
+    append.write();
+    log.commit(append, NOW, 0);
+  }
+
   private void failNextSync(Runnable meanwhile) {
     duringFailingSync = Optional.of(meanwhile);
   }

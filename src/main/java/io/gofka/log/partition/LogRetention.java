@@ -255,11 +255,16 @@ final class LogRetention {
             secureProducers();
           }
         };
-    // First the segment that shows where the log ends: the failure may have delayed the creation of
-    // its file.
-    return List.of(
-        segments.first()::create,
-        deletion(List.copyOf(undeleted.subList(0, count)), Optional.of(withSpace)));
+    List<DiskTask> tasks = new ArrayList<>();
+    if (isTiered()) {
+      Segment first = count < undeleted.size() ? undeleted.get(count) : segments.first();
+      tasks.add(snapshots.syncExisting(first.baseOffset())); // The deletion syncs the folder first.
+    }
+    // This segment shows where the log ends, and the failure may have delayed the creation of its
+    // file.
+    tasks.add(segments.first()::create);
+    tasks.add(deletion(List.copyOf(undeleted.subList(0, count)), Optional.of(withSpace)));
+    return tasks;
   }
 
   private void drop(int count, long timestampMs) throws IOException {

@@ -7,6 +7,7 @@ import io.gofka.log.disk.Stamp;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The producer snapshots of one log: {@code <offset>.producers} has the state of all batches before
@@ -138,6 +140,28 @@ final class LogSnapshots {
           LogFiles.in(folder, name),
           stored.orElseGet(
               () -> Stamp.binary(partition, name + PARTIAL, before(offset, current, memory))));
+    };
+  }
+
+  /**
+   * The task that syncs the existing snapshots on which a log that begins at {@code offset}
+   * depends: the snapshot there, and the newest. They may be from before the log was tiered. Unlike
+   * {@link #secure}, the task needs no room on the disk. The caller has to sync the folder.
+   */
+  DiskTask syncExisting(long offset) {
+    List<Long> needed = Stream.of(offset, writtenOffset).distinct().toList();
+    return () -> {
+      List<String> names = disk.list(folder);
+      for (long each : needed) {
+        if (names.contains(LogFiles.name(each, LogFiles.PRODUCERS))) {
+          DiskFile file = disk.open(LogFiles.producers(folder, each));
+          try {
+            file.sync();
+          } finally {
+            file.release();
+          }
+        }
+      }
     };
   }
 

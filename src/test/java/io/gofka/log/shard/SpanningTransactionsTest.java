@@ -1,18 +1,22 @@
 package io.gofka.log.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.LogTruncations;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +69,20 @@ class SpanningTransactionsTest extends UploadingShards {
     elect(1);
     uploadUpTo(8);
     assertLostMarkerIsWrittenBy(2);
+  }
+
+  /** The crash leaves a snapshot without transactions, but the log then ends before the bucket. */
+  @Test
+  void replicaThatCrashedInAFullTruncationWritesTheLostMarkerAsTheLeader() throws IOException {
+    followWithStartInsideASegment(6);
+    crashInFullTruncationAfterTheLastSegment();
+    assertEquals(6, localStart(2));
+    assertEquals(6, cluster.broker(2).log(id).logEndOffset());
+
+    elect(2);
+    assertEquals(
+        List.of(new AbortedTransaction(PRODUCER, FIRST_OFFSET, 8, 9)),
+        leaderLog().reader().aborted(localStart(2), leaderLog().logEndOffset()));
   }
 
   @Test
@@ -139,6 +157,39 @@ class SpanningTransactionsTest extends UploadingShards {
     tidyWithoutUploadsFor(120);
     assertEquals(FIRST_OFFSET, localStart(1));
     assertEquals(readsBefore, reads);
+  }
+
+  /** Broker 2 has a single segment from offset 4 on, and the bucket ends at 8. */
+  private void followWithStartInsideASegment(long startOffset) {
+    uploadUpTo(4);
+    configure();
+    cluster.connect(1, 2);
+    cluster.advance(2_000);
+    uploadUpTo(8);
+    cluster.cut(1, 2);
+    cluster.broker(2).log(id).deleteBefore(startOffset);
+    runDiskTasks(2);
+    assertEquals(4, cluster.broker(2).log(id).segments().get(0).baseOffset());
+  }
+
+  private void crashInFullTruncationAfterTheLastSegment() throws IOException {
+    var broker = cluster.broker(2);
+    PartitionLog log = broker.log(id);
+    log.prepareFullTruncation();
+    runDiskTasks(2);
+    Map<String, byte[]> image = broker.disk().image();
+    for (int step = 1; !broker.disk().files(LogFiles.SEGMENT).isEmpty(); step++) {
+      broker.disk().restore(image);
+      broker.disk().dieAfter(step);
+      assertThrows(UncheckedIOException.class, () -> log.truncateFullyAndStartAt(0, NOW));
+    }
+    broker.kill();
+    cluster.settle();
+  }
+
+  private void runDiskTasks(int broker) {
+    shard(broker).work().runDiskTasks(shard(broker).partition(id).orElseThrow());
+    cluster.settle();
   }
 
   private void fillDiskFor(int seconds) {

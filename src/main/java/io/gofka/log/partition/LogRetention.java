@@ -284,13 +284,51 @@ final class LogRetention {
     }
   }
 
+  /**
+   * How far the log's start may move towards {@code offset}, if recovery must still find the
+   * transactions that begin at {@code openOffset} or later. The first segment must then begin no
+   * later than these transactions, or have a complete producer snapshot.
+   */
+  long lastStartThatRestores(long openOffset, long offset) {
+    long start = offset;
+    for (int i = segments.countBelow(offset); i > 0; i--) {
+      long baseOffset = segments.get(i).baseOffset();
+      if (baseOffset <= openOffset || snapshots.isCompleteAt(baseOffset)) {
+        break;
+      }
+      start = Math.max(logStartOffset, segments.get(i - 1).baseOffset());
+    }
+    return Math.min(start, offset);
+  }
+
+  /** See {@link PartitionLog#prepareTruncationTo}. */
+  void prepareTruncationTo(long offset) {
+    if (offset < logStartOffset) {
+      prepareFullTruncation();
+    } else if (offset < log.logEndOffset()) {
+      secureProducers();
+    }
+  }
+
+  /** See {@link PartitionLog#prepareFullTruncation}. */
+  void prepareFullTruncation() {
+    long firstOffset = segments.first().baseOffset();
+    if (firstOffset > 0 && firstOffset < log.logEndOffset() && !snapshots.existsAt(firstOffset)) {
+      secureProducers();
+    }
+    if (logStartOffset > firstOffset) {
+      // Without the first segment, recovery can use only a snapshot at the log's start.
+      secureProducersBefore(logStartOffset);
+    }
+  }
+
   /** The deleted records of a tiered log still exist, so their producers must stay known. */
-  void secureProducers() {
+  private void secureProducers() {
     secureProducersBefore(segments.first().baseOffset());
   }
 
   /** The same for a log whose first segment may begin at {@code offset} after a crash. */
-  void secureProducersBefore(long offset) {
+  private void secureProducersBefore(long offset) {
     if (isTiered()) {
       log.addDiskTask(snapshots.secure(offset, log.producers()));
     }

@@ -122,7 +122,7 @@ public final class LogTier {
   private long limitByTransactions(long offset) {
     long deletedEnd = pointer.orElseThrow().startOffset();
     return offset > deletedEnd
-        ? Math.max(deletedEnd, log.lastStartThatRestores(openOffset(), offset))
+        ? Math.max(deletedEnd, log.retention().lastStartThatRestores(openOffset(), offset))
         : offset;
   }
 

@@ -416,21 +416,8 @@ public final class PartitionLog {
     retention.deleteBefore(offset);
   }
 
-  /**
-   * How far the log's start may move towards {@code offset}, if recovery must still find the
-   * transactions that begin at {@code openOffset} or later. The first segment must then begin no
-   * later than these transactions, or have a complete producer snapshot.
-   */
-  long lastStartThatRestores(long openOffset, long offset) {
-    long start = offset;
-    for (int i = segments.countBelow(offset); i > 0; i--) {
-      long baseOffset = segments.get(i).baseOffset();
-      if (baseOffset <= openOffset || snapshots.isCompleteAt(baseOffset)) {
-        break;
-      }
-      start = Math.max(logStartOffset(), segments.get(i - 1).baseOffset());
-    }
-    return Math.min(start, offset);
+  LogRetention retention() {
+    return retention;
   }
 
   /** Throws what {@link #deleteBefore} would. */
@@ -547,23 +534,12 @@ public final class PartitionLog {
    * snapshots. A tiered log then needs one where it begins; a full disk may have prevented that.
    */
   public void prepareTruncationTo(long offset) {
-    if (offset < logStartOffset()) {
-      prepareFullTruncation();
-    } else if (offset < logEndOffset()) {
-      retention.secureProducers();
-    }
+    retention.prepareTruncationTo(offset);
   }
 
   /** The same for {@link #truncateFullyAndStartAt}: after a crash, the old start may stay. */
   public void prepareFullTruncation() {
-    long firstOffset = segments.first().baseOffset();
-    if (firstOffset > 0 && firstOffset < logEndOffset() && !snapshots.existsAt(firstOffset)) {
-      retention.secureProducers();
-    }
-    if (logStartOffset() > firstOffset) {
-      // Without the first segment, recovery can use only a snapshot at the log's start.
-      retention.secureProducersBefore(logStartOffset());
-    }
+    retention.prepareFullTruncation();
   }
 
   /**

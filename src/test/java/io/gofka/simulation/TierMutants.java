@@ -39,8 +39,8 @@ final class TierMutants {
         new Mutant(
             "a new leader doesn't adopt the bucket's end",
             ADOPTIONS,
-            "partition.log().tier().continuesBucket() && decided(partition).isEmpty()",
-            "decided(partition).isEmpty()"),
+            "partition.log().tier().continuesBucket() && !mayLackMarkers(partition)",
+            "!mayLackMarkers(partition)"),
         new Mutant(
             "a new leader keeps another history than the bucket's",
             "log/partition/LogTier.java",
@@ -48,9 +48,9 @@ final class TierMutants {
             ""),
         new Mutant(
             "a lost marker is replaced by a commit",
-            ADOPTIONS,
-            "open, last.abortsLater(open.producerId())",
-            "open, false"),
+            "log/replication/LostMarkers.java",
+            "lastMeta.abortsLater(producerId)",
+            "false"),
         new Mutant(
             "a follower takes the bucket's offsets for out of range",
             "log/shard/ShardReads.java",

@@ -301,6 +301,12 @@ final class LogRetention {
     return Math.min(start, offset);
   }
 
+  /** See {@link LogTier#beginsWithCompleteSnapshot}. */
+  boolean beginsWithCompleteSnapshot() {
+    long firstOffset = segments.first().baseOffset();
+    return firstOffset == 0 || snapshots.isCompleteAt(firstOffset);
+  }
+
   /** See {@link PartitionLog#prepareTruncationTo}. */
   void prepareTruncationTo(long offset) {
     if (offset < logStartOffset) {

@@ -137,6 +137,15 @@ public final class LogTier {
     return log.producers().hasSeenMarker() ? 0 : Long.MAX_VALUE;
   }
 
+  /**
+   * False if the first segment has no complete producer snapshot. A crash in a full truncation, or
+   * a removal by release 0.2.0, may then have left out a transaction that is open at the bucket's
+   * end.
+   */
+  public boolean beginsWithCompleteSnapshot() {
+    return log.retention().beginsWithCompleteSnapshot();
+  }
+
   /** The offset from which a transaction holds uploaded records. Returns each offset only once. */
   public OptionalLong takeUnreportedHold() {
     if (heldOffset == reportedHeldOffset || heldOffset < log.logStartOffset()) {

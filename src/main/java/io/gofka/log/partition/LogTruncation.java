@@ -66,7 +66,8 @@ final class LogTruncation {
       forgetFrom(cut.offset(), baseOffset, changed);
       deleteLastFirst(baseOffsets.subList(containing + 1, baseOffsets.size()));
       file.truncate(cut.position());
-      file.sync(); // Proves no records: recovery writes the unproven tail again.
+      // Only the new size counts as durable: recovery writes unsynced records again.
+      file.sync();
       if (!cleaned.equals(CleanerCheckpoint.NEVER_CLEANED)) {
         cleaned
             .truncatedTo(cut.offset(), baseOffset, changed ? 0 : covered)

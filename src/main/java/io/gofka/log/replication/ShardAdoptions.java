@@ -6,11 +6,11 @@ import io.gofka.common.WarningInterval;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
-import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.partition.MarkerSearch;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
+import io.gofka.log.replication.LostMarkers.Marker;
 import io.gofka.log.shard.LogShard;
 import io.gofka.log.shard.ShardPartition;
 import io.gofka.log.tier.LastCopyCheck;
@@ -18,17 +18,15 @@ import io.gofka.log.tier.LastMetaSearch;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Loop;
-import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
@@ -38,10 +36,10 @@ import org.slf4j.Logger;
  * <p>A follower's rules are in {@link io.gofka.log.replica.FollowerReplica}. A new leader adopts
  * before it serves, if its log ends earlier or has another history. Its image has the final
  * pointer, because elections are in the same metadata log. It also ends the transactions that are
- * open from below the bucket's end: they were decided, so their markers are lost.
+ * open from below the bucket's end: see {@link LostMarkers}.
  *
  * <p>Only the last meta says how those transactions have ended. If that meta is lost, the leader
- * waits rather than guess, unless the transactions have no records in the bucket.
+ * waits rather than guess, if its log has such a transaction open with records in the bucket.
  */
 final class ShardAdoptions {
   private static final Logger LOG = Loggers.of(ShardAdoptions.class);
@@ -234,7 +232,7 @@ final class ShardAdoptions {
     int epoch = partition.leaderEpoch();
     if (partition.led().filter(led -> led.leaderEpoch() == epoch).isPresent()) {
       leading.lead(partition, shard.image());
-    } else if (partition.log().tier().continuesBucket() && decided(partition).isEmpty()) {
+    } else if (partition.log().tier().continuesBucket() && !mayLackMarkers(partition)) {
       begin(partition);
     } else {
       leading.resign(partition);
@@ -251,19 +249,11 @@ final class ShardAdoptions {
     leading.lead(partition, shard.image());
   }
 
-  /** A mirror gets the markers from its source. */
-  private List<Open> decided(ShardPartition partition) {
-    TierPointer pointer = committed(partition);
-    if (pointer.endOffset() <= pointer.startOffset() || !partition.writers().areClients()) {
-      return List.of();
-    }
-    return partition
-        .log()
-        .producers()
-        .oldestOpen(partition.id().topicPartition(), 0, Integer.MAX_VALUE)
-        .stream()
-        .filter(open -> open.firstOffset() < pointer.endOffset())
-        .toList();
+  private boolean mayLackMarkers(ShardPartition partition) {
+    return !LostMarkers.decidedTransactions(partition).isEmpty()
+        || (shard.tier().hasBucket()
+            && partition.state().isWhole()
+            && LostMarkers.mayLackForgottenMarker(partition));
   }
 
   /**
@@ -274,7 +264,7 @@ final class ShardAdoptions {
     TierPointer pointer = committed(partition);
     ProducerState producers = partition.log().producers();
     return partition.log().tier().continuesBucket()
-        && decided(partition).stream()
+        && LostMarkers.decidedTransactions(partition).stream()
             .noneMatch(
                 open ->
                     producers.mayHaveBatchIn(
@@ -290,28 +280,80 @@ final class ShardAdoptions {
                 && partition.leaderEpoch() == epoch
                 && partition.led().isEmpty()
                 && partition.log().tier().pointer().equals(pointer);
+    if (partition.log().tier().continuesBucket()
+        && LostMarkers.decidedTransactions(partition).isEmpty()) {
+      // Most likely no marker is missing, so the partition doesn't wait for a bucket that fails.
+      shard
+          .tier()
+          .readLastMeta(
+              pointer.orElseThrow(),
+              last -> findMarkers(partition, Optional.of(last), wanted),
+              failure -> serveUnchecked(partition, failure, List::of, wanted));
+      return;
+    }
     readLastMeta(
         partition,
         pointer.orElseThrow(),
         () -> wanted.getAsBoolean() && canLeadWithoutLastMeta(partition),
         last -> {
-          Consumer<Boolean> serve =
-              continues -> {
-                if (continues && wanted.getAsBoolean() && !partition.appends().isWriting()) {
-                  preparing.remove(partition);
-                  begin(partition);
-                  last.ifPresent(meta -> endTransactions(partition, meta));
-                } else {
-                  retry(partition);
-                }
-              };
           if (partition.log().tier().continuesBucket()) {
-            serve.accept(true);
+            findMarkers(partition, last, wanted);
           } else {
-            replaceLog(partition, pointer.get(), last, wanted, serve);
+            replaceLog(
+                partition,
+                pointer.get(),
+                last,
+                wanted,
+                isReplaced ->
+                    findMarkers(partition, last, () -> isReplaced && wanted.getAsBoolean()));
           }
         },
         () -> retry(partition));
+  }
+
+  private void findMarkers(
+      ShardPartition partition, Optional<PieceMeta> last, BooleanSupplier wanted) {
+    if (last.isEmpty() || !wanted.getAsBoolean()) {
+      serve(partition, List::of, wanted);
+      return;
+    }
+    var lost = new LostMarkers(partition, last.get(), loop.timestampMs());
+    Optional<MarkerSearch> search = lost.searchForForgotten();
+    if (search.isEmpty()) {
+      serve(partition, () -> lost.markers(Set.of()), wanted);
+      return;
+    }
+    shard
+        .work()
+        .inOrder(
+            search.get()::producersWithoutMarker,
+            withoutMarker -> serve(partition, () -> lost.markers(withoutMarker), wanted),
+            failure -> serveUnchecked(partition, failure, () -> lost.markers(Set.of()), wanted));
+  }
+
+  private void serveUnchecked(
+      ShardPartition partition,
+      Throwable failure,
+      Supplier<List<Marker>> markers,
+      BooleanSupplier wanted) {
+    if (wanted.getAsBoolean()) {
+      LOG.warn(
+          "{}: after the unclean election, this leader could not check whether it has lost the marker of a transaction with records in the bucket: {}",
+          partition.id(),
+          failure.getMessage());
+    }
+    serve(partition, markers, wanted);
+  }
+
+  private void serve(
+      ShardPartition partition, Supplier<List<Marker>> markers, BooleanSupplier wanted) {
+    if (wanted.getAsBoolean() && !partition.appends().isWriting()) {
+      preparing.remove(partition);
+      begin(partition);
+      endTransactions(partition, markers.get());
+    } else {
+      retry(partition);
+    }
   }
 
   private void retry(ShardPartition partition) {
@@ -329,14 +371,13 @@ final class ShardAdoptions {
    * In the turn in which the role begins, so the markers come before all other appends: a
    * producer's next transaction must not join the open one. If they fail, the role ends.
    */
-  private void endTransactions(ShardPartition partition, PieceMeta last) {
+  private void endTransactions(ShardPartition partition, List<Marker> lost) {
     Optional<LedPartition> led = partition.led();
-    List<Open> decided = decided(partition).stream().filter(isKnownTo(last, partition)).toList();
     int perAppend = Math.max(1, partition.config().segmentBytes() / MARKER_BYTES);
-    for (int from = 0; from < decided.size(); from += perAppend) {
+    for (int from = 0; from < lost.size(); from += perAppend) {
       ByteBuf markers = Unpooled.buffer();
-      for (Open open : decided.subList(from, Math.min(decided.size(), from + perAppend))) {
-        ByteBuf marker = marker(partition.log(), open, last.abortsLater(open.producerId()));
+      for (Marker each : lost.subList(from, Math.min(lost.size(), from + perAppend))) {
+        ByteBuf marker = each.batch(loop.timestampMs());
         markers.writeBytes(marker);
         marker.release();
       }
@@ -353,29 +394,5 @@ final class ShardAdoptions {
               });
       markers.release();
     }
-  }
-
-  /**
-   * A transaction whose records were deleted may still be open: a leader that has never had them
-   * uploads past it.
-   */
-  private Predicate<Open> isKnownTo(PieceMeta last, ShardPartition partition) {
-    ProducerMemory memory = partition.log().producers().memory().forWorker();
-    var stored = ProducerState.decode(last.producers(), loop.timestampMs(), memory);
-    return open ->
-        last.abortsLater(open.producerId())
-            || stored
-                .flatMap(producers -> producers.describe(open.producerId()))
-                .filter(producer -> producer.transactionFirstOffset() >= 0)
-                .isPresent();
-  }
-
-  private ByteBuf marker(PartitionLog log, Open open, boolean aborts) {
-    int coordinatorEpoch =
-        log.producers().describe(open.producerId()).orElseThrow().coordinatorEpoch();
-    var type = aborts ? EndTxnMarker.Type.ABORT : EndTxnMarker.Type.COMMIT;
-    return new EndTxnMarker(type, Math.max(0, coordinatorEpoch))
-        .batch(
-            UnpooledByteBufAllocator.DEFAULT, open.producerId(), open.epoch(), loop.timestampMs());
   }
 }

@@ -11,8 +11,13 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.LogTruncations;
 import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.segment.Segment;
+import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -83,6 +88,85 @@ class SpanningTransactionsTest extends UploadingShards {
     assertEquals(
         List.of(new AbortedTransaction(PRODUCER, FIRST_OFFSET, 8, 9)),
         leaderLog().reader().aborted(localStart(2), leaderLog().logEndOffset()));
+  }
+
+  @Test
+  void replicaThatCrashedInAFullTruncationAtTheBucketsEndWritesTheLostMarker() throws IOException {
+    followWithStartInsideASegment(8);
+    crashInFullTruncationAfterTheLastSegment();
+    assertEquals(8, localStart(2));
+
+    electUncleanly(2);
+    assertEndsWithAbortAt(8);
+  }
+
+  @Test
+  void replicaThatAnEarlierReleaseHasTrimmedWritesTheLostMarker() throws IOException {
+    trimAsAnEarlierRelease();
+    truncateAsFollower(1);
+
+    electUncleanly(1);
+    assertEndsWithAbortAt(MARKER_OFFSET);
+  }
+
+  @Test
+  void trimmedReplicaRepeatsNoMarkerInsideTheProducersNextTransaction() {
+    trimAsAnEarlierRelease();
+    long nextTransaction = log().logEndOffset();
+    write(Origin.CLIENT, Batches.transactional(PRODUCER, 0, 1, NOW, "next"));
+
+    electUncleanly(1);
+    assertTrue(isLeading(1));
+    assertEquals(nextTransaction + 1, log().logEndOffset());
+    assertEquals(nextTransaction, log().lastStableOffset());
+  }
+
+  @Test
+  void trimmedReplicaEndsATransactionThatGoesOnAfterTheBucketsEnd() throws IOException {
+    trimAsAnEarlierRelease();
+    truncateAsFollower(1);
+    elect(1);
+    write(Origin.CLIENT, Batches.transactional(PRODUCER, 0, 1, NOW, "aborted, too"));
+
+    electUncleanly(1);
+    assertEndsWithAbortAt(MARKER_OFFSET + 1);
+  }
+
+  @Test
+  void trimmedReplicaLeavesATransactionOfALaterEpochOpen() {
+    trimAsAnEarlierRelease();
+    truncateAsFollower(1);
+    elect(1);
+    write(Origin.CLIENT, Batches.transactional(PRODUCER, 1, 0, NOW, "next"));
+
+    electUncleanly(1);
+    assertTrue(isLeading(1));
+    assertEquals(MARKER_OFFSET + 1, log().logEndOffset());
+  }
+
+  @Test
+  void trimmedReplicaWithItsMarkerLeadsOnAFullDisk() {
+    trimAsAnEarlierRelease();
+    long endOffset = log().logEndOffset();
+    cluster.broker(1).disk().beforeWrite(SpanningTransactionsTest::refuseWrite);
+
+    electUncleanly(1);
+    assertTrue(isLeading(1));
+    assertEquals(endOffset, log().logEndOffset());
+    cluster.broker(1).disk().beforeWrite(() -> {});
+  }
+
+  @Test
+  void trimmedReplicaLeadsWithAWarningWhileTheBucketFails() throws ClassNotFoundException {
+    trimAsAnEarlierRelease();
+    elect(2);
+    areReadsDown = true;
+
+    try (var lines = new LogLines(Class.forName("io.gofka.log.replication.ShardAdoptions"))) {
+      electUncleanly(1);
+      assertTrue(isLeading(1));
+      assertEquals(1, lines.count("could not check whether it has lost the marker"));
+    }
   }
 
   @Test
@@ -187,22 +271,59 @@ class SpanningTransactionsTest extends UploadingShards {
     cluster.settle();
   }
 
+  /** Release 0.2.0 removes uploaded segments in spite of their transactions. */
+  private void trimAsAnEarlierRelease() {
+    uploadUpTo(8);
+    log().deleteBefore(8);
+    runDiskTasks(1);
+  }
+
+  private void electUncleanly(int broker) {
+    PartitionImage before = cluster.state(id);
+    cluster.change(
+        id.topic(),
+        new PartitionImage(
+            before.replicas(),
+            List.of(broker),
+            List.of(),
+            List.of(),
+            broker,
+            before.leaderEpoch() + 1,
+            before.partitionEpoch() + 1,
+            List.of(),
+            List.of(),
+            LeaderRecoveryState.RECOVERING));
+    cluster.settle();
+  }
+
+  private boolean isLeading(int broker) {
+    return shard(broker).partition(id).orElseThrow().led().isPresent();
+  }
+
+  private void assertEndsWithAbortAt(long offset) throws IOException {
+    assertEquals(offset + 1, leaderLog().logEndOffset());
+    Segment segment = leaderLog().lastWritten().orElseThrow();
+    byte[] content = cluster.broker(cluster.state(id).leader()).disk().content(segment.path());
+    var last = new RecordBatch(Unpooled.wrappedBuffer(content), segment.positionOf(offset));
+    assertEquals(PRODUCER, last.producerId());
+    assertEquals(
+        Optional.of(EndTxnMarker.Type.ABORT), EndTxnMarker.in(last).map(EndTxnMarker::type));
+  }
+
   private void runDiskTasks(int broker) {
     shard(broker).work().runDiskTasks(shard(broker).partition(id).orElseThrow());
     cluster.settle();
   }
 
   private void fillDiskFor(int seconds) {
-    cluster
-        .broker(1)
-        .disk()
-        .beforeWrite(
-            () -> {
-              throw new IOException("No space left on device");
-            });
+    cluster.broker(1).disk().beforeWrite(SpanningTransactionsTest::refuseWrite);
     writePlain(1);
     tidyWithoutUploadsFor(seconds);
     cluster.broker(1).disk().beforeWrite(() -> {});
+  }
+
+  private static void refuseWrite() throws IOException {
+    throw new IOException("No space left on device");
   }
 
   private void tidyWithoutUploadsFor(int seconds) {
@@ -230,6 +351,14 @@ class SpanningTransactionsTest extends UploadingShards {
 
   /** The broker truncates as a follower, and is elected before its next fetch. */
   private void assertLostMarkerIsWrittenBy(int broker) {
+    truncateAsFollower(broker);
+    elect(broker);
+    assertEquals(
+        List.of(new AbortedTransaction(PRODUCER, FIRST_OFFSET, MARKER_OFFSET, MARKER_OFFSET + 1)),
+        leaderLog().reader().aborted(localStart(broker), leaderLog().logEndOffset()));
+  }
+
+  private void truncateAsFollower(int broker) {
     elect(3 - broker);
     new LogTruncations(shard(broker), cluster.broker(broker).host())
         .truncateTo(
@@ -239,10 +368,5 @@ class SpanningTransactionsTest extends UploadingShards {
             isTruncated -> assertTrue(isTruncated));
     cluster.settle();
     assertEquals(MARKER_OFFSET, cluster.broker(broker).log(id).logEndOffset());
-
-    elect(broker);
-    assertEquals(
-        List.of(new AbortedTransaction(PRODUCER, FIRST_OFFSET, MARKER_OFFSET, MARKER_OFFSET + 1)),
-        leaderLog().reader().aborted(localStart(broker), leaderLog().logEndOffset()));
   }
 }

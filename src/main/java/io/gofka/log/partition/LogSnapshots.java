@@ -8,6 +8,7 @@ import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +40,8 @@ final class LogSnapshots {
   private final TopicIdPartition partition;
   private final List<Long> offsets;
   private final Set<Long> knownComplete = new HashSet<>();
+  // Paths of snapshots; used by workers only.
+  private final Set<String> failedSyncs = new HashSet<>(0);
   private long writtenOffset;
   private Predicate<Long> kept = offset -> false;
   private BooleanSupplier synced = () -> false;
@@ -154,15 +157,28 @@ final class LogSnapshots {
       List<String> names = disk.list(folder);
       for (long each : needed) {
         if (names.contains(LogFiles.name(each, LogFiles.PRODUCERS))) {
-          DiskFile file = disk.open(LogFiles.producers(folder, each));
-          try {
-            file.sync();
-          } finally {
-            file.release();
-          }
+          sync(LogFiles.producers(folder, each));
         }
       }
     };
+  }
+
+  /**
+   * After a failed sync, the next sync succeeds without the content, unless it is written again.
+   */
+  private synchronized void sync(String path) throws IOException {
+    DiskFile file = disk.open(path);
+    try {
+      if (failedSyncs.contains(path)) {
+        byte[] content = disk.readStart(path, LogFiles.MAX_SIDE_FILE_BYTES).orElse(new byte[0]);
+        file.write(Unpooled.wrappedBuffer(content), 0, content.length, 0);
+      }
+      failedSyncs.add(path);
+      file.sync();
+      failedSyncs.remove(path);
+    } finally {
+      file.release();
+    }
   }
 
   private static byte[] before(long offset, byte[] current, ProducerMemory memory) {

@@ -10,6 +10,8 @@ import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.shard.ShardFixture;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,8 +77,39 @@ class UnsyncedSnapshotTest {
     }
   }
 
-  /** Each batch has a segment, and only the last two rolls have left snapshots. */
+  @Test
+  void snapshotIsWrittenAgainAfterItsSyncHasFailed() throws IOException {
+    boolean hasFailed = true;
+    for (int step = 1; hasFailed; step++) {
+      var disk = new FaultyDisk(new MemoryDisk(), "faulty");
+      PartitionLog log = untieredLog(disk);
+      disk.fail(FaultyDisk.Fault.EIO, step, false);
+      try {
+        makeRoom(log, MARKER_OFFSET);
+      } catch (IOException failure) {
+        assertTrue(disk.hasMetFault(), failure::toString);
+      }
+      hasFailed = disk.hasMetFault();
+      disk.heal();
+      makeRoom(log, MARKER_OFFSET);
+      disk.losePower(new Random(step));
+
+      PartitionLog truncated = open(disk).truncateTo(MARKER_OFFSET, NOW);
+      assertEquals(OptionalLong.of(0), truncated.producers().firstUnstableOffset(), "step " + step);
+    }
+  }
+
   private static PartitionLog untieredLog(MemoryDisk disk, boolean wasKilled) throws IOException {
+    PartitionLog log = untieredLog(disk);
+    if (!wasKilled) {
+      return log;
+    }
+    disk.kill();
+    return open(disk);
+  }
+
+  /** Each batch has a segment, and only the last two rolls have left snapshots. */
+  private static PartitionLog untieredLog(Disk disk) throws IOException {
     PartitionLog log = PartitionLog.create(disk, FOLDER, PARTITION, CONFIG, NOW, 0);
     log.becomeLeader(0);
     append(log, Batches.transactional(PRODUCER, 0, 0, NOW, "aborted"));
@@ -84,16 +118,17 @@ class UnsyncedSnapshotTest {
     roll(log);
     append(log, Batches.marker(EndTxnMarker.Type.ABORT, PRODUCER, 0, 1, NOW));
     roll(log);
-    if (!wasKilled) {
-      return log;
-    }
-    disk.kill();
-    return open(disk);
+    return log;
+  }
+
+  private static void makeRoomAndLosePower(
+      MemoryDisk disk, PartitionLog log, long uploadedEndOffset, int seed) throws IOException {
+    makeRoom(log, uploadedEndOffset);
+    disk.losePower(new Random(seed));
   }
 
   /** The tasks that follow the deletion need room, so they don't run. */
-  private static void makeRoomAndLosePower(
-      MemoryDisk disk, PartitionLog log, long uploadedEndOffset, int seed) throws IOException {
+  private static void makeRoom(PartitionLog log, long uploadedEndOffset) throws IOException {
     log.onCommitted(log.logEndOffset());
     var pointer = new TierPointer(1, "folder/manifest", 0, uploadedEndOffset, 0);
     long openOffset = uploadedEndOffset > MARKER_OFFSET ? Long.MAX_VALUE : 0;
@@ -104,7 +139,6 @@ class UnsyncedSnapshotTest {
     for (DiskTask task : log.takeDiskTasks()) {
       task.run();
     }
-    disk.losePower(new Random(seed));
   }
 
   private static void append(PartitionLog log, ByteBuf bytes) throws IOException {
@@ -124,7 +158,7 @@ class UnsyncedSnapshotTest {
     }
   }
 
-  private static PartitionLog open(MemoryDisk disk) throws IOException {
+  private static PartitionLog open(Disk disk) throws IOException {
     return LogRecovery.open(disk, FOLDER, PARTITION, CONFIG, NOW, 0);
   }
 }

@@ -232,6 +232,7 @@ public final class FaultyDisk implements Disk {
       throw failure();
     }
     pages.remove(file);
+    pages(file).dirty.set(0, content.length);
     disk.write(file, content);
     damage(file, content.length / 2);
   }

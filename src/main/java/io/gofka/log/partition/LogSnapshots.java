@@ -149,7 +149,7 @@ final class LogSnapshots {
   /**
    * The task that syncs the existing snapshots on which a log that begins at {@code offset}
    * depends: the snapshot there, and the newest. They may be from before the log was tiered. Unlike
-   * {@link #secure}, the task needs no room on the disk. The caller has to sync the folder.
+   * {@link #secure}, the task creates no file. The caller has to sync the folder.
    */
   DiskTask syncExisting(long offset) {
     List<Long> needed = Stream.of(offset, writtenOffset).distinct().toList();

@@ -93,7 +93,8 @@ final class LostMarkers {
     long firstOffset = partition.log().segments().get(0).baseOffset();
     var forgotten = new HashMap<>(openInBucket);
     forgotten.values().removeIf(producer -> producer.transactionFirstOffset() >= firstOffset);
-    decidedTransactions(partition).forEach(open -> forgotten.remove(open.producerId()));
+    // The producer's open transaction may be a later transaction with another outcome.
+    forgotten.keySet().removeIf(this::isOpenInLog);
     return forgotten.isEmpty()
         ? Optional.empty()
         : Optional.of(new MarkerSearch(partition.log(), lastMeta.endOffset(), forgotten.keySet()));
@@ -113,14 +114,21 @@ final class LostMarkers {
       }
     }
     for (ActiveProducer stored : openInBucket.values()) {
-      ActiveProducer local = producers.describe(stored.producerId()).orElse(stored);
-      boolean isInLaterTransaction =
-          local.transactionFirstOffset() >= 0 && local.epoch() > stored.epoch();
-      if (withoutMarker.contains(stored.producerId()) && !isInLaterTransaction) {
-        markers.add(marker(local.epoch() >= stored.epoch() ? local : stored));
+      if (withoutMarker.contains(stored.producerId())) {
+        Optional<ActiveProducer> local = producers.describe(stored.producerId());
+        markers.add(marker(local.filter(known -> known.epoch() >= stored.epoch()).orElse(stored)));
       }
     }
     return markers;
+  }
+
+  private boolean isOpenInLog(long producerId) {
+    return partition
+        .log()
+        .producers()
+        .describe(producerId)
+        .filter(producer -> producer.transactionFirstOffset() >= 0)
+        .isPresent();
   }
 
   private Marker marker(ActiveProducer producer) {

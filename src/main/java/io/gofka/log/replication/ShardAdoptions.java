@@ -282,7 +282,7 @@ final class ShardAdoptions {
                 && partition.log().tier().pointer().equals(pointer);
     if (partition.log().tier().continuesBucket()
         && LostMarkers.decidedTransactions(partition).isEmpty()) {
-      // Most likely no marker is missing, so the partition doesn't wait for a bucket that fails.
+      // Most likely no marker is missing, so the leader asks the bucket only once.
       shard
           .tier()
           .readLastMeta(

@@ -26,6 +26,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A replica may lose a marker that is not in the bucket yet. It must then still know the
@@ -109,35 +111,13 @@ class SpanningTransactionsTest extends UploadingShards {
     assertEndsWithAbortAt(MARKER_OFFSET);
   }
 
-  @Test
-  void trimmedReplicaRepeatsNoMarkerInsideTheProducersNextTransaction() {
-    trimAsAnEarlierRelease();
-    long nextTransaction = log().logEndOffset();
-    write(Origin.CLIENT, Batches.transactional(PRODUCER, 0, 1, NOW, "next"));
-
-    electUncleanly(1);
-    assertTrue(isLeading(1));
-    assertEquals(nextTransaction + 1, log().logEndOffset());
-    assertEquals(nextTransaction, log().lastStableOffset());
-  }
-
-  @Test
-  void trimmedReplicaEndsATransactionThatGoesOnAfterTheBucketsEnd() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 0"})
+  void lostMarkerDoesNotEndTheProducersNextTransaction(int epoch, int sequence) {
     trimAsAnEarlierRelease();
     truncateAsFollower(1);
     elect(1);
-    write(Origin.CLIENT, Batches.transactional(PRODUCER, 0, 1, NOW, "aborted, too"));
-
-    electUncleanly(1);
-    assertEndsWithAbortAt(MARKER_OFFSET + 1);
-  }
-
-  @Test
-  void trimmedReplicaLeavesATransactionOfALaterEpochOpen() {
-    trimAsAnEarlierRelease();
-    truncateAsFollower(1);
-    elect(1);
-    write(Origin.CLIENT, Batches.transactional(PRODUCER, 1, 0, NOW, "next"));
+    write(Origin.CLIENT, Batches.transactional(PRODUCER, epoch, sequence, NOW, "next"));
 
     electUncleanly(1);
     assertTrue(isLeading(1));

@@ -5,6 +5,9 @@
 set -euo pipefail
 folder=$1
 ip link set lo up
+# A bridge takes the hardware address of a container, and changes it when that container ends.
+# Without an announcement, the other containers can't reach the host for up to a minute.
+echo 1 > /proc/sys/net/ipv4/conf/all/arp_notify
 # Podman's locks and state stay apart from those of the machine, and the machine's sockets are out of reach.
 mount -t tmpfs none /run
 mount -t tmpfs none /dev/shm

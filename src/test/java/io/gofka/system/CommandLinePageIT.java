@@ -53,7 +53,7 @@ class CommandLinePageIT {
             .commands()
             .lines()
             .filter(line -> !line.contains(" completion ") && !line.contains("--follow"))
-            .map(line -> line.contains(" delete ") ? line + " <<< yes" : line)
+            .map(line -> line.contains(" delete ") ? "<<< yes " + line : line)
             .collect(Collectors.joining("\n", "set -e\n", "\n"));
     ForkedProcess.Result result = shell.run(script);
     assertEquals(0, result.exitCode(), () -> script + result.all());

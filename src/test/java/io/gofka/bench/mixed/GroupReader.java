@@ -2,6 +2,7 @@ package io.gofka.bench.mixed;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +11,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 
 /** The only member of a group. It commits after each turn, and checks that its commits stay. */
@@ -100,13 +102,33 @@ final class GroupReader implements Reader {
    * Lets the reader poll until its consumer has passed all records that the partitions have now.
    */
   static void pollToEnd(Consumer<?, ?> consumer, List<TopicPartition> partitions, Reader reader) {
-    Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+    Map<TopicPartition, Long> ends = endOffsets(consumer, partitions);
     Clients.pollUntil(
         () -> "the consumer reaches " + ends,
         () ->
             consumer.assignment().containsAll(partitions)
                 && partitions.stream().allMatch(it -> consumer.position(it) >= ends.get(it)),
         () -> reader.poll(POLL));
+  }
+
+  /**
+   * With the consumer protocol, Kafka's consumer doesn't repeat this request when a leader's
+   * connection breaks. It throws instead, also with Apache Kafka as the broker.
+   */
+  static Map<TopicPartition, Long> endOffsets(
+      Consumer<?, ?> consumer, List<TopicPartition> partitions) {
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    Clients.pollUntil(
+        () -> "the leaders of " + partitions + " give their end offsets",
+        () -> ends.keySet().containsAll(partitions),
+        () -> {
+          try {
+            ends.putAll(consumer.endOffsets(partitions));
+          } catch (DisconnectException leaderHasStopped) {
+            // The next attempt waits for the consumer's reconnect backoff.
+          }
+        });
+    return ends;
   }
 
   @Override

@@ -125,7 +125,7 @@ final class GroupReader implements Reader {
           try {
             ends.putAll(consumer.endOffsets(partitions));
           } catch (DisconnectException leaderHasStopped) {
-            // The next attempt waits for the consumer's reconnect backoff.
+            // The consumer now refreshes its metadata, and a later attempt reaches the new leader.
           }
         });
     return ends;

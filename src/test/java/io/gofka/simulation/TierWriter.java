@@ -130,6 +130,10 @@ final class TierWriter {
     return builder.build();
   }
 
+  private static boolean isOfUnknownProducer(AppendResult result) {
+    return result.errorMessage().orElse("").contains("is unknown to this leader");
+  }
+
   private void send(
       SimulatedShard shard, TopicIdPartition id, ByteBuf bytes, Optional<Entry> repeated) {
     isWaiting = true;
@@ -144,7 +148,8 @@ final class TierWriter {
           boolean isRight =
               result.error() == ErrorCode.NONE
                   ? repeated.stream().allMatch(it -> it.batch.baseOffset() == result.baseOffset())
-                  : DataClients.RETRIABLE.contains(result.error());
+                  : DataClients.RETRIABLE.contains(result.error())
+                      && (repeated.isEmpty() || !isOfUnknownProducer(result));
           if (!isRight) {
             throw new Violation(
                 "a leader knows its producers and their repeated batches",

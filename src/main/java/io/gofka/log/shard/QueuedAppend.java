@@ -224,6 +224,7 @@ public final class QueuedAppend {
         checkNoOrphan(log, firstBatch(), ErrorCode.NOT_ENOUGH_REPLICAS);
         checkFirstSequence(log, firstBatch());
       }
+      checkNotOvertaking(log, firstBatch());
       return duplicate;
     }
     if (isMirrored()) {
@@ -299,6 +300,9 @@ public final class QueuedAppend {
     if (batch.hasProducerId()
         && !log.producers().isKnown(batch.producerId())
         && partition.refusedSequences().mustWait(id(), batch)) {
+      if (leaderEpoch > 0 && partition.refusedSequences().awaitedSequence(id(), batch) > 0) {
+        throw sendAgainInOrder(batch);
+      }
       throw new ApiException(
           ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
           "producer "
@@ -307,6 +311,36 @@ public final class QueuedAppend {
               + batch.baseSequence()
               + ", but an earlier one was refused and has to be sent again first");
     }
+  }
+
+  /**
+   * An unknown producer's earlier batches may still be in flight to a former leader, and could
+   * never follow this batch. A client repeats a batch only when no earlier batch is left, so the
+   * second attempt passes.
+   */
+  private void checkNotOvertaking(PartitionLog log, RecordBatch batch) {
+    if (leaderEpoch > 0
+        && batch.hasProducerId()
+        && batch.baseSequence() != 0
+        && requiredAcks() != 0
+        && !log.producers().isKnown(batch.producerId())
+        && partition.refusedSequences().awaitedSequence(id(), batch) != batch.baseSequence()) {
+      throw sendAgainInOrder(batch);
+    }
+  }
+
+  /**
+   * The log may merely have forgotten the producer. OUT_OF_ORDER_SEQUENCE_NUMBER would then make
+   * some clients abort their transaction, or stop.
+   */
+  private static ApiException sendAgainInOrder(RecordBatch batch) {
+    return new ApiException(
+        ErrorCode.NOT_ENOUGH_REPLICAS,
+        "producer "
+            + batch.producerId()
+            + " is unknown to this leader, and sends sequence "
+            + batch.baseSequence()
+            + "; it has to send this batch again after its earlier batches");
   }
 
   /**

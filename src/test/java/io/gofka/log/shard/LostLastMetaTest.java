@@ -87,6 +87,9 @@ class LostLastMetaTest extends UploadingShards {
   void leaderServesAndRepairsIfTheTransactionHasNoRecordsInTheBucket(String what, int laterBatches)
       throws IOException {
     uploadPastTheDeletedTransaction();
+    if (laterBatches > 0) {
+      assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, produce(1), "the producer is unknown");
+    }
     for (int sequence = 1; sequence <= laterBatches; sequence++) {
       assertEquals(ErrorCode.NONE, produce(sequence));
     }

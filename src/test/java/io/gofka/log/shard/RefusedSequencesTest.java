@@ -95,6 +95,41 @@ class RefusedSequencesTest {
   }
 
   @Test
+  void laterBatchWaitsForTheBatchThatAFormerLeaderHas() {
+    leadInNextEpoch();
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 1));
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 2));
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 3));
+    assertEquals(ErrorCode.NONE, send(0, 0));
+    assertEquals(ErrorCode.NONE, send(0, 1));
+    assertEquals(ErrorCode.NONE, send(0, 2));
+  }
+
+  @Test
+  void forgottenProducerGoesOnInOrderAtANewLeader() {
+    leadInNextEpoch();
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 6));
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 5));
+    assertEquals(ErrorCode.NONE, send(0, 5));
+    assertEquals(ErrorCode.NONE, send(0, 6));
+  }
+
+  @Test
+  void forgottenProducerGoesOnHoweverLateItRetries() {
+    leadInNextEpoch();
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 5));
+    fixture.host().elapse(ShardLimits.REFUSAL_KEPT_MS + 1);
+    assertEquals(ErrorCode.NONE, send(0, 5));
+  }
+
+  private void leadInNextEpoch() {
+    fixture.configure(partition, Map.of());
+    List<Integer> replicas = List.of(ShardFixture.BROKER, ShardFixture.BROKER + 1);
+    List<Integer> alone = List.of(ShardFixture.BROKER);
+    fixture.change(partition, new PartitionImage(replicas, alone, ShardFixture.BROKER, 1, 2));
+  }
+
+  @Test
   void producerThatBeginsAnewIsNotHeldToItsOldEpoch() {
     assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 0));
     fixture.configure(partition, Map.of());

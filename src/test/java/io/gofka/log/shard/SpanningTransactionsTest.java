@@ -117,7 +117,10 @@ class SpanningTransactionsTest extends UploadingShards {
     trimAsAnEarlierRelease();
     truncateAsFollower(1);
     elect(1);
-    write(Origin.CLIENT, Batches.transactional(PRODUCER, epoch, sequence, NOW, "next"));
+    for (int attempt = 0; attempt < 2; attempt++) { // An unknown producer may be refused once.
+      write(Origin.CLIENT, Batches.transactional(PRODUCER, epoch, sequence, NOW, "next"));
+    }
+    assertEquals(MARKER_OFFSET + 1, log().logEndOffset());
 
     electUncleanly(1);
     assertTrue(isLeading(1));

@@ -47,6 +47,13 @@ final class RecordRequests implements Requests {
                               && it.request().toString().contains("LogAppendTime")
                               && (it.kafkaHas(Errors.INVALID_TIMESTAMP)
                                   || it.gofkaHas(Errors.INVALID_TIMESTAMP))),
+                  Deviation.inState(
+                      "takes any first sequence number from an unknown producer",
+                      it ->
+                          it.isError(ApiKeys.PRODUCE, Errors.NONE, Errors.NOT_ENOUGH_REPLICAS)
+                              // Versions before 8 have no message.
+                              && (it.gofkaMessage().isEmpty()
+                                  || it.gofkaSays("is unknown to this leader"))),
                   Deviation.inAnswer(
                       "refuses an old batch that an idempotent producer repeats",
                       it ->

@@ -3,16 +3,15 @@ package io.gofka.dashboard.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.gofka.support.InLongRuns;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,7 +28,9 @@ class LargeReportTest {
 
   private static final int TICKS = 10;
 
-  private static final long MOST_MS = 100;
+  /** A report takes 23 MB, and 150 MB if its unchanged topics are mapped to JSON again. */
+  private static final long MOST_ALLOCATED_BYTES = 35_000_000;
+
   private static final long MOST_CHANGE_BYTES = 200_000;
 
   private record Log(long start, long end, long hw, long size) {}
@@ -78,15 +79,15 @@ class LargeReportTest {
     ReportWriter writer = new ReportWriter();
     FollowedNode followed = new FollowedNode(0);
     Interests interests = new Interests();
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    long spentNs = 0;
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long allocated = 0;
     long bytes = 0;
     for (long tick = 0; tick < 2 * TICKS; tick++) {
       round = tick;
       logs = partitions(); // The cost of measuring is not that of reporting.
       lags = groups();
       long nowMs = tick * ReportSource.FAST_MS;
-      long begunNs = threads.getCurrentThreadCpuTime();
+      long before = threads.getCurrentThreadAllocatedBytes();
       own.read(interests, nowMs);
       assertTrue(followed.asks(nowMs));
       ReportWriter.Numbered next =
@@ -95,14 +96,14 @@ class LargeReportTest {
       followed.onReport(next.number(), next.whole(), new JsonObject(sent), nowMs, nowMs);
       assertEquals(tick, followed.report().find(LOGS).orElseThrow().get("topic-1").get(9).end());
       assertEquals(tick, followed.report().find(LAGS).orElseThrow().get("group-1").lag());
-      if (tick >= TICKS) { // The first ones compile the code.
-        spentNs += threads.getCurrentThreadCpuTime() - begunNs;
+      if (tick >= TICKS) { // The first report is whole, and loads classes.
+        allocated += threads.getCurrentThreadAllocatedBytes() - before;
         bytes += sent.length();
       }
     }
     assertEquals(TOPICS, followed.report().find(LOGS).orElseThrow().size());
-    long meanMs = TimeUnit.NANOSECONDS.toMillis(spentNs / TICKS);
-    assertTrue(meanMs < MOST_MS, meanMs + " ms of processor time for each report");
+    long mean = allocated / TICKS;
+    assertTrue(mean < MOST_ALLOCATED_BYTES, mean + " allocated bytes for each report");
     assertTrue(bytes / TICKS < MOST_CHANGE_BYTES, bytes / TICKS + " bytes for each report");
   }
 }

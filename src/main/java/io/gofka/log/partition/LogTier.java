@@ -121,9 +121,25 @@ public final class LogTier {
   /** Deleted and expired records leave the disk in spite of a hold. */
   private long limitByTransactions(long offset) {
     long deletedEnd = pointer.orElseThrow().startOffset();
-    return offset > deletedEnd
-        ? Math.max(deletedEnd, log.retention().lastStartThatRestores(openOffset(), offset))
-        : offset;
+    if (offset <= deletedEnd) {
+      return offset;
+    }
+    long start =
+        mayHaveForgottenTransaction()
+            ? Math.min(offset, log.logStartOffset())
+            : log.retention().lastStartThatRestores(openOffset(), offset);
+    return Math.max(deletedEnd, start);
+  }
+
+  /**
+   * A log without a complete first snapshot may lack a transaction that is open at the bucket's
+   * end. Its later snapshots then lack the transaction too, but read as complete. If the log began
+   * at a later snapshot, no leader would look for the transaction's marker.
+   */
+  private boolean mayHaveForgottenTransaction() {
+    return needsConfirmations
+        && openOffset() < log.segments().get(0).baseOffset()
+        && !beginsWithCompleteSnapshot();
   }
 
   /**

@@ -1,9 +1,11 @@
 package io.gofka.log.replication;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderReplica;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A partition that this broker leads, during one leader epoch, with the requests that wait for its
@@ -14,6 +16,8 @@ public final class LedPartition {
   private final ParkedAppends parked = new ParkedAppends();
   private final List<PendingDeletion> deletions = new ArrayList<>(0);
   private boolean retryDue;
+  private int missingMarkers;
+  private Optional<IsrChange> withheld = Optional.empty();
 
   /**
    * A deletion of records that waits for the other replicas.
@@ -26,8 +30,9 @@ public final class LedPartition {
     }
   }
 
-  LedPartition(LeaderReplica replica) {
+  LedPartition(LeaderReplica replica, int missingMarkers) {
     this.replica = replica;
+    this.missingMarkers = missingMarkers;
   }
 
   public LeaderReplica replica() {
@@ -49,6 +54,24 @@ public final class LedPartition {
   /** Whether a request with a timeout is waiting. */
   boolean isWaitedFor() {
     return !parked.isEmpty() || !deletions.isEmpty();
+  }
+
+  /**
+   * Keeps the proposal back while markers are missing, and returns whether it has done so. A
+   * proposal ends the recovery from an unclean election, and no leader looks for a forgotten
+   * transaction after that.
+   */
+  boolean withhold(IsrChange proposal) {
+    if (missingMarkers > 0) {
+      withheld = Optional.of(proposal);
+    }
+    return missingMarkers > 0;
+  }
+
+  /** Returns the withheld proposal once all missing markers are written. */
+  Optional<IsrChange> onMarkersWritten(int count) {
+    missingMarkers -= count;
+    return missingMarkers == 0 ? withheld : Optional.empty();
   }
 
   /** True for the first caller, which has to set the timer. */

@@ -5,6 +5,7 @@ import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.log.partition.MarkerSearch;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.TierPointer;
@@ -12,12 +13,14 @@ import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the transaction markers that a new leader of a tiered partition has to write again. A
@@ -72,7 +75,12 @@ final class LostMarkers {
   static boolean mayLackForgottenMarker(ShardPartition partition) {
     return partition.image().leaderRecoveryState() == LeaderRecoveryState.RECOVERING
         && writesMarkers(partition)
+        && firstLocalOffset(partition) > pointer(partition).startOffset()
         && !partition.log().tier().beginsWithCompleteSnapshot();
+  }
+
+  private static long firstLocalOffset(ShardPartition partition) {
+    return partition.log().segments().get(0).baseOffset();
   }
 
   /** A mirror gets the markers from its source. */
@@ -87,17 +95,31 @@ final class LostMarkers {
 
   /** The search for the markers of forgotten transactions; empty if the meta has none. */
   Optional<MarkerSearch> searchForForgotten() {
-    if (!mayLackForgottenMarker(partition)) {
-      return Optional.empty();
-    }
-    long firstOffset = partition.log().segments().get(0).baseOffset();
-    var forgotten = new HashMap<>(openInBucket);
-    forgotten.values().removeIf(producer -> producer.transactionFirstOffset() >= firstOffset);
-    // The producer's open transaction may be a later transaction with another outcome.
-    forgotten.keySet().removeIf(this::isOpenInLog);
-    return forgotten.isEmpty()
+    Set<Long> producerIds =
+        forgotten(stored -> openInLog(stored).allMatch(open -> continuesAborted(open, stored)));
+    return producerIds.isEmpty()
         ? Optional.empty()
-        : Optional.of(new MarkerSearch(partition.log(), lastMeta.endOffset(), forgotten.keySet()));
+        : Optional.of(new MarkerSearch(partition.log(), lastMeta.endOffset(), producerIds));
+  }
+
+  /**
+   * For a log whose search has failed. A second marker changes nothing for a producer without an
+   * open transaction.
+   */
+  List<Marker> markersWithoutSearch() {
+    return markers(forgotten(stored -> openInLog(stored).findAny().isEmpty()));
+  }
+
+  /** The ids of the producers whose transaction the log may have forgotten. */
+  private Set<Long> forgotten(Predicate<ActiveProducer> filter) {
+    if (!mayLackForgottenMarker(partition)) {
+      return Set.of();
+    }
+    return openInBucket.values().stream()
+        .filter(stored -> stored.transactionFirstOffset() < firstLocalOffset(partition))
+        .filter(filter)
+        .map(ActiveProducer::producerId)
+        .collect(Collectors.toSet());
   }
 
   /**
@@ -122,13 +144,28 @@ final class LostMarkers {
     return markers;
   }
 
-  private boolean isOpenInLog(long producerId) {
-    return partition
-        .log()
-        .producers()
-        .describe(producerId)
-        .filter(producer -> producer.transactionFirstOffset() >= 0)
-        .isPresent();
+  private Stream<ActiveProducer> openInLog(ActiveProducer stored) {
+    return partition.log().producers().describe(stored.producerId()).stream()
+        .filter(producer -> producer.transactionFirstOffset() >= 0);
+  }
+
+  /**
+   * Whether the log's open transaction has the later records of the meta's aborted transaction,
+   * unless the log has a marker between them. The {@link #decidedTransactions} don't count here.
+   *
+   * <p>Records of a leader epoch after the manifest's belong to another transaction. Earlier
+   * records can belong to another transaction only if an earlier leader has lost the marker without
+   * notice. So a commit is left to the coordinator: an unclean election may lose records, but must
+   * not commit aborted records.
+   */
+  private boolean continuesAborted(ActiveProducer open, ActiveProducer stored) {
+    TierPointer pointer = pointer(partition);
+    int manifestEpoch = ObjectKey.parse(pointer.manifest()).orElseThrow().leaderEpoch();
+    return lastMeta.abortsLater(stored.producerId())
+        && open.epoch() == stored.epoch()
+        && firstLocalOffset(partition) <= pointer.endOffset() // Otherwise the search has a gap.
+        && open.transactionFirstOffset() >= pointer.endOffset()
+        && partition.log().epochAt(open.transactionFirstOffset()) <= manifestEpoch;
   }
 
   private Marker marker(ActiveProducer producer) {

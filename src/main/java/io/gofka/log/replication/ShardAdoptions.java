@@ -227,13 +227,15 @@ final class ShardAdoptions {
 
   // ---- a new leader
 
-  /** As {@link ShardLeading#lead}, but a new role begins only when the log continues the bucket. */
+  /**
+   * Begins or updates the role of leader. The role begins only when the log continues the bucket.
+   */
   void lead(ShardPartition partition) {
     int epoch = partition.leaderEpoch();
     if (partition.led().filter(led -> led.leaderEpoch() == epoch).isPresent()) {
-      leading.lead(partition, shard.image());
+      leading.update(partition, partition.led().get(), shard.image());
     } else if (partition.log().tier().continuesBucket() && !mayLackMarkers(partition)) {
-      begin(partition);
+      begin(partition, List.of());
     } else {
       leading.resign(partition);
       if (preparing.add(partition)) {
@@ -242,11 +244,12 @@ final class ShardAdoptions {
     }
   }
 
-  private void begin(ShardPartition partition) {
+  private void begin(ShardPartition partition, List<Marker> lost) {
     PartitionLog log = partition.log();
     // The stored high watermark may be older than the pointer.
     log.tier().pointer().ifPresent(pointer -> log.onCommitted(pointer.nextOffset()));
-    leading.lead(partition, shard.image());
+    leading.begin(partition, shard.image(), lost.size());
+    endTransactions(partition, lost);
   }
 
   private boolean mayLackMarkers(ShardPartition partition) {
@@ -280,17 +283,6 @@ final class ShardAdoptions {
                 && partition.leaderEpoch() == epoch
                 && partition.led().isEmpty()
                 && partition.log().tier().pointer().equals(pointer);
-    if (partition.log().tier().continuesBucket()
-        && LostMarkers.decidedTransactions(partition).isEmpty()) {
-      // Most likely no marker is missing, so the leader asks the bucket only once.
-      shard
-          .tier()
-          .readLastMeta(
-              pointer.orElseThrow(),
-              last -> findMarkers(partition, Optional.of(last), wanted),
-              failure -> serveUnchecked(partition, failure, List::of, wanted));
-      return;
-    }
     readLastMeta(
         partition,
         pointer.orElseThrow(),
@@ -314,6 +306,9 @@ final class ShardAdoptions {
   private void findMarkers(
       ShardPartition partition, Optional<PieceMeta> last, BooleanSupplier wanted) {
     if (last.isEmpty() || !wanted.getAsBoolean()) {
+      if (wanted.getAsBoolean() && LostMarkers.mayLackForgottenMarker(partition)) {
+        warnOfUncheckedMarkers(partition, "the last .meta is lost; `gofka tiered verify` names it");
+      }
       serve(partition, List::of, wanted);
       return;
     }
@@ -328,29 +323,26 @@ final class ShardAdoptions {
         .inOrder(
             search.get()::producersWithoutMarker,
             withoutMarker -> serve(partition, () -> lost.markers(withoutMarker), wanted),
-            failure -> serveUnchecked(partition, failure, () -> lost.markers(Set.of()), wanted));
+            failure -> {
+              if (wanted.getAsBoolean()) {
+                warnOfUncheckedMarkers(partition, failure.getMessage());
+              }
+              serve(partition, lost::markersWithoutSearch, wanted);
+            });
   }
 
-  private void serveUnchecked(
-      ShardPartition partition,
-      Throwable failure,
-      Supplier<List<Marker>> markers,
-      BooleanSupplier wanted) {
-    if (wanted.getAsBoolean()) {
-      LOG.warn(
-          "{}: after the unclean election, this leader could not check whether it has lost the marker of a transaction with records in the bucket: {}",
-          partition.id(),
-          failure.getMessage());
-    }
-    serve(partition, markers, wanted);
+  private static void warnOfUncheckedMarkers(ShardPartition partition, String cause) {
+    LOG.warn(
+        "{}: after the unclean election, this leader could not check whether it has lost the marker of a transaction with records in the bucket: {}",
+        partition.id(),
+        cause);
   }
 
   private void serve(
       ShardPartition partition, Supplier<List<Marker>> markers, BooleanSupplier wanted) {
     if (wanted.getAsBoolean() && !partition.appends().isWriting()) {
       preparing.remove(partition);
-      begin(partition);
-      endTransactions(partition, markers.get());
+      begin(partition, markers.get());
     } else {
       retry(partition);
     }
@@ -376,7 +368,8 @@ final class ShardAdoptions {
     int perAppend = Math.max(1, partition.config().segmentBytes() / MARKER_BYTES);
     for (int from = 0; from < lost.size(); from += perAppend) {
       ByteBuf markers = Unpooled.buffer();
-      for (Marker each : lost.subList(from, Math.min(lost.size(), from + perAppend))) {
+      List<Marker> part = lost.subList(from, Math.min(lost.size(), from + perAppend));
+      for (Marker each : part) {
         ByteBuf marker = each.batch(loop.timestampMs());
         markers.writeBytes(marker);
         marker.release();
@@ -387,7 +380,12 @@ final class ShardAdoptions {
           .append(
               new AppendRecords(List.of(append), Origin.MARKER, ACKS_LEADER, 0),
               results -> {
-                if (results.get(0).error() != ErrorCode.NONE && partition.led().equals(led)) {
+                if (!partition.led().equals(led)) {
+                  return;
+                }
+                if (results.get(0).error() == ErrorCode.NONE) {
+                  leading.onMarkersWritten(partition, led.orElseThrow(), part.size());
+                } else {
                   leading.resign(partition);
                   retry(partition);
                 }

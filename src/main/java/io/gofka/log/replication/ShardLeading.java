@@ -71,21 +71,24 @@ public final class ShardLeading {
 
   // ---- roles
 
-  /** Starts to lead the partition as given by the image, or continues to under a new image. */
-  void lead(ShardPartition partition, ClusterImage image) {
+  /** Continues to lead the partition in the same leader epoch, under a new image. */
+  void update(ShardPartition partition, LedPartition led, ClusterImage image) {
+    // While the partition had a single replica, appends were not reported.
+    perform(partition, led, led.replica().onAppended(loop.nowMs()));
+    int minInsyncReplicas = partition.config().minInsyncReplicas();
+    perform(
+        partition,
+        led,
+        led.replica().onImage(partition.image(), image, minInsyncReplicas, loop.nowMs()));
+  }
+
+  /**
+   * Starts to lead the partition as given by the image.
+   *
+   * @param missingMarkers how many {@link LostMarkers} the caller writes next
+   */
+  void begin(ShardPartition partition, ClusterImage image, int missingMarkers) {
     PartitionImage state = partition.image();
-    Optional<LedPartition> led = partition.led();
-    if (led.isPresent() && led.get().leaderEpoch() == state.leaderEpoch()) {
-      // While the partition had a single replica, appends were not reported.
-      perform(partition, led.get(), led.get().replica().onAppended(loop.nowMs()));
-      perform(
-          partition,
-          led.get(),
-          led.get()
-              .replica()
-              .onImage(state, image, partition.config().minInsyncReplicas(), loop.nowMs()));
-      return;
-    }
     resign(partition);
     partition.beginEpoch();
     shard.work().runDiskTasks(partition);
@@ -100,7 +103,7 @@ public final class ShardLeading {
             lagTimeMaxMs,
             partition.replicaLog(),
             loop.nowMs());
-    LedPartition next = new LedPartition(replica);
+    LedPartition next = new LedPartition(replica, missingMarkers);
     partition.lead(next);
     // Without other replicas there were no ISR proposals.
     boolean again = !partition.hasSingleReplica() && partition.hasLedIn(state.leaderEpoch());
@@ -156,6 +159,12 @@ public final class ShardLeading {
     }
     push.onAppended(partition, append);
     perform(partition, led.get(), led.get().replica().onAppended(loop.nowMs()));
+  }
+
+  /** The log now has {@code count} more of the markers that were missing at {@link #begin}. */
+  void onMarkersWritten(ShardPartition partition, LedPartition led, int count) {
+    led.onMarkersWritten(count)
+        .ifPresent(change -> isrRequests.add(new IsrRequests.Asker(partition, led), change));
   }
 
   /** Followers get the new log start offset soon. */
@@ -279,7 +288,9 @@ public final class ShardLeading {
       } else if (effect instanceof LeaderReplica.SessionEnded ended) {
         push.end(partition, ended.followerId());
       } else if (effect instanceof LeaderReplica.IsrProposed proposed) {
-        isrRequests.add(new IsrRequests.Asker(partition, led), proposed.change());
+        if (!led.withhold(proposed.change())) {
+          isrRequests.add(new IsrRequests.Asker(partition, led), proposed.change());
+        }
       } else if (effect instanceof LeaderReplica.IsrChanged changed) {
         onIsrChanged(partition, led, changed);
       } else {

@@ -31,7 +31,7 @@ public record RemovalCheck(
   /**
    * @param endOffset the bucket has the records before it
    * @param openOffset where the first transaction begins that is open at the bucket's end, at least
-   *     {@code fromOffset}; {@link Long#MAX_VALUE} without such a transaction
+   *     the pointer's start; {@link Long#MAX_VALUE} without such a transaction
    * @param loss of the first piece that the bucket can't confirm
    */
   public record Result(long endOffset, long openOffset, Optional<Loss> loss) {}
@@ -51,7 +51,7 @@ public record RemovalCheck(
         long firstOffset = producer.transactionFirstOffset();
         if (firstOffset >= 0
             && producers.mayHaveBatchIn(id, pointer.startOffset(), Long.MAX_VALUE)) {
-          openOffset = Math.min(openOffset, Math.max(fromOffset, firstOffset));
+          openOffset = Math.min(openOffset, Math.max(pointer.startOffset(), firstOffset));
         }
       }
     }

@@ -1,14 +1,18 @@
 package io.gofka.log.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.disk.Stamp;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.producer.ProducerMemory;
+import io.gofka.log.producer.ProducerState;
 import io.gofka.log.replication.LogTruncations;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
@@ -38,18 +42,23 @@ class SpanningTransactionsTest extends UploadingShards {
   private static final long FIRST_OFFSET = 2;
   private static final long MARKER_OFFSET = 10;
 
-  /** Each batch has a segment, and only the last segments have snapshots. */
   @BeforeEach
   void abortBeforeTheTopicIsTiered() {
+    abortBeforeTiering(() -> writePlain(1));
+  }
+
+  /** Each batch has a segment, and only the last segments have snapshots. */
+  private void abortBeforeTiering(Runnable writeBeforeMarker) {
     cluster.tier(id, Optional.empty());
     configure("internal.segment.bytes", "100");
     writePlain(FIRST_OFFSET);
     write(Origin.CLIENT, Batches.transactional(PRODUCER, 0, 0, NOW, "aborted"));
-    writePlain(MARKER_OFFSET - FIRST_OFFSET - 1);
+    writePlain(MARKER_OFFSET - FIRST_OFFSET - 2);
+    writeBeforeMarker.run();
     write(Origin.MARKER, Batches.marker(EndTxnMarker.Type.ABORT, PRODUCER, 0, 1, NOW));
     writePlain(5);
     configure("internal.segment.bytes", "100", "local.retention.bytes", "0");
-    cluster.tier(id, "cluster/again", TierPointer.EMPTY);
+    cluster.tier(id, "cluster/again-" + id.topic(), TierPointer.EMPTY);
   }
 
   @Test
@@ -140,16 +149,116 @@ class SpanningTransactionsTest extends UploadingShards {
   }
 
   @Test
-  void trimmedReplicaLeadsWithAWarningWhileTheBucketFails() throws ClassNotFoundException {
+  void trimmedReplicaWaitsWhileTheBucketFails() throws IOException {
+    trimAsAnEarlierRelease();
+    truncateAsFollower(1);
+    areReadsDown = true;
+
+    electUncleanly(1);
+    runFor(60);
+    assertFalse(isLeading(1));
+
+    areReadsDown = false;
+    runFor(2);
+    assertEndsWithAbortAt(MARKER_OFFSET);
+  }
+
+  @Test
+  void replicaWithAllRecordsOfTheBucketLeadsWhileTheBucketFails() {
+    trimAsAnEarlierRelease();
+    configure("internal.segment.bytes", "100");
+    cluster.tier(id, Optional.of(pointer(id).withStartAtLeast(8)));
+    uploadUpTo(9);
+    assertFalse(log().tier().beginsWithCompleteSnapshot());
+    areReadsDown = true;
+
+    electUncleanly(1);
+    assertTrue(isLeading(1));
+  }
+
+  @Test
+  void markerBeforeTheLogsStartDoesNotEndTheProducersNextTransaction() {
+    uploadUpTo(8);
+    write(Origin.CLIENT, Batches.transactional(PRODUCER, 0, 1, NOW, "next"));
+    log().deleteBefore(MARKER_OFFSET + 2);
+    runDiskTasks(1);
+    long endOffset = log().logEndOffset();
+
+    electUncleanly(1);
+    assertTrue(isLeading(1));
+    assertEquals(endOffset, log().logEndOffset());
+  }
+
+  /** Only a serving leader uploads the meta again. */
+  @Test
+  void trimmedReplicaLeadsWithAWarningIfTheLastMetaIsLost() throws ClassNotFoundException {
     trimAsAnEarlierRelease();
     elect(2);
-    areReadsDown = true;
+    bucket.delete(manifest().from(7).get(0).metaKey().toString());
 
     try (var lines = new LogLines(Class.forName("io.gofka.log.replication.ShardAdoptions"))) {
       electUncleanly(1);
+      transfer();
       assertTrue(isLeading(1));
       assertEquals(1, lines.count("could not check whether it has lost the marker"));
     }
+  }
+
+  @Test
+  void markerThatTheDiskRefusesIsWrittenAfterARestart() throws IOException {
+    trimAsAnEarlierRelease();
+    truncateAsFollower(1);
+    var broker = cluster.broker(1);
+    broker.disk().beforeWrite(SpanningTransactionsTest::refuseWrite);
+    electUncleanly(1);
+    assertEquals(MARKER_OFFSET, log().logEndOffset());
+
+    broker.disk().beforeWrite(() -> {});
+    broker.restart();
+    cluster.advance(2_000);
+    assertEndsWithAbortAt(MARKER_OFFSET);
+  }
+
+  @Test
+  void markerOfATransactionThatContinuesAfterTheBucketsEndIsWritten() throws IOException {
+    id = create("orders");
+    abortBeforeTiering(
+        () -> write(Origin.CLIENT, Batches.transactional(PRODUCER, 0, 1, NOW, "also aborted")));
+    trimAsAnEarlierRelease();
+    truncateAsFollower(1);
+
+    electUncleanly(1);
+    assertEndsWithAbortAt(MARKER_OFFSET);
+  }
+
+  @Test
+  void trimmedReplicaThatCannotSearchItsLogWritesTheMarker() throws IOException {
+    trimAsAnEarlierRelease();
+    truncateAsFollower(1);
+    Segment first = log().segments().get(0);
+    cluster.broker(1).disk().write(first.path(), new byte[first.sizeBytes()]);
+
+    electUncleanly(1);
+    assertEndsWithAbortAt(MARKER_OFFSET);
+  }
+
+  @Test
+  void trimmedReplicaDoesNotBeginAtASnapshotThatLacksTheTransaction() throws IOException {
+    trimAsAnEarlierRelease();
+    restartWithEmptySnapshotAt(9);
+    uploadUpTo(9);
+    truncateAsFollower(1);
+
+    electUncleanly(1);
+    assertEndsWithAbortAt(MARKER_OFFSET);
+  }
+
+  @Test
+  void trimmedReplicaRemovesSegmentsAgainWhenTheMarkerIsUploaded() throws IOException {
+    trimAsAnEarlierRelease();
+    restartWithEmptySnapshotAt(9);
+    runWithRetention(20);
+    assertEquals(log().logEndOffset(), localStart(1));
   }
 
   @Test
@@ -261,6 +370,15 @@ class SpanningTransactionsTest extends UploadingShards {
     runDiskTasks(1);
   }
 
+  /** A log that has forgotten the transaction writes such a snapshot when it rolls. */
+  private void restartWithEmptySnapshotAt(long offset) throws IOException {
+    byte[] empty = new ProducerState(new ProducerMemory(0)).encode();
+    byte[] stamped = Stamp.binary(id, LogFiles.name(offset, LogFiles.PRODUCERS), empty);
+    cluster.broker(1).disk().write(LogFiles.producers(log().folder(), offset), stamped);
+    cluster.broker(1).restart();
+    elect(1);
+  }
+
   private void electUncleanly(int broker) {
     PartitionImage before = cluster.state(id);
     cluster.change(
@@ -284,6 +402,7 @@ class SpanningTransactionsTest extends UploadingShards {
   }
 
   private void assertEndsWithAbortAt(long offset) throws IOException {
+    assertEquals(LeaderRecoveryState.RECOVERED, cluster.state(id).leaderRecoveryState());
     assertEquals(offset + 1, leaderLog().logEndOffset());
     Segment segment = leaderLog().lastWritten().orElseThrow();
     byte[] content = cluster.broker(cluster.state(id).leader()).disk().content(segment.path());

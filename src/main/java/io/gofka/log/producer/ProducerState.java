@@ -23,8 +23,9 @@ import java.util.OptionalLong;
  * Remembers the offsets of each producer's last five batches.
  *
  * <p>Confined to one thread, without I/O or clock. A producer that the log doesn't know, or whose
- * entry has expired or was removed by {@link ProducerMemory}, may begin with any sequence number. 0
- * follows after 2³¹-1. Source: KIP-98, KIP-360, KIP-890, KIP-1228.
+ * entry has expired or was removed by {@link ProducerMemory}, may begin with any sequence number. A
+ * leader may first ask for a retry: see {@link io.gofka.protocol.record.RefusedSequences}. Sequence
+ * 0 follows after 2³¹-1. Source: KIP-98, KIP-360, KIP-890, KIP-1228.
  */
 public final class ProducerState {
   /**

@@ -217,15 +217,7 @@ public final class QueuedAppend {
    */
   Optional<Duplicate> checkProducers(PartitionLog log) {
     if (isFromClient()) {
-      checkRefused(log, firstBatch());
-      Optional<Duplicate> duplicate = log.duplicateOf(firstBatch());
-      if (duplicate.isEmpty() && firstBatch().isTransactional()) {
-        checkVerified(log, firstBatch());
-        checkNoOrphan(log, firstBatch(), ErrorCode.NOT_ENOUGH_REPLICAS);
-        checkFirstSequence(log, firstBatch());
-      }
-      checkNotOvertaking(log, firstBatch());
-      return duplicate;
+      return checkClientBatch(log, firstBatch());
     }
     if (isMirrored()) {
       return Optional.empty(); // The source has checked them.
@@ -241,6 +233,23 @@ public final class QueuedAppend {
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<Duplicate> checkClientBatch(PartitionLog log, RecordBatch batch) {
+    boolean isUnknown = batch.hasProducerId() && !log.producers().isKnown(batch.producerId());
+    if (isUnknown) {
+      checkRefused(batch);
+    }
+    Optional<Duplicate> duplicate = log.duplicateOf(batch);
+    if (duplicate.isEmpty() && batch.isTransactional()) {
+      checkVerified(log, batch);
+      checkNoOrphan(log, batch, ErrorCode.NOT_ENOUGH_REPLICAS);
+      checkFirstSequence(log, batch);
+    }
+    if (isUnknown) {
+      checkNotOvertaking(batch); // Last, so that a final error needs no second attempt.
+    }
+    return duplicate;
   }
 
   /** The error is retriable: the next attempt is verified again, and gets a final answer. */
@@ -296,10 +305,8 @@ public final class QueuedAppend {
     }
   }
 
-  private void checkRefused(PartitionLog log, RecordBatch batch) {
-    if (batch.hasProducerId()
-        && !log.producers().isKnown(batch.producerId())
-        && partition.refusedSequences().mustWait(id(), batch)) {
+  private void checkRefused(RecordBatch batch) {
+    if (partition.refusedSequences().mustWait(id(), batch)) {
       if (leaderEpoch > 0 && partition.refusedSequences().awaitedSequence(id(), batch) > 0) {
         throw sendAgainInOrder(batch);
       }
@@ -318,12 +325,10 @@ public final class QueuedAppend {
    * never follow this batch. A client repeats a batch only when no earlier batch is left, so the
    * second attempt passes.
    */
-  private void checkNotOvertaking(PartitionLog log, RecordBatch batch) {
+  private void checkNotOvertaking(RecordBatch batch) {
     if (leaderEpoch > 0
-        && batch.hasProducerId()
         && batch.baseSequence() != 0
         && requiredAcks() != 0
-        && !log.producers().isKnown(batch.producerId())
         && partition.refusedSequences().awaitedSequence(id(), batch) != batch.baseSequence()) {
       throw sendAgainInOrder(batch);
     }

@@ -52,7 +52,7 @@ final class RecordRequests implements Requests {
                       it ->
                           it.isError(ApiKeys.PRODUCE, Errors.NONE, Errors.NOT_ENOUGH_REPLICAS)
                               // Versions before 8 have no message.
-                              && (it.gofkaMessage().isEmpty()
+                              && (it.exchange().version() < 8
                                   || it.gofkaSays("is unknown to this leader"))),
                   Deviation.inAnswer(
                       "refuses an old batch that an idempotent producer repeats",

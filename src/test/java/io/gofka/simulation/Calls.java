@@ -34,10 +34,16 @@ final class Calls {
    */
   <R> Future<R> ask(
       SimulatedProcess from, SimulatedProcess to, Supplier<Future<R>> question, long timeoutMs) {
+    return askDespiteSilence(from, to, question, Math.min(timeoutMs, silenceMs));
+  }
+
+  /** As {@link #ask}, for a client that doesn't notice a silent connection before its timeout. */
+  <R> Future<R> askDespiteSilence(
+      SimulatedProcess from, SimulatedProcess to, Supplier<Future<R>> question, long timeoutMs) {
     Promise<R> answer = Promise.promise();
     int life = from.incarnation();
     from.afterMs(
-        Math.max(1, Math.min(timeoutMs, silenceMs)),
+        Math.max(1, timeoutMs),
         () ->
             answer.tryFail(
                 new ApiException(

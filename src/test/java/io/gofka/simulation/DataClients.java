@@ -104,6 +104,12 @@ final class DataClients {
     }
   }
 
+  void startShortLivedProducers() {
+    for (int partition = 0; partition < ReplicationWorkload.PARTITIONS; partition++) {
+      produce(partition, Kind.SHORT_LIVED, 300 + partition, MAX_IN_FLIGHT);
+    }
+  }
+
   void produce(int partition, Kind kind, long producerId, int maxInFlight) {
     DataProducer producer = new DataProducer(this, partition, kind, producerId, maxInFlight);
     producers.add(producer);

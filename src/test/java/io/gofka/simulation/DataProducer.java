@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Writes batches into one partition, several at a time where it is idempotent. As the Java client
@@ -30,6 +31,11 @@ import java.util.Optional;
 final class DataProducer {
   enum Kind {
     IDEMPOTENT,
+    /**
+     * Idempotent, and often takes a new producer id. It sends several first batches at once, and
+     * waits for a silent leader until another broker leads.
+     */
+    SHORT_LIVED,
     /** Tries again, and may write twice. */
     PLAIN,
     /** Doesn't wait for the replicas, and never tries again. */
@@ -39,15 +45,18 @@ final class DataProducer {
   /** Of which it may have batches under way. */
   private static final int MOST_CONNECTIONS = 3;
 
+  /** Larger than every producer's first id, so that no id is used twice. */
+  private static final int ID_STEP = 1_000;
+
   private final DataClients clients;
   private final ReplicationWorkload workload;
   private final World world;
   private final int partition;
   private final Kind kind;
-  private final long producerId;
   private final int maxInFlight;
   private final List<Sent> unacknowledged = new ArrayList<>();
   private final Map<SimulatedBroker, Connection> connections = new HashMap<>();
+  private long producerId;
   private int nextSequence;
   private int number;
   private int leaderEpoch = -1;
@@ -105,8 +114,12 @@ final class DataProducer {
   void start() {
     long gap = clients.gapMicros() / (maxInFlight > 1 ? 2 : 1);
     clients.machine().afterwards(world.about(gap), this::start);
-    // Where nobody knows the producer yet, any of its batches is taken for the first.
-    int most = everAcknowledged ? MOST_CONNECTIONS * maxInFlight : 1;
+    if (kind == Kind.SHORT_LIVED && unacknowledged.isEmpty() && world.chance(0.5)) {
+      producerId += ID_STEP;
+      nextSequence = 0;
+      acknowledgedUpTo = 0;
+    }
+    int most = everAcknowledged || kind == Kind.SHORT_LIVED ? MOST_CONNECTIONS * maxInFlight : 1;
     if (!clients.isStopped() && unacknowledged.size() < (maxInFlight == 1 ? 1 : most)) {
       unacknowledged.add(build());
       sendAll();
@@ -133,7 +146,7 @@ final class DataProducer {
           Optional.of(Unpooled.wrappedBuffer(value.getBytes(StandardCharsets.UTF_8))));
     }
     int sequence = nextSequence;
-    if (kind == Kind.IDEMPOTENT) {
+    if (kind == Kind.IDEMPOTENT || kind == Kind.SHORT_LIVED) {
       builder.producer(producerId, (short) 0, sequence);
       nextSequence += count;
     }
@@ -192,15 +205,19 @@ final class DataProducer {
     }
     batch.underWay = true;
     over.underWay.add(batch);
-    int timeoutMs = (int) workload.sessionTimeoutMs();
     int index = over.sent++;
-    workload
-        .calls()
-        .ask(clients.machine(), leader, () -> arrived(leader, over, index, batch), 2L * timeoutMs)
+    ask(leader, () -> arrived(leader, over, index, batch))
         .onComplete(
             result -> over.answers.arrive(index, () -> onAnswer(leader, batch, over, result)),
             cause -> breakDown(leader, over));
     return true;
+  }
+
+  private Future<AppendResult> ask(SimulatedBroker leader, Supplier<Future<AppendResult>> append) {
+    long sessionMs = workload.sessionTimeoutMs();
+    return kind == Kind.SHORT_LIVED
+        ? workload.calls().askDespiteSilence(clients.machine(), leader, append, 4 * sessionMs)
+        : workload.calls().ask(clients.machine(), leader, append, 2 * sessionMs);
   }
 
   private Future<AppendResult> arrived(

@@ -2,6 +2,7 @@ package io.gofka.simulation;
 
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * One seed of a whole cluster: controllers and brokers with real logs, and clients; first among
@@ -45,10 +46,18 @@ final class ReplicationSimulation {
   }
 
   static Result run(long seed, boolean tracing) {
+    return run(seed, tracing, clients -> {});
+  }
+
+  static Result runWithShortLivedProducers(long seed, boolean tracing) {
+    return run(seed, tracing, DataClients::startShortLivedProducers);
+  }
+
+  private static Result run(long seed, boolean tracing, Consumer<DataClients> startMoreClients) {
     ReplicationSimulation simulation = new ReplicationSimulation(seed, tracing);
     Optional<Violation> violation = Optional.empty();
     try {
-      simulation.run();
+      simulation.run(startMoreClients);
     } catch (Violation found) {
       violation = Optional.of(found);
     } catch (RuntimeException thrown) {
@@ -71,10 +80,11 @@ final class ReplicationSimulation {
         world.tracing() ? mix + "\n" + world.lastTrace() : "");
   }
 
-  private void run() {
+  private void run(Consumer<DataClients> startMoreClients) {
     world.trace(mix.toString());
     cluster.nodes().forEach(SimulatedNode::start);
     workload.start();
+    startMoreClients.accept(workload.dataClients());
     nemesis.start();
     world.runUntil(mix.faultPhaseMicros());
     world.trace("=== heal");

@@ -51,6 +51,14 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  @InCi
+  void noBatchOvertakesItsProducersFirstBatch() {
+    SeedResult.checkAll(
+        Seeds.kept("first-batch-seeds.txt"), ReplicationSimulation::runWithShortLivedProducers);
+    SeedResult.checkAll(Seeds.of(1, 4, 500), ReplicationSimulation::runWithShortLivedProducers);
+  }
+
+  @Test
   void rareSequencesOfFaultsBreakNoPromise() {
     int sequences = FaultSequence.count();
     SeedResult.checkAll(Seeds.of(sequences, 3 * sequences, 30 * sequences), FaultSequence::run);

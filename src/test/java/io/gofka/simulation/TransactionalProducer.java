@@ -71,7 +71,9 @@ final class TransactionalProducer {
   private final Map<Integer, Integer> sequences = new HashMap<>();
   private final Map<Integer, Integer> leaderEpochs = new HashMap<>();
 
-  /** A log that doesn't know a producer accepts any sequence, so its first batch is sent alone. */
+  /**
+   * The first batch to a log is sent alone. {@link DataProducer.Kind#SHORT_LIVED} sends several.
+   */
   private final Set<Writer> knownIn = new HashSet<>();
 
   private Optional<ProducerIdAndEpoch> identity = Optional.empty();

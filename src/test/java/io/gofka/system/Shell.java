@@ -36,7 +36,8 @@ public final class Shell {
     if (loaded.exitCode() != 0) {
       throw new AssertionError(loaded.all());
     }
-    String archive = ClassArchive.options().stream().map("'%s'"::formatted).collect(joining(" "));
+    String archive =
+        ClassArchive.commandOptions().stream().map("'%s'"::formatted).collect(joining(" "));
     try {
       Files.writeString(folder.resolve("completion.bash"), loaded.out());
       Files.writeString(

@@ -44,8 +44,7 @@ final class MirrorFixture implements AutoCloseable {
 
   /** Runs {@code gofka mirror WORDS} to its end, whatever that is. */
   ForkedProcess.Result run(String... words) {
-    var command =
-        new ArrayList<>(GofkaProcess.shortLived("200m", List.of("-XX:+UseSerialGC"), "mirror"));
+    var command = new ArrayList<>(GofkaProcess.shortLived("200m", List.of(), "mirror"));
     command.addAll(List.of(words));
     command.addAll(List.of("--bootstrap", target.bootstrap()));
     return ForkedProcess.run(command, LONG_LIMIT);

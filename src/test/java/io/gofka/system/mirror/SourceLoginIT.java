@@ -318,8 +318,7 @@ class SourceLoginIT {
   }
 
   private void assertPrints(int exitCode, String part, String... words) {
-    var command =
-        new ArrayList<>(GofkaProcess.shortLived("200m", List.of("-XX:+UseSerialGC"), "mirror"));
+    var command = new ArrayList<>(GofkaProcess.shortLived("200m", List.of(), "mirror"));
     command.addAll(List.of(words));
     command.addAll(List.of("--bootstrap", target.bootstrap()));
     ForkedProcess.Result result = run(command);

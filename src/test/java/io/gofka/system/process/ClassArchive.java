@@ -1,28 +1,29 @@
 package io.gofka.system.process;
 
-import static io.gofka.support.Hang.LIMIT;
-
+import io.gofka.cli.launch.ArchiveMaker;
+import io.gofka.support.Hang;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The loaded classes of a node as an archive that later nodes map into their memory: a start takes
- * half the processor time then, and the system tests start a hundred nodes. The first test makes
- * it, beside the jar. Without it, nodes start as usual.
+ * The class-data archives that the script {@code gofka} would make: an archive for nodes and an
+ * archive for commands. They halve the processor time of a start, and the system tests start
+ * hundreds of JVMs. The first test makes them, beside the jar. Without them, JVMs start as usual.
  */
 public final class ClassArchive {
 
   private static final Path OF_COMMANDS = GofkaProcess.jar().resolveSibling("cache/classes.jsa");
-  private static final Path ARCHIVE = Path.of(OF_COMMANDS + ".node");
+  private static final Path OF_NODES = Path.of(OF_COMMANDS + ".node");
 
   static {
     Path jar = GofkaProcess.jar();
     try {
       if (Files.exists(jar)) {
-        SharedFile.makeOnce(ARCHIVE, Optional.of(jar), ClassArchive::makeIn);
+        SharedFile.makeOnce(OF_NODES, Optional.of(jar), ClassArchive::makeIn);
       }
     } catch (IOException | AssertionError failure) {
       System.err.println("No archive of classes, nodes start slowly: " + failure);
@@ -31,9 +32,14 @@ public final class ClassArchive {
 
   private ClassArchive() {}
 
-  /** Options for a node's JVM. One that can't use the archive starts without it, silently. */
+  /** Options for a node's JVM. A JVM that can't use the archive starts without it, silently. */
   public static List<String> options() {
-    return options(ARCHIVE);
+    return options(OF_NODES);
+  }
+
+  /** Options for the JVM of a command other than {@code server}. */
+  public static List<String> commandOptions() {
+    return options(OF_COMMANDS);
   }
 
   static List<String> options(Path archive) {
@@ -47,30 +53,20 @@ public final class ClassArchive {
     return "-Dgofka.class.archive=" + OF_COMMANDS;
   }
 
+  /** Puts the archive for commands in its place, and returns the archive for nodes. */
   private static Path makeIn(Path folder) throws IOException {
-    Path config = folder.resolve("node.yaml");
-    Files.writeString(
-        config,
-        "server.data_dir: %s%nhttp.port: -1%nkafka.listeners: PLAINTEXT://%s%n"
-            .formatted(folder.resolve("data"), "127.0.0.1:" + Ports.free()));
-    Path made = folder.resolve("node.jsa");
-    List<String> server =
-        Java.command(
-            "256m",
-            List.of(
-                "-XX:ArchiveClassesAtExit=" + made,
-                "-jar",
-                GofkaProcess.jar().toString(),
-                "server",
-                "--config",
-                config.toString()));
-    try (ForkedProcess running = ForkedProcess.start(server)) {
-      Await.until(
-          () -> "a node is ready: " + running.out() + running.err(),
-          () -> (running.out() + running.err()).contains("is ready for Kafka clients"));
-      running.terminate();
-      running.await(LIMIT);
+    Path made = folder.resolve(OF_COMMANDS.getFileName());
+    List<String> maker =
+        Java.onClassPath(
+            GofkaProcess.jar().toString(),
+            "64m",
+            ArchiveMaker.class.getName(),
+            List.of(made.toString()));
+    ForkedProcess.Result result = ForkedProcess.run(maker, Hang.LONG_LIMIT);
+    if (result.exitCode() != 0) {
+      throw new IOException(result.all());
     }
-    return made;
+    Files.move(made, OF_COMMANDS, StandardCopyOption.ATOMIC_MOVE);
+    return folder.resolve(OF_NODES.getFileName());
   }
 }

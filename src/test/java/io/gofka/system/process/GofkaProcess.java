@@ -70,7 +70,12 @@ public final class GofkaProcess extends BrokerProcess {
   public static List<String> shortLived(String heap, List<String> jvmOptions, String... arguments) {
     var all = new ArrayList<>(jvmOptions);
     all.add("-XX:TieredStopAtLevel=1");
-    all.addAll(ClassArchive.options());
+    if (arguments.length == 0 || arguments[0].equals("server")) {
+      all.addAll(ClassArchive.options());
+    } else {
+      all.add("-XX:+UseSerialGC");
+      all.addAll(ClassArchive.commandOptions());
+    }
     all.addAll(List.of("-jar", jar().toString()));
     all.addAll(List.of(arguments));
     return Java.command(heap, all);

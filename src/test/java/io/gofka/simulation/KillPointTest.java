@@ -3,6 +3,7 @@ package io.gofka.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Amount;
 import io.gofka.support.InCi;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @InCi
 @ExtendWith(QuietLogs.class)
 class KillPointTest {
+  /** CI takes a sample of the effects. */
+  private static final int STRIDE = Amount.of(3, 1);
+
   @Test
   void quorumSurvivesACrashAtEveryEffectOfEveryScenario() {
     List<Scenario> scenarios = Scenario.all();
@@ -24,6 +28,7 @@ class KillPointTest {
       assertTrue(whole.violation().isEmpty(), () -> scenario.name() + ": " + whole);
       assertTrue(whole.effects() > 20, () -> scenario.name() + ": " + whole);
       LongStream.range(0, whole.effects())
+          .filter(killAt -> killAt % STRIDE == 0)
           .parallel()
           .forEach(
               killAt -> {

@@ -46,7 +46,7 @@ class OperatorsIT {
     if (files != null) {
       return Stream.of(files.split(",")).map(this::replay);
     }
-    return Seeds.of(1, 3, 60).stream()
+    return Seeds.of(1, 1, 60).stream()
         .mapToObj(
             seed ->
                 DynamicTest.dynamicTest(

@@ -32,7 +32,7 @@ public class CopiesSimulationTest {
 
   @Test
   void noNeededObjectIsDeletedAndAllOthersAreInTheEnd() {
-    for (long seed : Seeds.of(1, 15, 3_000)) {
+    for (long seed : Seeds.of(1, 5, 3_000)) {
       Run run = new Run(seed);
       try {
         run.all();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Helm installs and changes the chart, and its pods, hooks and tests run as containers. */
 @Needs({Need.NETWORK_NAMESPACES, Need.PODMAN, Need.KUBERNETES, Need.HELM})
-class ChartPodsIT {
+class HelmPodsIT {
   private static final String PLAIN = "bootstrap.servers=gofka.orders.svc:9092";
 
   /** The claims are on the machine's disk, which may be too full for a move by default. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @InCi
 @ExtendWith(QuietLogs.class)
 class KillPointTest {
-  /** CI takes a sample of the effects. */
+  /** CI takes every third effect, and the long run all effects. */
   private static final int STRIDE = Amount.of(3, 1);
 
   @Test

@@ -169,7 +169,7 @@ class KerberosIT {
 
   private static ForkedProcess.Result gofka(Kdc of, String words, String... jvmOptions) {
     List<String> options = new ArrayList<>(List.of(jvmOptions));
-    options.addAll(List.of("-XX:+UseSerialGC", of.jvmOption()));
+    options.add(of.jvmOption());
     Map<String, String> variables =
         Map.of(
             "GOFKA_BOOTSTRAP",

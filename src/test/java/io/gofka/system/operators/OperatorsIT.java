@@ -46,7 +46,8 @@ class OperatorsIT {
     if (files != null) {
       return Stream.of(files.split(",")).map(this::replay);
     }
-    return Seeds.of(1, 1, 60).stream()
+    // Every third seed has three nodes, beginning with seed 2.
+    return Seeds.of(1, 1, 60).from(2).stream()
         .mapToObj(
             seed ->
                 DynamicTest.dynamicTest(

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,17 +57,23 @@ public final class ClassArchive {
   /** Puts the archive for commands in its place, and returns the archive for nodes. */
   private static Path makeIn(Path folder) throws IOException {
     Path made = folder.resolve(OF_COMMANDS.getFileName());
-    List<String> maker =
+    // The developer's profiles and logins have no place in the training run.
+    var maker = new ArrayList<>(List.of("env", "-i"));
+    maker.addAll(
         Java.onClassPath(
             GofkaProcess.jar().toString(),
             "64m",
             ArchiveMaker.class.getName(),
-            List.of(made.toString()));
+            List.of(made.toString())));
     ForkedProcess.Result result = ForkedProcess.run(maker, Hang.LONG_LIMIT);
     if (result.exitCode() != 0) {
       throw new IOException(result.all());
     }
+    Path ofNodes = folder.resolve(OF_NODES.getFileName());
+    if (!Files.exists(ofNodes)) { // The jar of 0.2.0 makes one archive for both.
+      Files.copy(made, ofNodes);
+    }
     Files.move(made, OF_COMMANDS, StandardCopyOption.ATOMIC_MOVE);
-    return folder.resolve(OF_NODES.getFileName());
+    return ofNodes;
   }
 }

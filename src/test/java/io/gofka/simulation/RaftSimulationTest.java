@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RaftSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 60, 10_000);
+  private static final Seeds SEEDS = Seeds.of(1, 200, 10_000);
   private static final int SEEDS_RUN_TWICE = Amount.of(4, 200);
   private static final double VIRTUAL_HOURS_PER_SEED = 0.15;
 

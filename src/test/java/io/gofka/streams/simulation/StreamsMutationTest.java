@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.simulation.Mutant;
 import io.gofka.simulation.MutationProof;
 import io.gofka.simulation.QuietLogs;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +64,13 @@ class StreamsMutationTest {
               "> TOMBSTONES_KEPT_MS * 2"));
 
   @Test
-  @InCi
+  void everyMutantStillFitsTheCode() {
+    MUTANTS.forEach(Mutant::source);
+    RARE.forEach(Mutant::source);
+  }
+
+  @Test
+  @InLongRuns
   void deliberateBugsAreFound() {
     hunt(MUTANTS);
   }

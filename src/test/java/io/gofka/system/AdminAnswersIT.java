@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.support.WireClient;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -340,6 +341,7 @@ class AdminAnswersIT {
   // ---- settings of brokers that no broker knows
 
   @Test
+  @InLongRuns
   void settingsThatNobodyKnowsAreKeptAndShownAndStopNoStart() throws Exception {
     var broker = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(OTHER_BROKER));
     var all = new ConfigResource(ConfigResource.Type.BROKER, "");

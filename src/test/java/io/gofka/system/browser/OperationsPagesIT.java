@@ -125,6 +125,7 @@ class OperationsPagesIT {
   }
 
   @Test
+  @InLongRuns
   void settingsOfBrokersAreChangedAndAThrottleThatWasLeftIsShown() {
     open(1, "/nodes");
     BROWSER.type("Name contains", "log.dirs");
@@ -167,6 +168,7 @@ class OperationsPagesIT {
 
   @Test
   @Order(Integer.MAX_VALUE) // The other tests need three nodes.
+  @InLongRuns
   void nodeIsRemovedInItsOwnPageWhenNoTopicNeedsIt() throws Exception {
     create("wide", 1, 2, 3);
     create("narrow", 3);

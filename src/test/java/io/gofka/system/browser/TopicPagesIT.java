@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.RegistryCalls;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Broker;
@@ -143,6 +144,7 @@ class TopicPagesIT {
   }
 
   @Test
+  @InLongRuns
   void schemasAreRegisteredCheckedComparedAndDeletedOnThePageAndByTheCommand(@TempDir Path folder)
       throws IOException {
     String order =
@@ -186,6 +188,7 @@ class TopicPagesIT {
   }
 
   @Test
+  @InLongRuns
   void mirroredTopicIsMarkedAndReadOnlyAndInTheHeadlineWhenStopped() {
     String page = Browser.pageOf(NODE.broker());
     try (Broker source = Broker.create(BrokerSettings.named("topic-pages-source"))) {

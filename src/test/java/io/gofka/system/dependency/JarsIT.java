@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -40,6 +41,7 @@ class JarsIT {
   private static final String MOVED = PUBLIC + "shaded/";
 
   @Test
+  @InLongRuns
   void projectWithAnOldKafkaClientRunsItsTestsOnOurCluster() {
     var result =
         run(

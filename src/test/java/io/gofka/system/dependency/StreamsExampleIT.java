@@ -3,6 +3,7 @@ package io.gofka.system.dependency;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.docs.ShellExamples;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.Shell;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A user copies {@code examples/streams} to a folder outside the checkout, builds it with Maven,
  * and follows its README.
  */
+@InLongRuns
 class StreamsExampleIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("streams-example"));

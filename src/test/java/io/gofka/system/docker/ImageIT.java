@@ -131,6 +131,7 @@ class ImageIT {
   }
 
   @Test
+  @InLongRuns
   void jarAloneSaysOnceThatItCannotLoadTwoCodecs() throws IOException {
     Container node =
         node(

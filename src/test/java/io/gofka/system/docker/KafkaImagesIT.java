@@ -76,6 +76,7 @@ class KafkaImagesIT {
   }
 
   @Test
+  @InLongRuns
   void serviceForConfluentsImageHasItsKeyItsUsersAndItsHealthChecks() throws IOException {
     mount("/etc/kafka/secrets/node.pem", TestCertificates.pem(certificates.node("n")));
     String jaas =

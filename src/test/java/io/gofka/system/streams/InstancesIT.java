@@ -77,6 +77,7 @@ class InstancesIT {
   }
 
   @Test
+  @InLongRuns
   void historyThatIsLoadedAfterAWaitHasItsResultsAndASecondLoadOneLineInTheLog() {
     create("first-hour", "hours");
     InstanceProcess instance = start(HOURLY, "idleAfter=PT2S");

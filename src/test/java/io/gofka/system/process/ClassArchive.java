@@ -9,6 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
 
 /**
  * The class-data archives that the script {@code gofka} would make: an archive for nodes and an
@@ -19,6 +22,9 @@ public final class ClassArchive {
 
   private static final Path OF_COMMANDS = GofkaProcess.jar().resolveSibling("cache/classes.jsa");
   private static final Path OF_NODES = Path.of(OF_COMMANDS + ".node");
+  private static final Pattern DASHBOARD_CLASS =
+      Pattern.compile(
+          "(io/(?:gofka/dashboard|gofka/chaos|gofka/tools|vertx/ext/web)/[\\w/$]+)\\.class");
 
   static {
     Path jar = GofkaProcess.jar();
@@ -59,6 +65,7 @@ public final class ClassArchive {
     Path made = folder.resolve(OF_COMMANDS.getFileName());
     // The developer's profiles and logins have no place in the training run.
     var maker = new ArrayList<>(List.of("env", "-i"));
+    maker.add("JAVA_TOOL_OPTIONS='-XX:ExtraSharedClassListFile=" + listDashboard(folder) + "'");
     maker.addAll(
         Java.onClassPath(
             GofkaProcess.jar().toString(),
@@ -75,5 +82,21 @@ public final class ClassArchive {
     }
     Files.move(made, OF_COMMANDS, StandardCopyOption.ATOMIC_MOVE);
     return ofNodes;
+  }
+
+  /**
+   * The training run leaves the dashboard out. Loaded from the jar on a slow machine, its classes
+   * take so long that {@link LogAudit} would blame the event loop.
+   */
+  private static Path listDashboard(Path folder) throws IOException {
+    try (var jar = new ZipFile(GofkaProcess.jar().toFile())) {
+      List<String> classes =
+          jar.stream()
+              .map(entry -> DASHBOARD_CLASS.matcher(entry.getName()))
+              .filter(Matcher::matches)
+              .map(match -> match.group(1))
+              .toList();
+      return Files.write(folder.resolve("dashboard"), classes);
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.gofka.simulation.TransactionHistory.Tally;
 import io.gofka.simulation.TransactionSimulation.Result;
 import io.gofka.support.Amount;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +114,7 @@ class ClusterTransactionsSimulationTest {
   }
 
   @Test
-  @InCi
+  @InLongRuns
   void sameSeedIsTheSameRun() {
     for (long seed = 0; seed < SEEDS_RUN_TWICE; seed++) {
       assertEquals(

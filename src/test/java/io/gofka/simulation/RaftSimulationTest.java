@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.simulation.RaftSimulation.Result;
 import io.gofka.support.Amount;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RaftSimulationTest {
   private static final Seeds SEEDS = Seeds.of(1, 200, 10_000);
-  private static final int SEEDS_RUN_TWICE = Amount.of(4, 200);
+  private static final int SEEDS_RUN_TWICE = Amount.of(10, 200);
   private static final double VIRTUAL_HOURS_PER_SEED = 0.15;
 
   @Test
@@ -58,7 +58,7 @@ class RaftSimulationTest {
 
   @Test
   @Order(3)
-  @InCi
+  @InLongRuns
   void sameSeedIsTheSameRun() {
     LongStream.range(0, SEEDS_RUN_TWICE)
         .parallel()

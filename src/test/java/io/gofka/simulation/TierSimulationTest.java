@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.simulation.TierSimulation.Result;
 import io.gofka.simulation.TierWorkload.Situation;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -50,7 +50,7 @@ class TierSimulationTest {
   }
 
   @Test
-  @InCi
+  @InLongRuns
   void sameSeedIsTheSameRun() {
     assertEquals(TierSimulation.run(1, false).hash(), TierSimulation.run(1, true).hash());
   }

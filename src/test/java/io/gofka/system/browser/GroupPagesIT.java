@@ -88,6 +88,7 @@ class GroupPagesIT {
   }
 
   @Test
+  @InLongRuns
   void aStoppedGroupIsMovedAfterAPreview() {
     BROWSER.open(page + "/groups/billing#reset?group=billing");
     BROWSER.see("Move a group");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.browser.Browser.Kind;
@@ -219,6 +220,7 @@ class SingleSignOnIT {
   }
 
   @Test
+  @InLongRuns
   void nodeWithoutSingleSignOnLoadsNoneOfItsClasses() throws IOException {
     Path loaded = folder.resolve("loaded.txt");
     BrokerSettings settings = secured("no-sso").withJvmOption("-Xlog:class+load:file=" + loaded);

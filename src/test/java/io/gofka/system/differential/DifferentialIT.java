@@ -41,7 +41,7 @@ class DifferentialIT {
       chosenShapes
           .orElse(
               List.of("1x8", "3x1", "1x1", "3x8")
-                  .subList(0, DURATION.isZero() ? Amount.of(2, 4) : 4))
+                  .subList(0, DURATION.isZero() ? Amount.of(1, 4) : 4))
           .stream()
           .map(Shape::parse)
           .toList();

@@ -9,7 +9,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
 import io.gofka.system.process.MavenJars;
@@ -146,7 +145,6 @@ class ClientJarIT {
   }
 
   @Test
-  @InLongRuns
   void programRunsBesideVertx4AndTheFirstMutinyOfQuarkus3() {
     String older =
         MavenJars.classPath("io.vertx:vertx-core:4.1.4", "io.smallrye.reactive:mutiny:2.1.0");

@@ -14,9 +14,10 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 
 /**
- * The class-data archives that the script {@code gofka} would make: an archive for nodes and an
- * archive for commands. They halve the processor time of a start, and the system tests start
- * hundreds of JVMs. The first test makes them, beside the jar. Without them, JVMs start as usual.
+ * The class-data archives for nodes and for commands that the script {@code gofka} would make, with
+ * the dashboard's classes added. They halve the processor time of a start, and the system tests
+ * start hundreds of JVMs. The first test makes them, beside the jar. Without them, JVMs start as
+ * usual.
  */
 public final class ClassArchive {
 

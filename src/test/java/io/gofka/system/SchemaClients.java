@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.Need;
@@ -26,7 +26,7 @@ final class SchemaClients {
 
   /** Waits for a good end, and returns what it has printed. */
   static List<String> linesOf(ForkedProcess script) {
-    ForkedProcess.Result result = script.await(LIMIT);
+    ForkedProcess.Result result = script.await(LONG_LIMIT);
     assertEquals(0, result.exitCode(), result::all);
     return result.out().lines().toList();
   }

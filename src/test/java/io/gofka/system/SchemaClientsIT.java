@@ -3,6 +3,7 @@ package io.gofka.system;
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
 import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -164,6 +165,7 @@ class SchemaClientsIT {
     long ofNode = node.out().lines().count() + (long) ROUNDS * LANGUAGES.size();
     Await.until(
         "both clients go on",
+        LONG_LIMIT, // Includes the start of the client for Node.js, which loads thousands of files.
         () ->
             !python.isAlive()
                 || !node.isAlive()

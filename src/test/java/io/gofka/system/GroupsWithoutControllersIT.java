@@ -106,6 +106,7 @@ class GroupsWithoutControllersIT {
   }
 
   @Test
+  @InLongRuns
   void groupsGoOnOnceAMajorityThatStoodStillIsBack() throws Exception {
     try (var cluster = Cluster.combined(BROKERS, settings("paused"))) {
       cluster.start();

@@ -84,6 +84,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void topicsToolCreatesDescribesAltersListsAndDeletes() {
     String topic = fresh("topics-tool");
     assertMatches(
@@ -156,6 +157,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void consoleToolsCarryKeysAndHeaders() throws Exception {
     String topic = fresh("console");
     toolReading(

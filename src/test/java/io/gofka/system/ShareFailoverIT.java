@@ -84,6 +84,7 @@ class ShareFailoverIT {
   }
 
   @Test
+  @InLongRuns
   void promisesHoldWhenTheShareCoordinatorIsKilled() throws Throwable {
     assertPromisesHold(() -> {}, () -> killAndRestart(() -> leaderOf("__share_group_state")));
   }

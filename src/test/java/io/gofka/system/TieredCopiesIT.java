@@ -55,6 +55,7 @@ class TieredCopiesIT {
   }
 
   @Test
+  @InLongRuns
   void originalKeepsEveryRecordWhateverItsCopyDoes() throws Exception {
     List<String> topics = List.of("idle", "deleted", "expired", "written");
     try (Broker original = server.node(SETTINGS);

@@ -97,6 +97,7 @@ class ImageIT {
   }
 
   @Test
+  @InLongRuns
   void arbitraryUserOfGroupZeroUsesEveryCodecWithAReadOnlyRoot() throws IOException {
     Container node =
         node(

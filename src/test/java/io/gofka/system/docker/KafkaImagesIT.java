@@ -115,6 +115,7 @@ class KafkaImagesIT {
   }
 
   @Test
+  @InLongRuns
   void serviceForBitnamisImageLetsOnlyItsUsersIn() throws IOException {
     Identity node = certificates.node("n");
     mount("/bitnami/kafka/config/certs/kafka.keystore.key", node.keyPem());

@@ -64,6 +64,7 @@ class InstancesIT {
   }
 
   @Test
+  @InLongRuns
   void eachWordIsCountedOnceAlthoughOneOfTwoInstancesIsKilled() {
     create("word-count", "lines", "counts");
     InstanceProcess one = start(WORDS);

@@ -21,12 +21,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Helm installs and changes the chart, and its pods, hooks and tests run as containers. Classes run
- * from Z to A, and this class is too slow for a name that would start it last.
- */
+/** Helm installs and changes the chart, and its pods, hooks and tests run as containers. */
 @Needs({Need.NETWORK_NAMESPACES, Need.PODMAN, Need.KUBERNETES, Need.HELM})
-class HelmPodsIT {
+class ChartPodsIT {
   private static final String PLAIN = "bootstrap.servers=gofka.orders.svc:9092";
 
   /** The claims are on the machine's disk, which may be too full for a move by default. */

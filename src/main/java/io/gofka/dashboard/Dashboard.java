@@ -35,6 +35,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private static final Logger LOG = Loggers.of(Dashboard.class);
 
   private static final String REGISTRY = "/registry";
+  private static final String BRIDGE_CLASS = "io.vertx.ext.web.handler.sockjs.SockJSHandler";
   private static final String JSON_CLASS = "io.vertx.core.json.jackson.DatabindCodec";
 
   private final Vertx vertx;
@@ -125,10 +126,8 @@ public final class Dashboard implements Handler<HttpServerRequest> {
       return;
     }
     if (page == null) {
-      page =
-          classes("io.vertx.ext.web.handler.sockjs.SockJSHandler")
-              .compose(done -> load())
-              .map(DashboardShell::router);
+      // In this order, the event loop serves others between making the shell and its routes.
+      page = load().compose(shell -> classes(BRIDGE_CLASS).map(done -> shell.router()));
     }
     request.pause();
     page.onComplete(

@@ -151,6 +151,7 @@ public final class DiscoveredFormation implements Formation {
   @Override
   public List<FormationEffect> onAnswer(int ofRound, String peer, NodeStatus status, long nowMs) {
     if (isDecided() || !rounds.takes(ofRound, peer)) {
+      rounds.onLateAnswer();
       return List.of();
     }
     rounds.answered(peer, status);
@@ -180,7 +181,7 @@ public final class DiscoveredFormation implements Formation {
       throw new ApiException(ErrorCode.INVALID_REQUEST, refusal);
     }
     if (!request.ballot().proposer().equals(self.incarnationId())) {
-      nextAttemptMs = Math.max(nextAttemptMs, nowMs + ANSWER_TIMEOUT_MS); // Let it finish.
+      nextAttemptMs = Math.max(nextAttemptMs, nowMs + rounds.answerTimeoutMs()); // Let it finish.
     }
     return new PromiseReply(self.replica(), self.address(), acceptor.onRequest(request));
   }
@@ -221,6 +222,7 @@ public final class DiscoveredFormation implements Formation {
       latestBallot = Math.max(latestBallot, promised.number());
     }
     if (isDecided() || !isCurrent(request)) {
+      rounds.onLateAnswer();
       return List.of();
     }
     attempt.orElseThrow().onReply(reply);
@@ -252,7 +254,7 @@ public final class DiscoveredFormation implements Formation {
     if (!current.isPhaseOver(nowMs)) {
       return List.of();
     }
-    if (current.beginAccepting(nowMs)) {
+    if (current.beginAccepting(nowMs + rounds.answerTimeoutMs())) {
       return List.of(current.effect());
     }
     attempt = Optional.empty();
@@ -337,7 +339,11 @@ public final class DiscoveredFormation implements Formation {
     Ballot ballot = new Ballot(latestBallot, self.incarnationId());
     FormationAttempt next =
         new FormationAttempt(
-            self.controllers(), ballot, controllers, !roster.knowsOfQuorum(), nowMs);
+            self.controllers(),
+            ballot,
+            controllers,
+            !roster.knowsOfQuorum(),
+            nowMs + rounds.answerTimeoutMs());
     attempt = Optional.of(next);
     return List.of(next.effect());
   }

@@ -20,6 +20,12 @@ public interface Formation {
   /** A node without an answer in this time counts as missing in this round. */
   long ANSWER_TIMEOUT_MS = 1_000;
 
+  /**
+   * Replaces {@link #ANSWER_TIMEOUT_MS} once an answer has come too late. Each question needs a new
+   * connection, so with a slow name server or processor, every answer would come too late.
+   */
+  long SLOW_ANSWER_TIMEOUT_MS = 8_000;
+
   /** To be called at the start, and at each {@link #nextDeadlineMs}. */
   List<FormationEffect> onTick(long nowMs);
 

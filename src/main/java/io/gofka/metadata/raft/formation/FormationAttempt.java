@@ -35,22 +35,23 @@ final class FormationAttempt {
   /**
    * @param controllers to ask, by node id, including this one
    * @param mayChooseVoters whether it may propose voters of its own
+   * @param deadlineMs for the replies of phase 1
    */
   FormationAttempt(
       int configuredControllers,
       Ballot ballot,
       SortedMap<String, HostPort> controllers,
       boolean mayChooseVoters,
-      long nowMs) {
+      long deadlineMs) {
     this.majority = configuredControllers / 2 + 1;
     this.mayChooseVoters = mayChooseVoters;
     this.controllers = new TreeMap<>(controllers);
-    ask(new PromiseRequest(configuredControllers, ballot, Optional.empty()), nowMs);
+    ask(new PromiseRequest(configuredControllers, ballot, Optional.empty()), deadlineMs);
   }
 
-  private void ask(PromiseRequest next, long nowMs) {
+  private void ask(PromiseRequest next, long nextDeadlineMs) {
     request = next;
-    deadlineMs = nowMs + Formation.ANSWER_TIMEOUT_MS;
+    deadlineMs = nextDeadlineMs;
     pending.clear();
     pending.addAll(controllers.keySet());
   }
@@ -102,13 +103,16 @@ final class FormationAttempt {
   }
 
   /** Begins phase 2 after a successful phase 1; returns false when the attempt has failed. */
-  boolean beginAccepting(long nowMs) {
+  boolean beginAccepting(long nextDeadlineMs) {
     if (request.voters().isPresent() || promises.size() < majority) {
       return false;
     }
     Optional<VoterSet> voters = votersToPropose();
     voters.ifPresent(
-        some -> ask(new PromiseRequest(request.controllers(), request.ballot(), voters), nowMs));
+        some ->
+            ask(
+                new PromiseRequest(request.controllers(), request.ballot(), voters),
+                nextDeadlineMs));
     return voters.isPresent();
   }
 

@@ -94,6 +94,7 @@ public final class QuorumFormation implements Formation {
   @Override
   public List<FormationEffect> onAnswer(int ofRound, String peer, NodeStatus status, long nowMs) {
     if (decided || !rounds.takes(ofRound, peer)) {
+      rounds.onLateAnswer();
       return List.of();
     }
     if (status.nodeId().equals(peer)) {

@@ -23,9 +23,19 @@ final class StatusRounds {
   private boolean open;
   private long startedMs;
   private String lastWait = "";
+  private long answerTimeoutMs = Formation.ANSWER_TIMEOUT_MS;
+
+  long answerTimeoutMs() {
+    return answerTimeoutMs;
+  }
+
+  /** A node has answered, but too late to count. */
+  void onLateAnswer() {
+    answerTimeoutMs = Formation.SLOW_ANSWER_TIMEOUT_MS;
+  }
 
   boolean isTimedOut(long nowMs) {
-    return open && nowMs - startedMs >= Formation.ANSWER_TIMEOUT_MS;
+    return open && nowMs - startedMs >= answerTimeoutMs;
   }
 
   boolean isNextDue(long nowMs) {
@@ -33,7 +43,7 @@ final class StatusRounds {
   }
 
   long nextDeadlineMs() {
-    return startedMs + (open ? Formation.ANSWER_TIMEOUT_MS : Formation.ROUND_MS);
+    return startedMs + (open ? answerTimeoutMs : Formation.ROUND_MS);
   }
 
   AskAll begin(SortedMap<String, HostPort> peers, long nowMs) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three new controllers form their quorum although every answer is slow. Each question needs a new
- * connection, which takes seconds with a slow name server, or with TLS on a small processor.
+ * connection: a lookup of the name, a handshake and a greeting, whose delays add up.
  */
 class SlowAnswersTest {
   private static final long STEP_MS = 50;
@@ -103,7 +103,8 @@ class SlowAnswersTest {
 
   private void askStatus(String asker, int round, String key, String peer) {
     Formation asking = controllers.get(asker);
-    after(statusDelayMs, () -> perform(asker, asking.onAnswer(round, key, status(peer), nowMs)));
+    NodeStatus whenAsked = status(peer);
+    after(statusDelayMs, () -> perform(asker, asking.onAnswer(round, key, whenAsked, nowMs)));
   }
 
   private void askPromise(String asker, PromiseRequest request, String peer) {

@@ -4,7 +4,6 @@ import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
@@ -19,8 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -34,7 +31,6 @@ class GroupsWithoutControllersIT {
   private static final int BROKERS = 3;
   private static final int CONTROLLER = 1;
   private static final String ALONE = "No active controller has answered in time";
-  private static final Pattern METRICS = Pattern.compile("Metrics at (http://\\S+)/metrics");
   private static final TopicPartition FIRST = new TopicPartition("read", 0);
   private static final TopicPartition SECOND = new TopicPartition("read", 1);
 
@@ -63,9 +59,7 @@ class GroupsWithoutControllersIT {
   }
 
   private int readiness(Broker broker) throws Exception {
-    Matcher told = METRICS.matcher(broker.log());
-    assertTrue(told.find(), broker::log);
-    URI uri = URI.create(told.group(1) + "/health/ready");
+    URI uri = URI.create(broker.httpAddress() + "/health/ready");
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(LIMIT).build();
     return http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode();
   }

@@ -31,8 +31,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -58,7 +56,6 @@ class LogDirectoriesIT {
   private static final int BROKER = 1;
   private static final int VALUE_BYTES = 64 * 1024;
   private static final String RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
-  private static final Pattern METRICS = Pattern.compile("Metrics at (http://\\S+/metrics)");
 
   private Path large;
   private Path small;
@@ -238,9 +235,8 @@ class LogDirectoriesIT {
   }
 
   private String metrics() throws Exception {
-    Matcher told = METRICS.matcher(broker.log());
-    assertTrue(told.find());
-    var request = HttpRequest.newBuilder(URI.create(told.group(1))).timeout(LIMIT).build();
+    URI metrics = URI.create(broker.httpAddress() + "/metrics");
+    var request = HttpRequest.newBuilder(metrics).timeout(LIMIT).build();
     return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
   }
 

@@ -15,6 +15,7 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.ClusterPlace;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PrometheusIT {
   private static final Path RULES = Path.of("conf/prometheus-alerts.yaml");
   private static final Path DASHBOARD = Path.of("conf/grafana-dashboard.json");
-  private static final Pattern ADDRESS = Pattern.compile("Metrics at http://(\\S+)/metrics");
   private static final Pattern DURATION = Pattern.compile("(for: |\\[)(\\d+)([mh])\\b");
   private static final String ODD_GROUP = "a \"quoted\\\" группа\nof two lines";
   private static final TopicPartition ARCHIVE = new TopicPartition("archive", 0);
@@ -343,7 +343,7 @@ class PrometheusIT {
   }
 
   private static String target(Broker node) {
-    return ADDRESS.matcher(node.log()).results().findFirst().orElseThrow().group(1);
+    return URI.create(node.httpAddress()).getAuthority();
   }
 
   /** Each minute of a duration becomes a second. */

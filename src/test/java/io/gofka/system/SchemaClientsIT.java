@@ -61,7 +61,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Needs(Need.SCHEMA_CLIENTS)
 class SchemaClientsIT {
-  private static final Pattern HTTP = Pattern.compile("Metrics at (http://\\S+)/metrics");
   private static final String ITEM = "thé";
   private static final int ROUNDS = 3;
   private static final List<String> LANGUAGES = List.of("avro", "protobuf", "json");
@@ -218,7 +217,7 @@ class SchemaClientsIT {
   /** By the export of the page Messages. */
   private static List<String> onPage(Broker node, String topic) throws IOException {
     List<String> orders = new ArrayList<>();
-    String export = page(node) + "/api/v1/topics/" + topic + "/export?format=jsonl";
+    String export = node.httpAddress() + "/api/v1/topics/" + topic + "/export?format=jsonl";
     String rest = "";
     do {
       var piece = new JsonObject(get(export + (rest.isEmpty() ? "" : "&ranges=" + rest)));
@@ -287,13 +286,8 @@ class SchemaClientsIT {
     return topics.get("_schemas").partitions().get(0).leader().id();
   }
 
-  /** Each start takes another port. */
-  private static String page(Broker node) {
-    return HTTP.matcher(node.log()).results().reduce((earlier, last) -> last).get().group(1);
-  }
-
   private static String url(Broker node) {
-    return page(node) + "/registry";
+    return node.httpAddress() + "/registry";
   }
 
   private static String urls(Stream<Broker> nodes) {

@@ -2,7 +2,6 @@ package io.gofka.system.badday;
 
 import static io.gofka.system.KafkaClients.get;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.Hang;
@@ -26,8 +25,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -74,7 +71,6 @@ final class DamagedCluster implements AutoCloseable {
 
   private static final int HEALTHY = Cluster.FIRST_BROKER_ID;
   private static final int DAMAGED = HEALTHY + 1;
-  private static final Pattern PAGE = Pattern.compile("Metrics at (http://\\S+)/metrics");
   private static final String NEVER = String.valueOf(Hang.NEVER_MS);
 
   private final HttpClient http = HttpClient.newHttpClient();
@@ -294,9 +290,7 @@ final class DamagedCluster implements AutoCloseable {
   }
 
   private String page() {
-    Matcher told = PAGE.matcher(cluster.node(HEALTHY).log());
-    assertTrue(told.find(), "the broker's log has the address of its page");
-    return told.group(1);
+    return cluster.node(HEALTHY).httpAddress();
   }
 
   /**

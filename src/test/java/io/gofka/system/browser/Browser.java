@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -49,8 +47,6 @@ import org.openqa.selenium.logging.LoggingPreferences;
  */
 public final class Browser
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  private static final Pattern METRICS = Pattern.compile("Metrics at (http://\\S+)/metrics");
-
   /**
    * Elements that are in sight and not behind an open dialog. Asking for the name of each one takes
    * long, so those are left out that don't have it in any of the places where names come from.
@@ -96,9 +92,7 @@ public final class Browser
 
   /** The address of a node's dashboard, without a slash at the end. */
   public static String pageOf(Broker node) {
-    Matcher found = METRICS.matcher("");
-    Await.until("the node says where its HTTP server is", () -> found.reset(node.log()).find());
-    return found.group(1);
+    return node.httpAddress();
   }
 
   @Override

@@ -18,7 +18,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Test;
 /** The built-in registry on a mirrored {@code _schemas}. */
 class MirroredSchemasIT {
   private static final String TOPIC = "_schemas";
-  private static final Pattern PAGE = Pattern.compile("Metrics at (http://\\S+)/metrics");
 
   private final HttpClient http = HttpClient.newHttpClient();
 
@@ -165,8 +163,8 @@ class MirroredSchemasIT {
   }
 
   private static HttpRequest.Builder request(Side side, String path) {
-    var found = PAGE.matcher(side.nodes().get(0).log()).results().reduce((earlier, last) -> last);
-    return HttpRequest.newBuilder(URI.create(found.orElseThrow().group(1) + "/registry" + path));
+    return HttpRequest.newBuilder(
+        URI.create(side.nodes().get(0).httpAddress() + "/registry" + path));
   }
 
   private static int idOf(String answer) {

@@ -2,6 +2,7 @@ package io.gofka.system.process;
 
 import io.gofka.support.Need;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** A broker in a process of its own: it can be killed and started again on the same data. */
 public interface Broker extends AutoCloseable {
@@ -19,6 +20,13 @@ public interface Broker extends AutoCloseable {
 
   /** All that the process has written since the first start. */
   String log();
+
+  /** {@code http://host:port} of Gofka's HTTP server in the last start. Each start takes a port. */
+  default String httpAddress() {
+    Pattern line = Pattern.compile("Metrics at (http://\\S+)/metrics");
+    Await.until("the node says where its HTTP server is", () -> line.matcher(log()).find());
+    return line.matcher(log()).results().reduce((earlier, last) -> last).orElseThrow().group(1);
+  }
 
   boolean isRunning();
 

@@ -83,12 +83,6 @@ final class DataProducer {
     private final List<Sent> underWay = new ArrayList<>();
     private int sent;
     private boolean broken;
-
-    /**
-     * The broker didn't know the topic yet. As {@code ProduceHandler} does, it then refuses the
-     * batches that are in flight behind the first batch.
-     */
-    private boolean firstBatchCameEarly;
   }
 
   /** A batch that has not been acknowledged. */
@@ -234,19 +228,17 @@ final class DataProducer {
         index,
         () -> {
           if (leader.isUp() && leader.incarnation() == life) {
-            append(leader, over, batch, answer);
+            append(leader, batch, (int) workload.sessionTimeoutMs(), answer);
           }
         });
     return answer.future();
   }
 
   private void append(
-      SimulatedBroker leader, Connection over, Sent batch, Promise<AppendResult> answer) {
-    int timeoutMs = (int) workload.sessionTimeoutMs();
+      SimulatedBroker leader, Sent batch, int timeoutMs, Promise<AppendResult> answer) {
     SimulatedReplicas there = workload.replicas(leader).orElse(null);
     TopicImage topic = leader.services().image().topic(ReplicationWorkload.TOPIC).orElse(null);
-    if (there == null || topic == null || over.firstBatchCameEarly) {
-      over.firstBatchCameEarly |= !everAcknowledged;
+    if (there == null || topic == null) {
       answer.tryFail(new Calls.Refused(leader.name()));
       return;
     }

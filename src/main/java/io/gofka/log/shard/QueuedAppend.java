@@ -307,7 +307,7 @@ public final class QueuedAppend {
 
   private void checkRefused(RecordBatch batch) {
     if (partition.refusedSequences().mustWait(id(), batch)) {
-      if (leaderEpoch > 0 && partition.refusedSequences().awaitedSequence(id(), batch) > 0) {
+      if (partition.refusedSequences().awaitedSequence(id(), batch) > 0) {
         throw sendAgainInOrder(batch);
       }
       throw new ApiException(
@@ -321,13 +321,12 @@ public final class QueuedAppend {
   }
 
   /**
-   * An unknown producer's earlier batches may still be in flight to a former leader, and could
-   * never follow this batch. A client repeats a batch only when no earlier batch is left, so the
-   * second attempt passes.
+   * An unknown producer's earlier batches may have gone to a former leader, or have come before
+   * this broker knew the topic. They could never follow this batch. A client repeats a batch only
+   * when no earlier batch is left, so the second attempt passes.
    */
   private void checkNotOvertaking(RecordBatch batch) {
-    if (leaderEpoch > 0
-        && batch.baseSequence() != 0
+    if (batch.baseSequence() != 0
         && requiredAcks() != 0
         && partition.refusedSequences().awaitedSequence(id(), batch) != batch.baseSequence()) {
       throw sendAgainInOrder(batch);

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
  * batches may have been deleted long ago (KIP-360). But when the first of several batches in flight
  * is refused, the second must not be accepted before the first is sent again. Kafka accepts it.
  * After OUT_OF_ORDER_SEQUENCE_NUMBER for a batch that isn't its next one, a client sends all of
- * them again, in order. After a leader change, a shard also refuses such a producer's batch once,
- * because an earlier batch may be at the former leader. For one thread.
+ * them again, in order. A shard also refuses such a producer's batch once if it doesn't begin with
+ * 0, because an earlier batch may never have reached the shard. For one thread.
  *
  * @param <P> says to which partition a batch was sent
  */

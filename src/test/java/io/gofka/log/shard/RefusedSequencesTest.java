@@ -76,6 +76,7 @@ class RefusedSequencesTest {
 
     fixture.host().elapse(1);
 
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 1));
     assertEquals(ErrorCode.NONE, send(0, 1));
   }
 
@@ -84,14 +85,28 @@ class RefusedSequencesTest {
     assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 5));
     assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 6));
     fixture.configure(partition, Map.of());
-    assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, send(0, 6));
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 6));
     assertEquals(ErrorCode.NONE, send(0, 5));
   }
 
   @Test
-  void producerThatNobodyHasRefusedMayBeginAnywhere() {
+  void producerMayBeginAnywhereAtItsSecondAttempt() {
     fixture.configure(partition, Map.of());
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 5));
     assertEquals(ErrorCode.NONE, send(0, 5)); // KIP-360: its first batches may be deleted long ago.
+  }
+
+  /** A broker that doesn't know a new topic yet refuses a batch before it reaches a shard. */
+  @Test
+  void laterBatchWaitsForTheBatchThatTheFirstLeaderNeverSaw() {
+    fixture.configure(partition, Map.of());
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 1));
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 2));
+    fixture.host().elapse(ShardLimits.REFUSAL_KEPT_MS + 1);
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 3));
+    for (int sequence = 0; sequence <= 3; sequence++) {
+      assertEquals(ErrorCode.NONE, send(0, sequence));
+    }
   }
 
   @Test
@@ -143,6 +158,7 @@ class RefusedSequencesTest {
     for (int i = 0; i < RefusedSequences.MAX_TURNED_AWAY; i++) {
       assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, send(0, 1));
     }
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 1));
     assertEquals(ErrorCode.NONE, send(0, 1));
   }
 }

@@ -11,7 +11,6 @@ import io.gofka.broker.api.RequestContext;
 import io.gofka.broker.api.ShardRequests;
 import io.gofka.broker.api.TopicTraffic.Api;
 import io.gofka.common.ApiException;
-import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.AppendRecords;
@@ -38,7 +37,6 @@ import io.gofka.protocol.message.ProduceResponse.TopicProduceResponse;
 import io.gofka.protocol.record.BatchValidator;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordsRefusedException;
-import io.gofka.protocol.record.RefusedSequences;
 import io.gofka.protocol.record.compression.Codec;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -49,7 +47,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 
 /**
  * Produce, key 0, versions 3 to 13: append record batches. v3 magic 2 and transactional id; v5 log
@@ -75,36 +72,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
       EnumSet.of(
           ErrorCode.CORRUPT_MESSAGE, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_LEADER_OR_FOLLOWER);
 
-  /** The part of the heap, of which {@link #early} may take its share. */
-  private static final long EARLY_HEAP_BYTES = 16 << 20;
-
-  /** Batches that were in flight together arrive within this time. */
-  static final long EARLY_KEPT_MS = 5_000;
-
   private final BrokerContext broker;
   private final Optional<ContentCheck.Factory> contentChecks;
 
-  /**
-   * Batches that came before this broker knew their partition, and so never reached its shard.
-   * Those that were in flight behind them come on the same connection.
-   */
-  private final RefusedSequences<Destination> early;
-
-  /** A partition as a connection names it. The name itself may be long. */
-  private record Destination(long connection, int nameHash, UUID topicId, int index) {
-    Destination(RequestContext context, TopicProduceData data, PartitionProduceData part) {
-      this(context.connection().id(), data.name().hashCode(), data.topicId(), part.index());
-    }
-  }
-
   public ProduceHandler(BrokerContext broker, ContentCheck.Factory contentChecks) {
-    this(broker, contentChecks, Clock.SYSTEM::nowMs);
-  }
-
-  ProduceHandler(BrokerContext broker, ContentCheck.Factory contentChecks, LongSupplier clockMs) {
     this.contentChecks = Optional.of(contentChecks);
     this.broker = broker;
-    this.early = new RefusedSequences<>(EARLY_HEAP_BYTES, EARLY_KEPT_MS, clockMs);
   }
 
   /**
@@ -160,8 +133,6 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
                   ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
                   : PartitionLookup.unknown(context.apiVersion() >= FIRST_VERSION_WITH_TOPIC_IDS);
           partAnswer.errorCode(error.code());
-          idempotentBatch(part)
-              .ifPresent(batch -> early.refused(new Destination(context, data, part), batch));
         } else if (malformation.isPresent()) {
           partAnswer
               .errorCode(malformation.get().errorCode().code())
@@ -170,8 +141,6 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
           partAnswer
               .errorCode(ErrorCode.INVALID_REQUIRED_ACKS.code())
               .errorMessage("acks is " + acks + ", allowed are -1, 0 and 1");
-        } else if (!early.isEmpty() && mustWait(new Destination(context, data, part), part)) {
-          partAnswer.errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
         } else {
           appends.add(new PartitionAppend(partition.get(), records));
           awaiting.add(partAnswer);
@@ -207,16 +176,6 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
               LeaderHints.add(response, results, broker, context);
               return acks == ACKS_NONE ? withoutResponse(response) : Reply.of(response);
             });
-  }
-
-  /** Whether the batch follows an early one that hasn't been sent again. */
-  private boolean mustWait(Destination destination, PartitionProduceData part) {
-    Optional<RecordBatch> batch = idempotentBatch(part);
-    if (batch.isPresent() && early.mustWait(destination, batch.get())) {
-      return true;
-    }
-    batch.ifPresent(awaited -> early.forget(destination, awaited));
-    return false;
   }
 
   private static Optional<RecordBatch> idempotentBatch(PartitionProduceData part) {

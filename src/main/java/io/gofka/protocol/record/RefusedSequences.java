@@ -55,10 +55,6 @@ public final class RefusedSequences<P> {
     }
   }
 
-  public boolean isEmpty() {
-    return byProducer.isEmpty();
-  }
-
   /** The batch was refused, and is expected to be sent again. */
   public void refused(P partition, RecordBatch batch) {
     Refused before = byProducer.get(new Key<>(partition, batch.producerId()));

@@ -134,6 +134,9 @@ class ShardVerificationsTest {
 
   @Test
   void unknownProducerThatKeepsItsEpochMayBeginATransactionAnywhere() { // KIP-360
+    List<AppendResult> firstAttempt = produce(3, 17, partition);
+    coordinatorAnswers(ErrorCode.NONE);
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, firstAttempt.get(0).error());
     open(3, 17);
     assertEquals(1, fixture.log(partition).logEndOffset());
   }

@@ -149,9 +149,10 @@ class ValidatedAppendsTest {
   @Test
   void repetitionOfARefusedBatchIsNotTakenForStored() {
     send(0).decide(INVALID_RECORD);
+    send(1).decide(NONE); // An unknown producer is refused once.
     send(1).decide(NONE);
     send(0).decide(INVALID_RECORD);
-    assertEquals(List.of(INVALID_RECORD, NONE, INVALID_RECORD), errors());
+    assertEquals(List.of(INVALID_RECORD, NOT_ENOUGH_REPLICAS, NONE, INVALID_RECORD), errors());
   }
 
   @Test

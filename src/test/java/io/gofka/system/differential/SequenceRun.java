@@ -80,7 +80,13 @@ final class SequenceRun {
     @Override
     public void close() {
       try (session) {
-        session.perform(0, ComparedCluster.ADMIN, requests::cleanUp);
+        session.perform(
+            0,
+            ComparedCluster.ADMIN,
+            () -> {
+              session.awaitMetadata(); // Kafka applies some changes that it answers with an error.
+              requests.cleanUp();
+            });
       }
     }
   }

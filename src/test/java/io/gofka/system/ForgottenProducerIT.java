@@ -3,6 +3,7 @@ package io.gofka.system;
 import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Need;
@@ -11,7 +12,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
-import io.gofka.system.process.TestFolders;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ForgottenProducerIT {
   private static final int MAX_IN_FLIGHT = 5;
 
-  /** The program kcat reads its input in blocks, and holds back a line in an incomplete block. */
+  /** The text of librdkafka for NOT_ENOUGH_REPLICAS, the error with which the leader refuses. */
+  private static final String REFUSAL = "Not enough in-sync replicas";
+
+  /** Begins the second line. The program kcat reads the first line only with a whole block. */
   private static final String PADDING = "x".repeat(10_000);
 
   @RegisterExtension
@@ -40,9 +43,8 @@ class ForgottenProducerIT {
 
   @Test
   void librdkafkaWritesItsBatchesInFlightOnceAndInOrder() throws Exception {
-    List<String> values = KafkaClients.values("order ", 1 + MAX_IN_FLIGHT + 1);
-    Path pipe = TestFolders.create("kcat").resolve("pipe");
-    ForkedProcess.run(List.of("mkfifo", pipe.toString()), LIMIT);
+    List<String> values = KafkaClients.values("order ", 2 * MAX_IN_FLIGHT);
+    Path pipe = Kcat.createPipe();
     var input = new RandomAccessFile(pipe.toFile(), "rw");
     try (input;
         Admin admin = KafkaClients.admin(FIXTURE.bootstrap())) {
@@ -52,11 +54,12 @@ class ForgottenProducerIT {
         KafkaClients.readAll(FIXTURE.bootstrap(), orders, 1);
         Await.until("the leader forgets the producer", () -> !hasProducers(admin, orders));
 
-        sendTogether(kcat, input, values.subList(1, values.size()));
+        sendLast(kcat, input, values.subList(1, values.size()));
 
         ForkedProcess.Result result = kcat.await(LIMIT);
         assertEquals(0, result.exitCode(), result::all);
-        assertTrue(result.err().contains("Not enough in-sync replicas"), result::all);
+        assertTrue(result.err().contains(REFUSAL), result::all);
+        assertFalse(result.err().contains("out of order sequence"), result::all);
       }
       String stored = Kcat.run(FIXTURE.bootstrap(), null, "-C", "-t", orders.topic(), "-e", "-q");
       assertEquals(values, stored.replace(PADDING, "").lines().toList());
@@ -75,8 +78,11 @@ class ForgottenProducerIT {
         "-Xdebug=protocol,msg");
   }
 
-  /** The broker is frozen until the producer has as many batches in flight as it may. */
-  private static void sendTogether(ForkedProcess kcat, RandomAccessFile input, List<String> values)
+  /**
+   * Sends the last values, and closes the input so that kcat ends. The broker is frozen until the
+   * producer has as many batches in flight as it may.
+   */
+  private static void sendLast(ForkedProcess kcat, RandomAccessFile input, List<String> values)
       throws Exception {
     long sentBefore = sentRequests(kcat);
     FIXTURE.broker().pause();

@@ -3,6 +3,7 @@ package io.gofka.system;
 import static io.gofka.support.Hang.LIMIT;
 
 import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.TestFolders;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,16 @@ import java.util.Map;
 public final class Kcat {
 
   private Kcat() {}
+
+  /** A named pipe, through which a test feeds a running kcat. */
+  public static Path createPipe() {
+    Path pipe = TestFolders.create("kcat").resolve("lines");
+    var made = ForkedProcess.run(List.of("mkfifo", pipe.toString()), LIMIT);
+    if (made.exitCode() != 0) {
+      throw new IllegalStateException(made.all());
+    }
+    return pipe;
+  }
 
   public static ForkedProcess start(String bootstrap, Path in, String... args) {
     var command = new ArrayList<>(List.of("kcat", "-b", bootstrap));

@@ -6,14 +6,12 @@ import io.gofka.system.history.Entry;
 import io.gofka.system.history.History;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
-import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -37,7 +35,7 @@ final class KcatLoad implements AutoCloseable {
 
   KcatLoad(String bootstrap, ReplicatedLoad load) {
     history = load.history();
-    Path pipe = pipe();
+    Path pipe = Kcat.createPipe();
     feeder = new Thread(() -> feed(pipe), "lines for kcat");
     feeder.start();
     producer =
@@ -75,15 +73,6 @@ final class KcatLoad implements AutoCloseable {
         Stream.of("-X", "enable.sparse.connections=false", "-X", "reconnect.backoff.max.ms=500");
     return Kcat.start(
         bootstrap, in, Stream.concat(Stream.of(args), connected).toArray(String[]::new));
-  }
-
-  private static Path pipe() {
-    Path pipe = TestFolders.create("kcat").resolve("lines");
-    var made = ForkedProcess.run(List.of("mkfifo", pipe.toString()), LIMIT);
-    if (made.exitCode() != 0) {
-      throw new IllegalStateException(made.all());
-    }
-    return pipe;
   }
 
   private void feed(Path pipe) {

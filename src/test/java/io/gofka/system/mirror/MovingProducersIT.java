@@ -18,7 +18,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.TestFolders;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,9 +87,7 @@ class MovingProducersIT {
   @Test
   @Needs(Need.KCAT)
   void librdkafkaIsRefusedUntilItIsRestarted() throws Exception {
-    Path folder = TestFolders.create("kcat");
-    Path pipe = folder.resolve("pipe");
-    ForkedProcess.run(List.of("mkfifo", pipe.toString()), LIMIT);
+    Path pipe = Kcat.createPipe();
     brokerOf(target).stop();
     var input = new RandomAccessFile(pipe.toFile(), "rw");
     try (input;
@@ -106,7 +103,7 @@ class MovingProducersIT {
       assertEquals(1, result.exitCode(), result::all);
       assertTrue(result.err().contains("Policy violation"), result::all);
     }
-    Path line = Files.writeString(folder.resolve("line"), "new\n");
+    Path line = Files.writeString(pipe.resolveSibling("line"), "new\n");
     Kcat.run(target.bootstrap(), line, "-P", "-t", ORDERS, IDEMPOTENT);
     assertEquals(List.of("old", "new"), committed(target, ORDERS));
   }

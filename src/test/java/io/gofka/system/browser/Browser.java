@@ -141,7 +141,7 @@ public final class Browser
           context.getDisplayName(), url(), picture, consoleErrors(), text());
       return;
     }
-    assertEquals(List.of(), consoleErrors(), "errors in the browser's console");
+    assertNoConsoleErrors();
     assertEquals(List.of(), otherHosts(), "requests to other hosts");
   }
 
@@ -162,6 +162,12 @@ public final class Browser
     expectedErrors.add(part);
   }
 
+  /** Like {@link #expectError}, but an error that the page has logged before fails the test. */
+  public void expectErrorFromNowOn(String part) {
+    assertNoConsoleErrors();
+    expectError(part);
+  }
+
   /** The test opens this machine under another name, which is another site for cookies. */
   public void expectHost(String name) {
     expectedHosts.add(name);
@@ -170,6 +176,10 @@ public final class Browser
   /** What the browser has logged since the last time that this was asked. */
   private Stream<LogEntry> logs(String type) {
     return driver.manage().logs().get(type).getAll().stream();
+  }
+
+  private void assertNoConsoleErrors() {
+    assertEquals(List.of(), consoleErrors(), "errors in the browser's console");
   }
 
   private List<String> consoleErrors() {

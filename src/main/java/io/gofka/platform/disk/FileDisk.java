@@ -18,8 +18,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,6 +28,12 @@ import java.util.stream.Stream;
 /** A directory of the local file system. */
 public final class FileDisk implements Disk {
   private static final FileTime NEVER_LATER = FileTime.from(Instant.parse("2037-01-01T00:00:00Z"));
+
+  /**
+   * The number of syncs in progress, for each root that has any. Every log shard has its own
+   * FileDisk for a log directory, and a sync of one shard can block the writes of all shards.
+   */
+  private static final Map<Path, Integer> SYNCS = new ConcurrentHashMap<>();
 
   private final Path root;
   private final String description;
@@ -36,7 +43,6 @@ public final class FileDisk implements Disk {
   // stop, thousands of partitions request the same sync.
   private final AtomicLong rootChanges = new AtomicLong(1);
   private final AtomicLong rootSynced = new AtomicLong();
-  private final AtomicInteger syncs = new AtomicInteger();
 
   /** A directory without a reserve. */
   public FileDisk(Path root) {
@@ -369,11 +375,20 @@ public final class FileDisk implements Disk {
   }
 
   void force(FileChannel channel) throws IOException {
-    syncs.incrementAndGet();
+    countWhileRunning(() -> channel.force(true));
+  }
+
+  /** A system call that waits for the device. */
+  interface Sync {
+    void run() throws IOException;
+  }
+
+  void countWhileRunning(Sync sync) throws IOException {
+    SYNCS.merge(root, 1, Integer::sum);
     try {
-      channel.force(true);
+      sync.run();
     } finally {
-      syncs.decrementAndGet();
+      SYNCS.computeIfPresent(root, (directory, count) -> count == 1 ? null : count - 1);
     }
   }
 
@@ -381,7 +396,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public boolean isSyncing() {
-    return syncs.get() > 0;
+    return SYNCS.containsKey(root);
   }
 
   @Override

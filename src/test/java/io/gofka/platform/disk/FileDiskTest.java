@@ -2,6 +2,7 @@ package io.gofka.platform.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -34,6 +36,32 @@ class FileDiskTest {
   @BeforeEach
   void create() {
     disk = new FileDisk(root);
+  }
+
+  @Test
+  void everyDiskOfADirectorySeesASyncUntilTheLastSyncEnds() throws IOException {
+    var ofOtherShard = new FileDisk(root);
+    var elsewhere = new FileDisk(root.resolve("other"));
+
+    disk.countWhileRunning(
+        () -> {
+          assertTrue(ofOtherShard.isSyncing());
+          assertFalse(elsewhere.isSyncing());
+          ofOtherShard.countWhileRunning(() -> {});
+          assertTrue(ofOtherShard.isSyncing());
+        });
+
+    assertFalse(ofOtherShard.isSyncing());
+  }
+
+  @Test
+  void failedSyncIsNoLongerInProgress() throws IOException {
+    FileChannel closed = FileChannel.open(Files.createFile(root.resolve(NAME)));
+    closed.close();
+
+    assertThrows(IOException.class, () -> disk.force(closed));
+
+    assertFalse(disk.isSyncing());
   }
 
   @Test

@@ -70,6 +70,7 @@ class SecurityPagesIT {
       BROWSER.open(node.page() + "topics"); // The same host, but outside the cookie's path.
       BROWSER.see("With the same user as a Kafka client.");
       BROWSER.open(proxy.page());
+      BROWSER.see("Log out");
       // Without a WebSocket, each message is a request, and may reach the node after the logout.
       BROWSER.expectErrorFromNowOn("status of 401");
       BROWSER.click(Kind.BUTTON, "Log out");

@@ -234,6 +234,7 @@ class SingleSignOnIT {
       BROWSER.type("Password", "admin-pw");
       BROWSER.click(Kind.BUTTON, "Log in");
       BROWSER.expectError("WebSocket");
+      BROWSER.see("Log out");
       BROWSER.expectErrorFromNowOn("status of 401"); // The page may still be connecting.
       BROWSER.click(Kind.BUTTON, "Log out");
       BROWSER.see("With the same user as a Kafka client.");

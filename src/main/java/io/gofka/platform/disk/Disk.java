@@ -114,8 +114,8 @@ public interface Disk {
   // ---- state of the disk
 
   /**
-   * Whether a sync is in progress in this directory, also through another Disk. A write may have to
-   * wait for the sync, because the file system's journal is locked for all files.
+   * Whether any Disk of this directory is syncing a single file or folder. A write may have to wait
+   * for the sync, because the file system's journal is locked for all files.
    */
   default boolean isSyncing() {
     return false;

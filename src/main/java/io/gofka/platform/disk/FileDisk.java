@@ -375,7 +375,7 @@ public final class FileDisk implements Disk {
   }
 
   void force(FileChannel channel) throws IOException {
-    countWhileRunning(() -> channel.force(true));
+    runAsSync(() -> channel.force(true));
   }
 
   /** A system call that waits for the device. */
@@ -383,7 +383,7 @@ public final class FileDisk implements Disk {
     void run() throws IOException;
   }
 
-  void countWhileRunning(Sync sync) throws IOException {
+  void runAsSync(Sync sync) throws IOException {
     SYNCS.merge(root, 1, Integer::sum);
     try {
       sync.run();

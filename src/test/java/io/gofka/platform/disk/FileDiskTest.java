@@ -43,11 +43,11 @@ class FileDiskTest {
     var ofOtherShard = new FileDisk(root);
     var elsewhere = new FileDisk(root.resolve("other"));
 
-    disk.countWhileRunning(
+    disk.runAsSync(
         () -> {
           assertTrue(ofOtherShard.isSyncing());
           assertFalse(elsewhere.isSyncing());
-          ofOtherShard.countWhileRunning(() -> {});
+          ofOtherShard.runAsSync(() -> {});
           assertTrue(ofOtherShard.isSyncing());
         });
 

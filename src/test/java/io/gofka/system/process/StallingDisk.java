@@ -44,14 +44,16 @@ public final class StallingDisk implements AutoCloseable {
     Path through = Files.createDirectories(folder.resolve("through"));
     // In memory: a sync must wait for the stall, and not for all that other tests have written.
     require("mount", "-t", "tmpfs", "-o", "size=" + SIZE_BYTES, "tmpfs", source.toString());
-    undo.push(List.of("umount", source.toString()));
+    // Lazy: another test's mount namespace may have a copy of the mount of the device, which keeps
+    // the lower layers busy. Deleting the mount point removes that copy.
+    undo.push(List.of("umount", "-l", source.toString()));
     Path image = source.resolve("disk.img");
     try (var file = new RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(SIZE_BYTES);
     }
     require("mkfs.ext4", "-q", "-m", "0", image.toString());
     require("bindfs", source.toString(), through.toString());
-    undo.push(List.of("umount", through.toString()));
+    undo.push(List.of("umount", "-l", through.toString()));
     bindfs = require("pgrep", "-f", "bindfs " + source + " ").strip();
     String device =
         require("losetup", "-f", "--show", through.resolve("disk.img").toString()).strip();

@@ -29,7 +29,6 @@ import io.gofka.protocol.record.RecordReader;
 import io.gofka.protocol.record.compression.Compression;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
 import java.util.List;
@@ -63,7 +62,10 @@ final class CoordinatorLogShell<R> {
    */
   private static final int MAX_APPEND_WAIT_MS = 300_000;
 
-  /** For keys and values, which are copied into the batch immediately: the cheapest buffers. */
+  /**
+   * For keys, values and batches. The garbage collector frees a batch that is never released: an
+   * append can end after the coordinator has stopped, and the bus may then drop its answer.
+   */
   private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
 
   /** Ids for the reads of all coordinators. Those of client connections count up from 0. */
@@ -258,7 +260,7 @@ final class CoordinatorLogShell<R> {
 
   /** Starts a batch: {@link #add} records to it, then {@link #append} it. */
   RecordBatchBuilder newBatch() {
-    return new RecordBatchBuilder(PooledByteBufAllocator.DEFAULT).compression(compression);
+    return new RecordBatchBuilder(HEAP).compression(compression);
   }
 
   void add(RecordBatchBuilder batch, List<R> records, long timestampMs) {

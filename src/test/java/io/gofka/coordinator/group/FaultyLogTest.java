@@ -150,6 +150,22 @@ class FaultyLogTest {
     assertEquals(2, shard.numLoads());
   }
 
+  // Nobody gets the shard's answer. LeakWatch fails the class if the batch waits for a release.
+  @Test
+  void appendThatEndsAfterTheStopCountsAndLeaksNoBuffer() {
+    Future<List<ErrorCode>> commit = commit(1);
+    HeldAppend append = shard.nextAppend();
+    node.offsetsLedBy(2, 1);
+    assertEquals(ErrorCode.NOT_COORDINATOR, refusal(commit));
+    await(node.stopCoordinator());
+    append.commit();
+    await(append.answered());
+    shard.lead(2);
+    node.startCoordinator();
+    node.offsetsLedBy(BROKER, 2);
+    assertEquals(1, awaitLoaded());
+  }
+
   @Test
   void batchThatIsTooLargeIsSentInPieces() {
     Future<List<ErrorCode>> first = commit(1);

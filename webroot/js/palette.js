@@ -15,11 +15,15 @@ const actions = [
 
 const MOST = 12;
 let dialog, typed = '', found = [], chosen = 0, asked = 0;
+/** Whether the node has answered for the typed text, and whether Enter waits for that answer. */
+let answered = false, entered = false;
+
+const wanted = () => typed.trim().toLowerCase();
+const hasTypedText = place => place.name.toLowerCase().includes(wanted());
 
 const matches = () => {
-  const wanted = typed.toLowerCase();
-  const own = [...pages, ...actions].filter(place => place.name.toLowerCase().includes(wanted));
-  return (wanted ? [...found, ...own] : [...own.slice(0, pages.length), ...found, ...own.slice(pages.length)]).slice(0, wanted ? MOST : undefined);
+  const own = [...pages, ...actions].filter(hasTypedText);
+  return (wanted() ? [...found, ...own] : [...own.slice(0, pages.length), ...found, ...own.slice(pages.length)]).slice(0, wanted() ? MOST : undefined);
 };
 
 function draw() {
@@ -30,23 +34,32 @@ function draw() {
       autocomplete="off" spellcheck="false" .value=${typed} @input=${event => { typed = event.target.value; chosen = 0; ask(); draw(); }} @keydown=${key}>
     <ul id="places" role="listbox">${places.map((place, i) => html`
       <li role="none" class=${i === chosen ? 'on' : ''}><a id="place${i}" role="option" aria-selected=${i === chosen} href=${place.path} tabindex="-1" @click=${() => dialog.close()}><span class="clip" title=${place.name}>${place.name}</span><span class="quiet small">${place.kind}</span></a></li>`)}</ul>
-    ${places.length ? '' : html`<p class="pad quiet" role="status">Nothing is named “${typed}”.</p>`}`, dialog);
+    ${places.length ? '' : html`<p class="pad quiet" role="status">${answered ? `Nothing is named “${typed}”.` : 'Searching …'}</p>`}`, dialog);
 }
 
-function ask() {
+/** Until the node answers, the list keeps only the earlier results that have the typed text. */
+async function ask() {
   const number = ++asked;
-  call('find', { text: typed }).then(answer => {
-    if (number !== asked) return;
-    found = answer.found;
-    draw();
-  }, () => {});
+  found = found.filter(hasTypedText);
+  answered = entered = false;
+  const answer = await call('find', { text: typed }).catch(() => ({ found }));
+  if (number !== asked) return;
+  const movedTo = chosen ? matches()[chosen] : undefined;
+  found = answer.found;
+  answered = true;
+  chosen = matches().findIndex(place => place.name === movedTo?.name && place.path === movedTo.path);
+  draw();
+  if (entered && dialog.open) openChosen();
 }
+
+const openChosen = () => dialog.querySelector('.on a')?.click();
 
 function key(event) {
   const places = matches();
   if (event.key === 'Enter') {
     event.preventDefault();
-    dialog.querySelector('.on a')?.click();
+    entered = !places.length;
+    openChosen();
   } else if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
     event.preventDefault();
     chosen = (chosen + (event.key === 'ArrowDown' ? 1 : places.length - 1)) % Math.max(1, places.length);

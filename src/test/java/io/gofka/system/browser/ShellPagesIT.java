@@ -1,6 +1,7 @@
 package io.gofka.system.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.system.browser.Browser.Kind;
@@ -14,6 +15,9 @@ import org.openqa.selenium.Keys;
 
 /** What every page has, and the pages Now, Nodes and Raft of a small cluster. */
 class ShellPagesIT {
+  private static final String BROKER_IN_PALETTE = "Broker 1\nnode";
+  private static final String HAS_ITS_SENTENCE =
+      "return !!document.querySelector('#main:not(.coming) .said')?.textContent.trim()";
 
   @RegisterExtension
   static final BrokerFixture NODE = new BrokerFixture(BrokerSettings.named("shell-pages"));
@@ -28,6 +32,11 @@ class ShellPagesIT {
 
   private static void address(String end) {
     Await.until("the address ends with " + end, () -> BROWSER.url().endsWith(end));
+  }
+
+  private static void openPalette() {
+    BROWSER.see("The broker answers.");
+    BROWSER.press(Keys.chord(Keys.CONTROL, "k"));
   }
 
   @Test
@@ -48,6 +57,49 @@ class ShellPagesIT {
     BROWSER.press("?");
     BROWSER.see("Undo all faults");
     BROWSER.press(Keys.ESCAPE);
+  }
+
+  @Test
+  void paletteDropsWhatTheNodeFoundForAnEarlierText() {
+    openPalette();
+    BROWSER.see(BROKER_IN_PALETTE);
+    HeldCalls.during(
+        BROWSER,
+        "find",
+        () -> {
+          BROWSER.type("Search", "raf");
+          BROWSER.press(Keys.ENTER);
+        });
+    address("/raft");
+  }
+
+  @Test
+  void enterInAnEmptyPaletteWaitsForTheNodesAnswer() {
+    HeldCalls.during(
+        BROWSER,
+        "find",
+        () -> {
+          openPalette();
+          BROWSER.type("Search", "broker 1");
+          assertFalse(BROWSER.text().contains("Nothing is named"));
+          BROWSER.press(Keys.ENTER);
+        });
+    BROWSER.see("requests by kind");
+  }
+
+  @Test
+  void entryChosenWithTheArrowKeysStaysChosenWhenTheNodeAnswers() {
+    HeldCalls.during(
+        BROWSER,
+        "find",
+        () -> {
+          openPalette();
+          BROWSER.type("Search", "e");
+          BROWSER.press(Keys.ARROW_DOWN);
+        });
+    BROWSER.see(BROKER_IN_PALETTE);
+    BROWSER.press(Keys.ENTER);
+    address("/schemas");
   }
 
   @Test
@@ -72,10 +124,7 @@ class ShellPagesIT {
     try {
       for (String page : new String[] {"/", "/nodes", "/raft"}) {
         BROWSER.open(Browser.pageOf(NODE.broker()) + page);
-        Await.until(
-            page + " is drawn",
-            () ->
-                Boolean.TRUE.equals(BROWSER.run("return !!document.querySelector('main .said')")));
+        Await.until(page + " is drawn", () -> (Boolean) BROWSER.run(HAS_ITS_SENTENCE));
         assertTrue(
             (Boolean) BROWSER.run("return document.documentElement.scrollWidth <= innerWidth"),
             page);

@@ -94,16 +94,23 @@ export function open(main, { query }) {
     draw();
   }
 
+  /** The answer to the earlier question leaves at once, because its button changes a rule. */
+  function askAnew() {
+    answer = refusal = undefined;
+    draw();
+    ask();
+  }
+
   function choose({ currentTarget: { elements } }) {
     const [kind, ...name] = elements.thing.value.split(' ');
     Object.assign(wanted, { who: elements.who.value, may: elements.what.value, kind, thing: name.join(' ') });
     keep(wanted);
-    ask();
+    askAnew();
   }
 
   function chooseTokenGroups({ currentTarget: { value } }) {
     tokenGroups = value.split('\n').map(name => name.trim()).filter(Boolean);
-    ask();
+    askAnew();
   }
 
   async function change() {

@@ -103,6 +103,24 @@ class SecurityPagesIT {
   }
 
   @Test
+  void answerAndItsButtonLeaveWhenTheQuestionChanges() {
+    BROWSER.expectError("401");
+    BROWSER.open(node.page() + "security?who=shop&may=write&thing=orders");
+    logIn("admin", "adminadmin");
+    BROWSER.see("Remove that rule");
+    HeldCalls.during(
+        BROWSER,
+        "security.may",
+        () -> {
+          BROWSER.type("Action", "delete");
+          assertEquals("", BROWSER.run("return document.querySelector('.answer').innerText"));
+        });
+    BROWSER.see("No rule lets shop delete orders.");
+    BROWSER.click(Kind.BUTTON, "Log out");
+    BROWSER.see("With the same user as a Kafka client.");
+  }
+
+  @Test
   void questionTakesAUserOfTheProviderAndAnOrdinaryUserStartsAtTheTopics(@TempDir Path folder) {
     try (TestIssuer issuer = new TestIssuer();
         SecuredNode own =

@@ -62,9 +62,10 @@ function sentences(text) {
  * - `title`
  * - `fields(values)`: template of the controls. It is drawn again after each change; initial values
  *   stand in the `value` and `checked` attributes.
- * - `say(values)`: `{ text, go, picture, bad, hard, failed }`. `text` is a template or sentences about what
+ * - `say(values)`: `{ text, go, picture, bad, hard, failed, waits }`. `text` is a template or sentences about what
  *   will happen, `go` the button's label. `bad` says why nothing can be done: shown after the button
- *   was pressed, or at once when `hard` is true. `failed` says what went wrong by itself.
+ *   was pressed, or at once when `hard` is true. `failed` says what went wrong by itself. `waits` is true
+ *   while a preview is on its way.
  * - `send(values)`: carries it out; a promise. What it fails with is shown in the well.
  * - `close()`, optional: the form was closed.
  * - `focus`, optional: name of the control to begin with.
@@ -90,7 +91,7 @@ export function openForm(form) {
     render(html`<form novalidate @input=${changed} @submit=${submit}>
       <header><h2 class=${hasLongName(form.title) ? 'long' : nothing}>${form.title}</h2><button class="btn bare tiny push" type="button" @click=${closeForm}>Close <kbd>Esc</kbd></button></header>
       <div class="pad">${form.fields(now)}<div class="picture">${said.picture ?? nothing}</div>
-        <div class="say ${bad ? 'bad' : ''}" aria-live="polite">${bad ? sentences(bad) : typeof said.text === 'string' ? sentences(said.text) : said.text}</div></div>
+        <div class="say ${bad ? 'bad' : ''}" aria-live="polite" aria-busy=${Boolean(said.waits)}>${bad ? sentences(bad) : typeof said.text === 'string' ? sentences(said.text) : said.text}</div></div>
       <footer class="bar"><button class="btn main ${form.breaks ? 'break' : ''}" ?disabled=${busy || Boolean(said.hard) || !connection.live}><span>${said.go}</span></button></footer></form>`, place);
     return said;
   }

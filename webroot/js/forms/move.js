@@ -56,7 +56,7 @@ export function open({ kind = 'balance', topic, drain = '', replicas = '' }) {
       ${elects ? nothing : field('Throttle in MiB/s', html`<input name="throttle" type="number" min="0" value="50" title="For each broker; 0 for no limit">`)}`,
     say(values) {
       if (JSON.stringify(goal(values)) !== JSON.stringify(wanted)) preview(goal(values));
-      if (!plan) return { go: title, hard: true, bad: failure, text: 'The plan is being made.' };
+      if (!plan) return { go: title, hard: true, bad: failure, waits: !failure, text: 'The plan is being made.' };
       return { go: plan.title, picture: html`${elects ? nothing : html`${brokers(plan)}<p class="quiet small">With the partitions of internal topics.</p>`}${plan.partitions ? moves(plan, elects) : nothing}`, ...said() };
     },
     async send({ throttle }) {

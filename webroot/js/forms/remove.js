@@ -42,7 +42,7 @@ export function open({ node = '' }) {
         html`<input name="throttle" type="number" min="0" value="50" title="For each broker; 0 for no limit" />`,
       ),
     say() {
-      if (!plan) return { go: title, hard: true, bad: failure, text: 'The plan is being made.' };
+      if (!plan) return { go: title, hard: true, bad: failure, waits: !failure, text: 'The plan is being made.' };
       if (plan.refusals.length) {
         const reasons = plan.refusals.map(refusal => refusal.message).join(' ');
         return { go: title, hard: true, bad: `Node ${node} can’t be removed. ${reasons}` };

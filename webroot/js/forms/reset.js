@@ -87,6 +87,7 @@ export function open({ group = '', topic = '' }) {
         text: html`<b>${what}</b><br><span class="quiet">${rest}</span>`,
         bad: failure || (members ? `${name} has ${plural(members, 'member')}. ${busy(members)}` : !values.group ? 'No group was moved. Choose one first.' : request(values) ? '' : `${name} was not moved. Fill in the number.`),
         hard: Boolean(failure) || members > 0,
+        waits: Boolean(values.group && request(values)) && !plan && !failure,
       };
     },
     async send(values) {

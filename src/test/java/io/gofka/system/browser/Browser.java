@@ -251,7 +251,11 @@ public final class Browser
     Await.until(
         () -> kind + " “" + name + "” can be clicked; there are: " + names(kind),
         () -> {
-          find(kind, name).click();
+          WebElement found = find(kind, name);
+          if (!found.isEnabled()) { // The driver clicks a disabled button without a complaint.
+            return false;
+          }
+          found.click();
           return true;
         });
   }

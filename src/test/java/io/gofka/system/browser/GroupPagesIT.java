@@ -107,6 +107,7 @@ class GroupPagesIT {
     BROWSER.open(page + "/groups/audit");
     BROWSER.see("1 member");
     BROWSER.see("Stop its member first");
+    BROWSER.see("Remove …"); // The member's row comes later, and moves the buttons below it.
     BROWSER.click(Kind.BUTTON, "Delete audit");
     BROWSER.see("audit can’t be deleted now.");
     audit.close();

@@ -13,17 +13,18 @@ const actions = [
   ['Add a producer', '#producer'], ['Add a group', '#group'], ['End a transaction', '/transactions'], ['Break something', '/chaos'],
 ].map(([name, path]) => ({ name, kind: 'action', path }));
 
-const MOST = 12;
 let dialog, typed = '', found = [], chosen = 0, asked = 0;
-/** Whether the node has answered for the typed text, and whether Enter waits for that answer. */
-let answered = false, entered = false;
+/** What an empty list says. */
+let status = '';
+/** Whether Enter was pressed in an empty list; it then opens the first entry of the node's answer. */
+let entered = false;
 
 const wanted = () => typed.trim().toLowerCase();
 const hasTypedText = place => place.name.toLowerCase().includes(wanted());
 
 const matches = () => {
   const own = [...pages, ...actions].filter(hasTypedText);
-  return (wanted() ? [...found, ...own] : [...own.slice(0, pages.length), ...found, ...own.slice(pages.length)]).slice(0, wanted() ? MOST : undefined);
+  return wanted() ? [...found, ...own] : [...pages, ...found, ...actions];
 };
 
 function draw() {
@@ -34,19 +35,21 @@ function draw() {
       autocomplete="off" spellcheck="false" .value=${typed} @input=${event => { typed = event.target.value; chosen = 0; ask(); draw(); }} @keydown=${key}>
     <ul id="places" role="listbox">${places.map((place, i) => html`
       <li role="none" class=${i === chosen ? 'on' : ''}><a id="place${i}" role="option" aria-selected=${i === chosen} href=${place.path} tabindex="-1" @click=${() => dialog.close()}><span class="clip" title=${place.name}>${place.name}</span><span class="quiet small">${place.kind}</span></a></li>`)}</ul>
-    ${places.length ? '' : html`<p class="pad quiet" role="status">${answered ? `Nothing is named “${typed}”.` : 'Searching …'}</p>`}`, dialog);
+    ${places.length ? '' : html`<p class="pad quiet" role="status">${status}</p>`}`, dialog);
+  dialog.querySelector('.on')?.scrollIntoView({ block: 'nearest' });
 }
 
 /** Until the node answers, the list keeps only the earlier results that have the typed text. */
 async function ask() {
   const number = ++asked;
   found = found.filter(hasTypedText);
-  answered = entered = false;
-  const answer = await call('find', { text: typed }).catch(() => ({ found }));
+  status = 'Searching …';
+  entered = false;
+  const answer = await call('find', { text: typed }).catch(refused => ({ found, refused }));
   if (number !== asked) return;
   const movedTo = chosen ? matches()[chosen] : undefined;
   found = answer.found;
-  answered = true;
+  status = answer.refused ? `The search failed. ${answer.refused.message}` : `Nothing is named “${typed}”.`;
   chosen = matches().findIndex(place => place.name === movedTo?.name && place.path === movedTo.path);
   draw();
   if (entered && dialog.open) openChosen();
@@ -64,7 +67,6 @@ function key(event) {
     event.preventDefault();
     chosen = (chosen + (event.key === 'ArrowDown' ? 1 : places.length - 1)) % Math.max(1, places.length);
     draw();
-    dialog.querySelector('.on')?.scrollIntoView({ block: 'nearest' });
   }
 }
 

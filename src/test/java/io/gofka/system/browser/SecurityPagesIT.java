@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** The login form and the page Security. */
 @InLongRuns
@@ -116,6 +117,21 @@ class SecurityPagesIT {
           assertEquals("", BROWSER.run("return document.querySelector('.answer').innerText"));
         });
     BROWSER.see("No rule lets shop delete orders.");
+    BROWSER.click(Kind.BUTTON, "Log out");
+    BROWSER.see("With the same user as a Kafka client.");
+  }
+
+  @Test
+  void paletteSaysWhyTheNodeRefusesToSearch() {
+    BROWSER.expectError("401");
+    BROWSER.open(node.page() + "topics");
+    logIn("shop", "shopshop");
+    BROWSER.see("payments");
+    BROWSER.click(Kind.BUTTON, "Jump to");
+    BROWSER.type("Search", "payments");
+    BROWSER.see("The search failed.");
+    BROWSER.see("It needs Describe on the cluster and on every topic");
+    BROWSER.press(Keys.ESCAPE);
     BROWSER.click(Kind.BUTTON, "Log out");
     BROWSER.see("With the same user as a Kafka client.");
   }

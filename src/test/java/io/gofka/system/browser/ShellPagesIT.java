@@ -8,6 +8,7 @@ import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -16,6 +17,8 @@ import org.openqa.selenium.Keys;
 /** What every page has, and the pages Now, Nodes and Raft of a small cluster. */
 class ShellPagesIT {
   private static final String BROKER_IN_PALETTE = "Broker 1\nnode";
+  private static final String CHOSEN_IN_PALETTE =
+      "return document.querySelector('.palette [aria-selected=true]').textContent";
   private static final String HAS_ITS_SENTENCE =
       "return !!document.querySelector('#main:not(.coming) .said')?.textContent.trim()";
 
@@ -89,17 +92,18 @@ class ShellPagesIT {
 
   @Test
   void entryChosenWithTheArrowKeysStaysChosenWhenTheNodeAnswers() {
+    AtomicReference<Object> chosenBefore = new AtomicReference<>();
     HeldCalls.during(
         BROWSER,
         "find",
         () -> {
           openPalette();
           BROWSER.type("Search", "e");
-          BROWSER.press(Keys.ARROW_DOWN);
+          BROWSER.press(Keys.ARROW_UP); // To the last entry.
+          chosenBefore.set(BROWSER.run(CHOSEN_IN_PALETTE));
         });
     BROWSER.see(BROKER_IN_PALETTE);
-    BROWSER.press(Keys.ENTER);
-    address("/schemas");
+    assertEquals(chosenBefore.get(), BROWSER.run(CHOSEN_IN_PALETTE));
   }
 
   @Test

@@ -151,10 +151,8 @@ public final class ServerRunner {
     return OptionalInt.of(FAILURE);
   }
 
-  /** Logback may be missing. */
   private static boolean logAsJson() {
-    return LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.")
-        && StandardLogging.switchToJson();
+    return Loggers.isLogback() && StandardLogging.switchToJson();
   }
 
   /** Returns false when a signal has begun to end the process during the start. */
@@ -200,6 +198,9 @@ public final class ServerRunner {
   private static void stop(RunningNode node, Logger log) {
     try {
       node.awaitTurnToStop().toCompletionStage().toCompletableFuture().get();
+      if (Loggers.isLogback()) {
+        LateResultFilter.install();
+      }
       node.stop()
           .toCompletionStage()
           .toCompletableFuture()

@@ -38,6 +38,11 @@ public final class Loggers {
     return LoggerFactory.getLogger(nameOf(writer.getName()));
   }
 
+  /** False in a program that has another back end of SLF4J, where Logback may be missing. */
+  public static boolean isLogback() {
+    return LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.");
+  }
+
   static String nameOf(String className) {
     for (Prefix prefix : PREFIXES) {
       if (className.startsWith(OURS) && className.startsWith(prefix.ofPackage(), OURS.length())) {

@@ -36,8 +36,9 @@ function draw() {
     <ul id="places" role="listbox">${places.map((place, i) => html`
       <li role="none" class=${i === chosen ? 'on' : ''}><a id="place${i}" role="option" aria-selected=${i === chosen} href=${place.path} tabindex="-1" @click=${() => dialog.close()}><span class="clip" title=${place.name}>${place.name}</span><span class="quiet small">${place.kind}</span></a></li>`)}</ul>
     ${places.length ? '' : html`<p class="pad quiet" role="status">${status}</p>`}`, dialog);
-  dialog.querySelector('.on')?.scrollIntoView({ block: 'nearest' });
 }
+
+const scrollToChosen = () => dialog.querySelector('.on')?.scrollIntoView({ block: 'nearest' });
 
 /** Until the node answers, the list keeps only the earlier results that have the typed text. */
 async function ask() {
@@ -52,6 +53,7 @@ async function ask() {
   status = answer.refused ? `The search failed. ${answer.refused.message}` : `Nothing is named “${typed}”.`;
   chosen = matches().findIndex(place => place.name === movedTo?.name && place.path === movedTo.path);
   draw();
+  if (movedTo) scrollToChosen();
   if (entered && dialog.open) openChosen();
 }
 
@@ -67,6 +69,7 @@ function key(event) {
     event.preventDefault();
     chosen = (chosen + (event.key === 'ArrowDown' ? 1 : places.length - 1)) % Math.max(1, places.length);
     draw();
+    scrollToChosen();
   }
 }
 

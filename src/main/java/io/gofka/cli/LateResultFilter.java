@@ -11,8 +11,8 @@ import org.slf4j.Marker;
 /**
  * Leaves out the stack trace that a library logs when it hands a result to an ended event loop.
  *
- * <p>The event loops end last in a node's stop, when the logs are on disk, and they don't wait for
- * each other. A loop that is still running can therefore reply to a loop that has ended.
+ * <p>The event loops end last in a node's stop, when all records are on disk, and they don't wait
+ * for each other. A loop that is still running can therefore reply to a loop that has ended.
  */
 final class LateResultFilter extends TurboFilter {
   private LateResultFilter() {}

@@ -153,7 +153,8 @@ public record LogDirectory(
    *
    * @param original {@code topic-N}, even if the folder has been renamed
    */
-  static Optional<UUID> topicIdOf(Disk disk, String folder, String original) throws IOException {
+  public static Optional<UUID> topicIdOf(Disk disk, String folder, String original)
+      throws IOException {
     return disk.readStart(
             LogFiles.in(folder, LogFiles.PARTITION_METADATA), PartitionMetadata.MAX_BYTES)
         .flatMap(content -> PartitionMetadata.decode(content, original));
@@ -184,7 +185,8 @@ public record LogDirectory(
     return renamed(folder, unique, STRAY_SUFFIX);
   }
 
-  private static String renamed(String folder, UUID unique, String suffix) {
+  /** A unique name that ends in the suffix. */
+  public static String renamed(String folder, UUID unique, String suffix) {
     String ending = "." + unique.toString().replace("-", "") + suffix;
     int kept = Math.min(folder.length(), MAX_NAME_LENGTH - ending.length());
     return folder.substring(0, kept) + ending;

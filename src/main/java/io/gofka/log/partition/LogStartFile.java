@@ -16,7 +16,7 @@ import java.util.Optional;
  * <p>It is durable before the last deleted segment is renamed. So the files of a log always begin
  * at or before its start; a missing segment there means a loss, not a deletion.
  */
-final class LogStartFile {
+public final class LogStartFile {
   private static final int MAX_BYTES = 256;
 
   private LogStartFile() {}
@@ -33,7 +33,7 @@ final class LogStartFile {
    * @throws LogCorruptException when the file is damaged or belongs to another partition: deleted
    *     records must not come back
    */
-  static long read(Disk disk, String folder, TopicIdPartition partition) throws IOException {
+  public static long read(Disk disk, String folder, TopicIdPartition partition) throws IOException {
     String file = LogFiles.in(folder, LogFiles.LOG_START);
     Optional<byte[]> content = disk.readStart(file, MAX_BYTES);
     if (content.isEmpty()) {

@@ -1,0 +1,112 @@
+package io.gofka.log.aside;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.Uuids;
+import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.partition.LeaderEpochs;
+import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.partition.LogStartFile;
+import io.gofka.log.segment.BatchScanner;
+import io.gofka.log.segment.IndexFile;
+import io.gofka.log.segment.SegmentSummary;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Describes a log that is not open, and may be damaged, without changing its files. */
+final class FolderSurvey {
+  private static final Pattern PARTITION = Pattern.compile("(.+)-(\\d{1,9})");
+
+  private final Disk disk;
+  private final String folder;
+  private final TopicIdPartition partition;
+
+  private FolderSurvey(Disk disk, String folder, TopicIdPartition partition) {
+    this.disk = disk;
+    this.folder = folder;
+    this.partition = partition;
+  }
+
+  /**
+   * Blocks on the disk.
+   *
+   * @param original {@code topic-N}; the partition is -1 if a long name has lost its number
+   */
+  static SetAsideNote of(Disk disk, String folder, String original) throws IOException {
+    UUID id = LogDirectory.topicIdOf(disk, folder, original).orElse(Uuids.ZERO);
+    Matcher name = PARTITION.matcher(original);
+    TopicIdPartition partition =
+        name.matches()
+            ? new TopicIdPartition(id, name.group(1), Integer.parseInt(name.group(2)))
+            : new TopicIdPartition(id, original, -1);
+    return new FolderSurvey(disk, folder, partition).note();
+  }
+
+  private SetAsideNote note() throws IOException {
+    List<Long> baseOffsets = new ArrayList<>();
+    long writtenMs = 0;
+    for (String name : disk.list(folder)) {
+      String file = LogFiles.in(folder, name);
+      writtenMs = Math.max(writtenMs, disk.lastWrittenMs(file));
+      OptionalLong baseOffset = LogFiles.offset(name, LogFiles.SEGMENT);
+      if (baseOffset.isPresent() && disk.size(file) > 0) {
+        baseOffsets.add(baseOffset.getAsLong());
+      }
+    }
+    long start = storedStart();
+    long end = start;
+    int firstEpoch = LeaderEpochs.NONE;
+    if (!baseOffsets.isEmpty()) {
+      start = Math.max(start, baseOffsets.get(0));
+      end = Math.max(start, endOffset(baseOffsets.get(baseOffsets.size() - 1)));
+      firstEpoch = firstEpoch(baseOffsets.get(0));
+    }
+    return new SetAsideNote(partition, start, end, firstEpoch, SetAsideReason.UNKNOWN, writtenMs);
+  }
+
+  private long storedStart() throws IOException {
+    try {
+      return LogStartFile.read(disk, folder, partition);
+    } catch (LogCorruptException damaged) {
+      return 0;
+    }
+  }
+
+  private int firstEpoch(long baseOffset) throws IOException {
+    return disk.readStart(LogFiles.segment(folder, baseOffset), RecordBatch.HEADER_BYTES)
+        .filter(header -> header.length == RecordBatch.HEADER_BYTES)
+        .map(header -> new RecordBatch(Unpooled.wrappedBuffer(header), 0))
+        .filter(batch -> batch.magic() == RecordBatch.MAGIC)
+        .map(RecordBatch::partitionLeaderEpoch)
+        .orElse(LeaderEpochs.NONE);
+  }
+
+  /** Reads only what the segment's index doesn't cover. */
+  private long endOffset(long baseOffset) throws IOException {
+    try (DiskFile file = disk.open(LogFiles.segment(folder, baseOffset))) {
+      int size = (int) Math.min(file.size(), Integer.MAX_VALUE);
+      SegmentSummary indexed =
+          disk.readStart(LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
+              .flatMap(header -> IndexFile.decodeSummary(header, partition, baseOffset))
+              .filter(summary -> summary.sizeBytes() <= size)
+              .orElse(SegmentSummary.empty(baseOffset));
+      long end = indexed.endOffset();
+      try (var scanner =
+          new BatchScanner(file, indexed.sizeBytes(), size, end, BatchScanner.SCAN_CHUNK_BYTES)) {
+        while (scanner.next()) {
+          end = scanner.header().nextOffset();
+        }
+      }
+      return end;
+    }
+  }
+}

@@ -10,8 +10,8 @@ import { Settings } from '../settings.js';
 
 export const title = 'Nodes';
 
-/** A disk or heap is worth a look from here on. */
-const SCARCE = 0.8;
+/** The used part of a disk from which the doctor and the alerts warn too. */
+const SCARCE = 0.85;
 
 /** Who sends requests of a kind; the others come from all clients. */
 const senders = {

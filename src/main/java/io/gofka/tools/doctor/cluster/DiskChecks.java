@@ -13,8 +13,8 @@ import java.util.TreeMap;
 
 /** Judges the disks of the data and log directories. */
 public final class DiskChecks {
-  /** A disk counts as nearly full when less than this part is free. */
-  public static final double SCARCE = 0.2;
+  /** A disk counts as nearly full when less than this part is free, as in the alert rules. */
+  public static final double SCARCE = 0.15;
 
   private static final double CRITICAL = 0.05;
 

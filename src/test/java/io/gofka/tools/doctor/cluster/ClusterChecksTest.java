@@ -231,11 +231,11 @@ class ClusterChecksTest {
 
   @Test
   void diskThatBothAnswersNameIsReportedOnce() {
-    var own = new DescribedDirectory().path("/data").totalBytes(100).usableBytes(20);
+    var own = new DescribedDirectory().path("/data").totalBytes(100).usableBytes(15);
     nodes.get(0).directories().add(own);
     directories.add(new LogDirectory(1, "/data", false, 100, 20));
     assertProblems();
-    own.usableBytes(19);
+    own.usableBytes(14);
     assertProblems("WARNING DISK_NEARLY_FULL");
     own.usableBytes(4);
     assertProblems("FAILURE DISK_NEARLY_FULL");

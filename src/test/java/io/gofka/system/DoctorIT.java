@@ -76,7 +76,7 @@ class DoctorIT {
     try (Cluster cluster =
         Cluster.separate(1, 2, BrokerSettings.ofCluster("doctor-mixed", "128m"))) {
       for (int id : List.of(1, Cluster.FIRST_BROKER_ID)) {
-        ((GofkaProcess) cluster.node(id)).replaceJar(EarlierRelease.LATEST.jar());
+        ((GofkaProcess) cluster.node(id)).replaceJar(EarlierRelease.V0_2_0.jar());
       }
       cluster.start();
       Broker earlier = cluster.node(Cluster.FIRST_BROKER_ID);

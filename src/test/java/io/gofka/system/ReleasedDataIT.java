@@ -70,7 +70,14 @@ class ReleasedDataIT {
   @ParameterizedTest(name = "killed: {0}")
   @ValueSource(booleans = {false, true})
   void dataOfTheFirstReleaseOpensToo(boolean killed) throws Exception {
-    openDataOf(EarlierRelease.FIRST, killed);
+    openDataOf(EarlierRelease.V0_1_0, killed);
+  }
+
+  @InLongRuns
+  @ParameterizedTest(name = "killed: {0}")
+  @ValueSource(booleans = {false, true})
+  void dataOfRelease020OpensToo(boolean killed) throws Exception {
+    openDataOf(EarlierRelease.V0_2_0, killed);
   }
 
   private void openDataOf(EarlierRelease release, boolean killed) throws Exception {

@@ -257,8 +257,8 @@ class RemoveNodeIT {
   @InLongRuns
   void brokerOfAClusterWithAnEarlierReleaseIsRemovedOnlyWhenItIsStopped() throws Exception {
     Cluster mixed = Cluster.separate(1, 2, SETTINGS);
-    ((GofkaProcess) mixed.node(1)).replaceJar(EarlierRelease.LATEST.jar());
-    ((GofkaProcess) mixed.node(101)).replaceJar(EarlierRelease.LATEST.jar());
+    ((GofkaProcess) mixed.node(1)).replaceJar(EarlierRelease.V0_2_0.jar());
+    ((GofkaProcess) mixed.node(101)).replaceJar(EarlierRelease.V0_2_0.jar());
     start(mixed);
     createBulk(102);
     assertHas("CANNOT_CORDON", gofka(1, "cluster remove 101 --yes --json"));

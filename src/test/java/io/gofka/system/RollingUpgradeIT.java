@@ -55,7 +55,16 @@ class RollingUpgradeIT {
 
   @Test
   void clientsHearNothingOfAnUpgradeAndOfTheWayBack() throws Exception {
-    Path before = EarlierRelease.LATEST.jar();
+    upgradeAndGoBack(EarlierRelease.LATEST.jar());
+  }
+
+  @InLongRuns
+  @Test
+  void clientsHearNothingOfAnUpgradeFromRelease020AndOfTheWayBack() throws Exception {
+    upgradeAndGoBack(EarlierRelease.V0_2_0.jar());
+  }
+
+  private static void upgradeAndGoBack(Path before) throws Exception {
     try (var cluster = Cluster.combined(NODES, SETTINGS)) {
       cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(before));
       cluster.start();
@@ -106,7 +115,7 @@ class RollingUpgradeIT {
   @InLongRuns
   @Test
   void controllersAndBrokersOfTheirOwnAreUpgradedInAnyOrder() throws Exception {
-    Path before = EarlierRelease.FIRST.jar();
+    Path before = EarlierRelease.V0_1_0.jar();
     try (var cluster = Cluster.separate(NODES, NODES, SETTINGS)) {
       cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(before));
       cluster.start();

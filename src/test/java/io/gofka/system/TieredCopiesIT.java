@@ -133,7 +133,7 @@ class TieredCopiesIT {
   @InLongRuns
   @Test
   void bothReleasesShareATieredTopicAndMarksBeginWithTheLastUpgrade() throws Exception {
-    Path before = EarlierRelease.LATEST.jar();
+    Path before = EarlierRelease.V0_2_0.jar();
     List<String> topics = List.of("a", "b", "c");
     try (Cluster cluster = Cluster.combined(3, OF_ANY_RELEASE, server::node)) {
       cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(before));

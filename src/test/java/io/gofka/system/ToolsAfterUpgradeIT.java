@@ -34,8 +34,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Kafka's newest tools on a cluster that was upgraded node by node from the latest release. That
- * release has created the groups.
+ * Kafka's newest tools on a cluster that was upgraded node by node from release 0.2.0. That release
+ * has created the groups.
  */
 @InLongRuns
 class ToolsAfterUpgradeIT {
@@ -63,7 +63,7 @@ class ToolsAfterUpgradeIT {
                 .with("share.coordinator.state.topic.num.partitions", "3")
                 .with("group.streams.initial.rebalance.delay.ms", "0"));
     for (Broker node : cluster.nodes()) {
-      ((GofkaProcess) node).replaceJar(EarlierRelease.LATEST.jar());
+      ((GofkaProcess) node).replaceJar(EarlierRelease.V0_2_0.jar());
     }
     cluster.start();
     queue = new ShareQueue(cluster.bootstrap());

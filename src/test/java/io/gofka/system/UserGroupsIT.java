@@ -71,7 +71,7 @@ class UserGroupsIT {
   @Test
   @InLongRuns
   void groupsWaitUntilNoNodeWouldIgnoreThem() throws Exception {
-    start(1, EarlierRelease.LATEST.jar());
+    start(1, EarlierRelease.V0_2_0.jar());
     start(2, GofkaProcess.jar());
     done(1, "admin", "topics create cards --replication-factor 1");
     String tooOld = "a release without user groups; upgrade or remove them first: gofka-1";
@@ -90,7 +90,7 @@ class UserGroupsIT {
     assertFalse(seesCards(1));
 
     stop(2);
-    launch(2, EarlierRelease.LATEST.jar());
+    launch(2, EarlierRelease.V0_2_0.jar());
     awaitLog(2, "is of an earlier release, which the cluster doesn't take any more");
     assertFalse(nodes.get(2).out().contains(" is ready "));
   }

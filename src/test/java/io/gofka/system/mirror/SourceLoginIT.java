@@ -220,7 +220,7 @@ class SourceLoginIT {
   @InLongRuns
   void brokerRefusesAwsIamWhileTheControllerRunsAnEarlierRelease() throws Exception {
     try (Cluster mixed = Cluster.separate(1, 1, BrokerSettings.ofCluster("mirror-mixed", "256m"))) {
-      ((GofkaProcess) mixed.node(1)).replaceJar(EarlierRelease.LATEST.jar());
+      ((GofkaProcess) mixed.node(1)).replaceJar(EarlierRelease.V0_2_0.jar());
       mixed.start();
       target = new Side(mixed.node(Cluster.FIRST_BROKER_ID));
       String address = "--source=127.0.0.1:" + Ports.free();

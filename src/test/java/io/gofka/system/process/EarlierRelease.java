@@ -19,13 +19,15 @@ import java.util.Optional;
  * cache directory, so that it is built only once: {@code mvn clean} doesn't remove it.
  */
 public final class EarlierRelease {
-  /** 0.2.0, which users have: its promises hold for every later commit. */
-  public static final EarlierRelease LATEST =
-      new EarlierRelease("1f3dcc46da3ec6e6b70a8481988c4e103bbbadd2");
-
-  /** 0.1.0, whose promises hold as well. */
-  public static final EarlierRelease FIRST =
+  public static final EarlierRelease V0_1_0 =
       new EarlierRelease("d466293e754c1917ca96c9620efb4ddad04d6e5f");
+  public static final EarlierRelease V0_2_0 =
+      new EarlierRelease("1f3dcc46da3ec6e6b70a8481988c4e103bbbadd2");
+  public static final EarlierRelease V0_3_0 =
+      new EarlierRelease("db7476de1bc58a1a5dcb4d327d43261b0be2c4ed");
+
+  /** The release that CI tests against. A test of what a release lacks names that release. */
+  public static final EarlierRelease LATEST = V0_3_0;
 
   private static final String CLASSES = "classes.jar";
 

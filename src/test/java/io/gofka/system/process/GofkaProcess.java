@@ -58,6 +58,11 @@ public final class GofkaProcess extends BrokerProcess {
     return settings.place().orElseThrow().id();
   }
 
+  /** The port at which the other nodes of its cluster reach it. */
+  public int nodePort() {
+    return settings.place().orElseThrow().port();
+  }
+
   /** The fat jar of this build. */
   public static Path jar() {
     return Path.of(System.getProperty("gofka.jar", "target/gofka.jar")).toAbsolutePath();

@@ -130,8 +130,12 @@ class ReleaseUpgradeIT {
     processes.forEach(each -> assertFalse(each.log().contains("is deleted"), each::log));
   }
 
+  EarlierRelease release() {
+    return EarlierRelease.LATEST;
+  }
+
   private InstanceProcess startReleased(String id) throws IOException {
-    String classPath = EarlierRelease.LATEST.classes() + File.pathSeparator + Java.testClassPath();
+    String classPath = release().classes() + File.pathSeparator + Java.testClassPath();
     return keep(new InstanceProcess(classPath, FIXTURE.bootstrap(), SHOP, APP, options(id)));
   }
 

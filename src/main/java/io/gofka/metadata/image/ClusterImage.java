@@ -13,7 +13,9 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
+import org.pcollections.PVector;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePVector;
 
 /**
  * The cluster's metadata at one offset of the metadata log. Immutable; a changed image shares all
@@ -33,6 +35,9 @@ import org.pcollections.TreePMap;
  *     and {@link ScramCredentialImage#of}
  * @param delegationTokens by id
  * @param groupsByUser the user groups that the cluster lists; a user without any is absent
+ * @param deletedTopicIds of the latest deletions that this node has seen, oldest first. They tell a
+ *     deleted topic from a topic that older metadata lacks. Nodes may differ: no decision of a
+ *     controller may depend on them.
  */
 public record ClusterImage(
     String clusterId,
@@ -53,7 +58,9 @@ public record ClusterImage(
     PSortedMap<String, DelegationTokenImage> delegationTokens,
     MirrorsImage mirrors,
     TiersImage tiers,
-    PSortedMap<String, PSortedSet<String>> groupsByUser) {
+    PSortedMap<String, PSortedSet<String>> groupsByUser,
+    PVector<UUID> deletedTopicIds) {
+  public static final int MAX_DELETED_TOPIC_IDS = 1_000;
 
   /** Before the first record. */
   public static final ClusterImage EMPTY =
@@ -88,19 +95,24 @@ public record ClusterImage(
         TreePMap.empty(),
         MirrorsImage.EMPTY,
         TiersImage.EMPTY,
-        TreePMap.empty());
+        TreePMap.empty(),
+        TreePVector.empty());
   }
 
   /** A copy with another active controller. */
   public ClusterImage withControllerId(int brokerId) {
-    return with(brokerId, tiers);
+    return with(brokerId, tiers, deletedTopicIds);
   }
 
   public ClusterImage withTiers(TiersImage other) {
-    return with(controllerId, other);
+    return with(controllerId, other, deletedTopicIds);
   }
 
-  private ClusterImage with(int brokerId, TiersImage otherTiers) {
+  public ClusterImage withDeletedTopicIds(List<UUID> ids) {
+    return with(controllerId, tiers, TreePVector.from(ids));
+  }
+
+  private ClusterImage with(int brokerId, TiersImage otherTiers, PVector<UUID> deleted) {
     return new ClusterImage(
         clusterId,
         metadataOffset,
@@ -120,7 +132,8 @@ public record ClusterImage(
         delegationTokens,
         mirrors,
         otherTiers,
-        groupsByUser);
+        groupsByUser,
+        deleted);
   }
 
   public Optional<TopicImage> topic(String name) {
@@ -134,6 +147,11 @@ public record ClusterImage(
 
   public Optional<TopicImage> topic(UUID id) {
     return Optional.ofNullable(topicsById.get(id));
+  }
+
+  /** Whether the topic is known to have been deleted. */
+  public boolean wasDeleted(UUID topicId) {
+    return !topicsById.containsKey(topicId) && deletedTopicIds.contains(topicId);
   }
 
   public Optional<BrokerImage> broker(int id) {

@@ -60,6 +60,7 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
+import org.pcollections.PVector;
 import org.pcollections.TreePSet;
 
 /**
@@ -100,6 +101,7 @@ public final class ImageUpdate {
   private MirrorsImage mirrors;
   private TiersImage tiers;
   private PSortedMap<String, PSortedSet<String>> groupsByUser;
+  private PVector<UUID> deletedTopicIds;
 
   /** A topic with new or changed partitions. */
   private static final class TopicUpdate {
@@ -146,6 +148,7 @@ public final class ImageUpdate {
     mirrors = image.mirrors();
     tiers = image.tiers();
     groupsByUser = image.groupsByUser();
+    deletedTopicIds = image.deletedTopicIds();
   }
 
   /**
@@ -204,6 +207,7 @@ public final class ImageUpdate {
     } else if (record instanceof ClusterRecord cluster) {
       require(clusterId.isEmpty(), record, "the cluster has the id " + clusterId);
       clusterId = cluster.clusterId();
+      deletedTopicIds = deletedTopicIds.plusAll(cluster.deletedTopicIds());
     } else {
       applyToSecurity(record);
     }
@@ -440,6 +444,10 @@ public final class ImageUpdate {
     topicsByName = topicsByName.minus(topic.name());
     topicsById = topicsById.minus(gone.topicId());
     removed.put(gone.topicId(), topic);
+    deletedTopicIds = deletedTopicIds.plus(gone.topicId());
+    if (deletedTopicIds.size() > ClusterImage.MAX_DELETED_TOPIC_IDS) {
+      deletedTopicIds = deletedTopicIds.minus(0);
+    }
     if (mirrors.topics().containsKey(gone.topicId())) {
       mirrors = mirrors.withoutTopic(gone.topicId());
       changedMirroredTopics.add(gone.topicId());
@@ -510,7 +518,8 @@ public final class ImageUpdate {
             delegationTokens,
             mirrors,
             tiers,
-            groupsByUser);
+            groupsByUser,
+            deletedTopicIds);
     return new ImageChange(
         image,
         changed,

@@ -43,7 +43,10 @@ public final class MetadataSnapshot {
   private static List<MetadataRecord> records(ClusterImage image) {
     List<MetadataRecord> records = new ArrayList<>();
     if (!image.clusterId().isEmpty()) {
-      records.add(new ClusterRecord().clusterId(image.clusterId()));
+      records.add(
+          new ClusterRecord()
+              .clusterId(image.clusterId())
+              .deletedTopicIds(List.copyOf(image.deletedTopicIds())));
     }
     image
         .featureLevels()

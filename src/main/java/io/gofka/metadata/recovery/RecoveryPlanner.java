@@ -44,7 +44,7 @@ import java.util.random.RandomGenerator;
  */
 public final class RecoveryPlanner {
   /** More than the elections and ISR changes of one partition between export and loss. */
-  static final int EPOCH_GAP = 1_000_000;
+  public static final int EPOCH_GAP = 1_000_000;
 
   /** For producer ids, and for metadata offsets, which are also the broker epochs. */
   static final long ID_GAP = 1L << 32;
@@ -97,6 +97,9 @@ public final class RecoveryPlanner {
     records.addAll(clusterRecords(recovery));
     image = ImageUpdate.apply(image, offset, records).image();
     image.mirrors().byName().keySet().forEach(name -> findings.add(Finding.MIRRORS_PAUSED, name));
+
+    // Nobody has asked for the plan's own deletions, so brokers must keep those logs.
+    image = image.withDeletedTopicIds(List.of());
 
     SortedMap<String, NodeStep> steps = new TreeMap<>();
     SortedMap<String, Voter> voters = new TreeMap<>();

@@ -98,7 +98,8 @@ public final class ScriptedCluster {
         TreePMap.empty(),
         ClusterImage.EMPTY.mirrors(),
         ClusterImage.EMPTY.tiers(),
-        ClusterImage.EMPTY.groupsByUser());
+        ClusterImage.EMPTY.groupsByUser(),
+        ClusterImage.EMPTY.deletedTopicIds());
   }
 
   private static BrokerImage broker(int id, boolean fenced) {

@@ -84,7 +84,8 @@ class StopPermitsTest {
         TreePMap.empty(),
         ClusterImage.EMPTY.mirrors(),
         ClusterImage.EMPTY.tiers(),
-        ClusterImage.EMPTY.groupsByUser());
+        ClusterImage.EMPTY.groupsByUser(),
+        ClusterImage.EMPTY.deletedTopicIds());
   }
 
   private QuorumState quorum() {

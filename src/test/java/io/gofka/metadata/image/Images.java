@@ -121,7 +121,8 @@ public final class Images {
         image.delegationTokens(),
         mirrors,
         tiers,
-        image.groupsByUser());
+        image.groupsByUser(),
+        image.deletedTopicIds());
   }
 
   private static PSortedMap<ConfigResource, PMap<String, String>> configs(
@@ -139,6 +140,7 @@ public final class Images {
       PSortedMap<ConfigResource, PMap<String, String>> configs) {
     long offset = image.metadataOffset() + 1;
     var next = new ClusterImage("cluster", offset, 1, brokers, topicsByName, topicsById, configs);
-    return with(next, image.mirrors(), image.tiers(), offset);
+    return with(next, image.mirrors(), image.tiers(), offset)
+        .withDeletedTopicIds(image.deletedTopicIds());
   }
 }

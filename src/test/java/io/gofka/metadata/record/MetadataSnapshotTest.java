@@ -1,7 +1,9 @@
 package io.gofka.metadata.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.metadata.controller.MetadataStateMachine;
 import io.gofka.metadata.image.ClusterImage;
@@ -15,6 +17,23 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MetadataSnapshotTest {
+  @Test
+  void snapshotHasTheLatestDeletedTopics() {
+    ClusterImage image = Images.cluster(1);
+    for (int i = 0; i <= ClusterImage.MAX_DELETED_TOPIC_IDS; i++) {
+      image = Images.withTopic(image, "t" + i, 1, 1);
+      image = Images.apply(image, new TopicRemovalRecord().topicId(Images.id("t" + i)));
+    }
+    image = Images.withTopic(image, "t2", 1, 1);
+
+    ClusterImage read =
+        MetadataSnapshot.decode(image.metadataOffset(), MetadataSnapshot.encode(image));
+
+    assertFalse(read.wasDeleted(Images.id("t0")), "too long ago");
+    assertTrue(read.wasDeleted(Images.id("t1")));
+    assertFalse(read.wasDeleted(Images.id("t2")), "it is back");
+  }
+
   @Test
   void everyImageComesBackAsItWas() {
     for (long seed : Seeds.of(20, 300, 300)) {

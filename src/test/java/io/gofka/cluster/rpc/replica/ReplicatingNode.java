@@ -224,7 +224,8 @@ final class ReplicatingNode implements AutoCloseable {
         TreePMap.empty(),
         ClusterImage.EMPTY.mirrors(),
         ClusterImage.EMPTY.tiers(),
-        ClusterImage.EMPTY.groupsByUser());
+        ClusterImage.EMPTY.groupsByUser(),
+        ClusterImage.EMPTY.deletedTopicIds());
   }
 
   /** It hears of this image. */

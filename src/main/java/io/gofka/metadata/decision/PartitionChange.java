@@ -64,6 +64,7 @@ final class PartitionChange {
   private IntPredicate withoutLog = id -> false;
   private IntPredicate unusable = id -> false;
   private boolean endsLeaderEpoch;
+  private int uncleanLeaderEpoch;
 
   PartitionChange(PartitionImage before, ElectionRules rules) {
     this.before = before;
@@ -75,6 +76,7 @@ final class PartitionChange {
     this.recovery = before.leaderRecoveryState();
     this.elr = before.elr();
     this.lastKnownElr = before.lastKnownElr();
+    this.uncleanLeaderEpoch = before.uncleanLeaderEpoch();
   }
 
   /**
@@ -177,7 +179,9 @@ final class PartitionChange {
             before.partitionEpoch(),
             adding,
             removing,
-            recovery);
+            recovery,
+            List.of(),
+            uncleanLeaderEpoch);
     return after.equals(before) ? Optional.empty() : Optional.of(withNextPartitionEpoch(after));
   }
 
@@ -283,6 +287,7 @@ final class PartitionChange {
     elr = List.of(); // The other logs may differ from the new leader's.
     lastKnownElr = List.of();
     recovery = LeaderRecoveryState.RECOVERING;
+    uncleanLeaderEpoch = before.leaderEpoch() + 1;
     return id;
   }
 
@@ -301,7 +306,9 @@ final class PartitionChange {
         state.partitionEpoch() + 1,
         state.addingReplicas(),
         state.removingReplicas(),
-        state.leaderRecoveryState());
+        state.leaderRecoveryState(),
+        state.intactReplicas(),
+        state.uncleanLeaderEpoch());
   }
 
   private static List<Integer> without(List<Integer> ids, IntPredicate gone) {

@@ -18,6 +18,10 @@ import java.util.List;
  * @param addingReplicas of {@code replicas}, those that a reassignment adds
  * @param removingReplicas of {@code replicas}, those that are removed when all added ones are in
  *     sync
+ * @param intactReplicas of {@code lastKnownElr}, the replicas that have found no sign of a loss at
+ *     their start
+ * @param uncleanLeaderEpoch of the latest election that may have lost committed records; {@link
+ *     #NO_UNCLEAN_ELECTION} for none
  */
 public record PartitionImage(
     List<Integer> replicas,
@@ -29,14 +33,18 @@ public record PartitionImage(
     int partitionEpoch,
     List<Integer> addingReplicas,
     List<Integer> removingReplicas,
-    LeaderRecoveryState leaderRecoveryState) {
+    LeaderRecoveryState leaderRecoveryState,
+    List<Integer> intactReplicas,
+    int uncleanLeaderEpoch) {
   public static final int NO_LEADER = -1;
+  public static final int NO_UNCLEAN_ELECTION = -1;
 
   public PartitionImage {
     replicas = List.copyOf(replicas);
     isr = isr.equals(replicas) ? replicas : List.copyOf(isr); // Most of them; saves a list each.
     elr = List.copyOf(elr);
     lastKnownElr = List.copyOf(lastKnownElr);
+    intactReplicas = List.copyOf(intactReplicas);
     addingReplicas = List.copyOf(addingReplicas);
     removingReplicas = List.copyOf(removingReplicas);
     requireSubset("ISR", isr, replicas);
@@ -48,6 +56,33 @@ public record PartitionImage(
         throw new IllegalArgumentException(id + " is in the ISR " + isr + " and the ELR " + elr);
       }
     }
+  }
+
+  /** Without intact replicas, and without an unclean election. */
+  public PartitionImage(
+      List<Integer> replicas,
+      List<Integer> isr,
+      List<Integer> elr,
+      List<Integer> lastKnownElr,
+      int leader,
+      int leaderEpoch,
+      int partitionEpoch,
+      List<Integer> addingReplicas,
+      List<Integer> removingReplicas,
+      LeaderRecoveryState leaderRecoveryState) {
+    this(
+        replicas,
+        isr,
+        elr,
+        lastKnownElr,
+        leader,
+        leaderEpoch,
+        partitionEpoch,
+        addingReplicas,
+        removingReplicas,
+        leaderRecoveryState,
+        List.of(),
+        NO_UNCLEAN_ELECTION);
   }
 
   /** Neither reassigned nor short of in-sync replicas. */
@@ -68,6 +103,14 @@ public record PartitionImage(
 
   public boolean hasLeader() {
     return leader != NO_LEADER;
+  }
+
+  /**
+   * Whether this broker is in the ISR, the ELR or the last known ELR: it has received all committed
+   * records.
+   */
+  public boolean hadAllRecords(int brokerId) {
+    return isr.contains(brokerId) || elr.contains(brokerId) || lastKnownElr.contains(brokerId);
   }
 
   /** The first replica, which is the leader whenever possible. */

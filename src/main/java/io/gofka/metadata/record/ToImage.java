@@ -55,7 +55,9 @@ public final class ToImage {
         record.partitionEpoch(),
         record.addingReplicas(),
         record.removingReplicas(),
-        LeaderRecoveryState.of(record.leaderRecoveryState()));
+        LeaderRecoveryState.of(record.leaderRecoveryState()),
+        record.intactReplicas(),
+        record.uncleanLeaderEpoch());
   }
 
   static PartitionImage partition(PartitionChangeRecord record) {
@@ -69,7 +71,9 @@ public final class ToImage {
         record.partitionEpoch(),
         record.addingReplicas(),
         record.removingReplicas(),
-        LeaderRecoveryState.of(record.leaderRecoveryState()));
+        LeaderRecoveryState.of(record.leaderRecoveryState()),
+        record.intactReplicas(),
+        record.uncleanLeaderEpoch());
   }
 
   /**

@@ -9,6 +9,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,7 +34,6 @@ class ReplicationWorkload extends MetadataWorkload {
   private static final long MAX_WALL_CLOCK_ERROR_MS = 3_600_000;
 
   private final World world;
-  private final Map<SimulatedBroker, MemoryDisk> disks = new HashMap<>();
   private final Map<SimulatedBroker, SimulatedReplicas> replicas = new HashMap<>();
   private final Map<SimulatedBroker, Integer> ids = new HashMap<>();
   private final Map<SimulatedBroker, Long> slowUntil = new HashMap<>();
@@ -59,9 +58,6 @@ class ReplicationWorkload extends MetadataWorkload {
     this.minInsyncReplicas = world.chance(0.2) ? 1 : 2;
     this.segmentBytes = world.chance(0.5) ? 3_000 : 1_000_000_000;
     this.strikeGapMicros = sessionTimeoutMs() * World.MILLIS * world.between(1, 5);
-    for (SimulatedBroker broker : brokers()) {
-      disks.put(broker, new MemoryDisk());
-    }
     List<CommittedRecords> data = new ArrayList<>();
     for (int i = 0; i < PARTITIONS; i++) {
       data.add(new CommittedRecords(TOPIC + "-" + i, batch -> {}));
@@ -123,7 +119,7 @@ class ReplicationWorkload extends MetadataWorkload {
   }
 
   final MemoryDisk disk(SimulatedBroker broker) {
-    return disks.get(broker);
+    return broker.machine().disk();
   }
 
   /** Called once in each life of a broker; empty if it has no bucket. */
@@ -152,7 +148,7 @@ class ReplicationWorkload extends MetadataWorkload {
   @Override
   void begin(SimulatedBroker broker, Runnable whenReady) {
     ids.put(broker, broker.registration().brokerId());
-    SimulatedReplicas begun = new SimulatedReplicas(this, broker, disks.get(broker));
+    SimulatedReplicas begun = new SimulatedReplicas(this, broker, disk(broker));
     replicas.put(broker, begun);
     begun.start(whenReady);
   }
@@ -384,7 +380,7 @@ class ReplicationWorkload extends MetadataWorkload {
   /** Whatever the others have lost. */
   final void kill(SimulatedBroker broker) {
     die(broker);
-    disks.get(broker).kill();
+    disk(broker).kill();
     super.crash(broker);
   }
 
@@ -422,7 +418,7 @@ class ReplicationWorkload extends MetadataWorkload {
     broker.trace("loses its power");
     lossy = Optional.of(broker);
     die(broker);
-    disks.get(broker).losePower(new Random(world.random().nextLong()));
+    broker.machine().losePower(world);
     super.crash(broker);
   }
 
@@ -433,7 +429,7 @@ class ReplicationWorkload extends MetadataWorkload {
       if (broker.isUp()) {
         die(broker);
       }
-      disks.get(broker).losePower(new Random(world.random().nextLong()));
+      broker.machine().losePower(world);
       super.crash(broker);
     }
   }
@@ -465,6 +461,17 @@ class ReplicationWorkload extends MetadataWorkload {
   }
 
   @Override
+  Future<?> closeLogs(SimulatedBroker broker) {
+    Optional<SimulatedReplicas> open = replicas(broker);
+    if (open.isEmpty()) {
+      return Future.failedFuture("its logs aren't open yet");
+    }
+    Future<?> closed = open.get().stop();
+    streams.onCrash(broker);
+    return closed;
+  }
+
+  @Override
   void onStopped(SimulatedBroker broker, boolean letGo) {
     if (!letGo) {
       unclean.add(broker);
@@ -473,7 +480,6 @@ class ReplicationWorkload extends MetadataWorkload {
     if (gone != null) {
       gone.die();
     }
-    disks.get(broker).kill();
     streams.onCrash(broker);
     super.onStopped(broker, letGo);
   }

@@ -43,10 +43,10 @@ final class SimulatedBroker extends SimulatedProcess {
   private record Fed(List<MetadataFeed> feeds, long leaderTerm, String leader) {}
 
   private final MetadataWorkload workload;
-  private final UUID logDir;
+  private final BrokerMachine machine;
   private boolean up;
   private UUID incarnationId;
-  private OptionalLong previousEpoch = OptionalLong.empty();
+  private UUID logDir;
   private MetadataServices services;
   private BrokerLifecycleVerticle lifecycle;
   private BrokerLease lease = BrokerLease.NONE;
@@ -61,7 +61,7 @@ final class SimulatedBroker extends SimulatedProcess {
   SimulatedBroker(MetadataWorkload workload, int index, String name, NodeClock clock) {
     super(workload.cluster().world(), index, name, clock);
     this.workload = workload;
-    this.logDir = newId();
+    this.machine = new BrokerMachine(newId());
   }
 
   private UUID newId() {
@@ -71,6 +71,10 @@ final class SimulatedBroker extends SimulatedProcess {
   @Override
   boolean isUp() {
     return up;
+  }
+
+  BrokerMachine machine() {
+    return machine;
   }
 
   MetadataServices services() {
@@ -106,6 +110,9 @@ final class SimulatedBroker extends SimulatedProcess {
     up = true;
     stopping = false;
     incarnationId = newId();
+    machine.disk().kill();
+    logDir = machine.directoryId();
+    OptionalLong previousEpoch = machine.takeCleanEpoch();
     nextIndex = 0;
     toldLeader = "";
     trace("starts as %s", incarnationId);
@@ -134,7 +141,6 @@ final class SimulatedBroker extends SimulatedProcess {
             List.of(logDir),
             previousEpoch,
             SECURITY.addedTo(workload.features()));
-    previousEpoch = OptionalLong.empty();
     lifecycle =
         new BrokerLifecycleVerticle(
             services.bus(), command, workload.lifecycleSettings(), world().random().split(), this);
@@ -188,11 +194,6 @@ final class SimulatedBroker extends SimulatedProcess {
     }
   }
 
-  /** Its last stop counts as unclean, as if it had not yet synced its logs and stored its epoch. */
-  void forgetCleanStop() {
-    previousEpoch = OptionalLong.empty();
-  }
-
   /** It stops as soon as nobody needs it. */
   void stop() {
     if (!up || stopping) {
@@ -207,11 +208,21 @@ final class SimulatedBroker extends SimulatedProcess {
             epoch -> {
               if (up && incarnation() == life) {
                 trace("is let go: %s", epoch);
-                previousEpoch = epoch;
-                crash();
-                workload.onStopped(this, epoch.isPresent());
+                workload
+                    .closeLogs(this)
+                    .onComplete(
+                        closed ->
+                            afterwards(
+                                0, () -> exit(closed.succeeded() ? epoch : OptionalLong.empty())));
               }
             });
+  }
+
+  private void exit(OptionalLong cleanEpoch) {
+    crash();
+    machine.disk().kill();
+    cleanEpoch.ifPresent(machine::storeCleanEpoch);
+    workload.onStopped(this, cleanEpoch.isPresent());
   }
 
   private Future<BrokerHeartbeat.Reply> sendHeartbeat(BrokerHeartbeat heartbeat) {

@@ -9,6 +9,7 @@ import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.replica.ChangeIsrs;
+import io.gofka.log.replica.FailedReplicasVerticle;
 import io.gofka.log.replica.FindLeaderEpochs;
 import io.gofka.log.replica.IsrVerticle;
 import io.gofka.log.replica.LeadershipVerticle;
@@ -93,6 +94,10 @@ final class SimulatedReplicas {
         .services()
         .loop()
         .start(new LeadershipVerticle(bus, new LogShards(1), broker.registration().brokerEpoch()));
+    broker
+        .services()
+        .loop()
+        .start(new FailedReplicasVerticle(bus, brokerId, broker.incarnationId()));
     bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(), this::findLeaderEpochs);
     bus.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(0), this::toLeader);
     bus.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER.at(0), this::toFollower);
@@ -150,6 +155,12 @@ final class SimulatedReplicas {
 
   int brokerId() {
     return brokerId;
+  }
+
+  /** Takes no more requests, and syncs and closes the logs. */
+  Future<?> stop() {
+    started = false;
+    return shard.verticle().stop();
   }
 
   /** The process has died: nothing that it has begun comes to an end. */

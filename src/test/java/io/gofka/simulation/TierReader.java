@@ -255,7 +255,10 @@ final class TierReader {
    */
   private boolean hasExpiredUntiered(SimulatedBroker broker, PartitionRead asked, Standing log) {
     return log.leadsInEpoch() >= 0
-        && workload.replicas(broker).orElseThrow().shard().pointer(asked.partition()).isEmpty()
+        && workload
+            .replicas(broker)
+            .flatMap(here -> here.shard().pointer(asked.partition()))
+            .isEmpty()
         && asked.fetchOffset() < log.logStartOffset()
         && history.isDeletable(log.logStartOffset());
   }

@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -414,9 +413,9 @@ final class TierWorkload extends ReplicationWorkload {
     } else if (losesData && world.chance(0.4)) {
       broker.trace("loses its disk");
       count(Situation.EMPTY_DISK);
-      disk(broker).restore(Map.of());
+      broker.machine().rebootWith(Map.of());
     } else if (losesData) {
-      disk(broker).losePower(new Random(world.random().nextLong()));
+      broker.machine().losePower(world);
     }
   }
 

@@ -65,7 +65,10 @@ final class TierWriter {
   /** Until the broker's process ends. */
   void start() {
     broker.afterwards(world.about(600 * World.MILLIS), this::start);
-    SimulatedShard shard = workload.replicas(broker).orElseThrow().shard();
+    SimulatedShard shard = workload.replicas(broker).map(SimulatedReplicas::shard).orElse(null);
+    if (shard == null) {
+      return; // It is closing its logs.
+    }
     TopicIdPartition id = workload.id(index).orElse(null);
     if (id == null || isWaiting || shard.leadsInEpoch(id) < 0) {
       return;

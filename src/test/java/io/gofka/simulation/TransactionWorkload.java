@@ -249,8 +249,6 @@ final class TransactionWorkload extends ReplicationWorkload {
 
   private void blackOut() {
     lastBlackoutMicros = world.nowMicros();
-    // A simulated broker doesn't sync its logs when it stops, so a stopped broker loses data, too.
-    brokers().forEach(SimulatedBroker::forgetCleanStop);
     losePowerEverywhere();
   }
 

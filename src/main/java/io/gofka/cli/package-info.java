@@ -17,5 +17,21 @@
  * gofka} and {@code gofka.cmd}. {@code kubernetes} has the steps of the Helm chart.
  *
  * <p>{@code oauth} gets, keeps and renews the tokens of {@code gofka login}.
+ *
+ * <h2>Timeouts</h2>
+ *
+ * <ul>
+ *   <li>A broker, controller or bucket counts as missing after a sixth of {@code --timeout}, but at
+ *       least 5 seconds. A busy broker gets the whole {@code --timeout} while it answers new
+ *       connections.
+ *   <li>Without Describe on the cluster, a command can't notice a missing controller. A change then
+ *       times out with an unknown outcome.
+ *   <li>{@code produce} and {@code consume} wait the whole {@code --timeout} for records on their
+ *       way.
+ *   <li>{@code gofka schemas} waits 15 s for the leader of {@code _schemas}. {@code tiered verify},
+ *       {@code restore} and {@code claim} wait 30 s for the bucket.
+ *   <li>A timeout's message names the requests and brokers, or the partitions. The dashboard's
+ *       timeout is {@code -Dgofka.dashboard.timeout.ms}.
+ * </ul>
  */
 package io.gofka.cli;

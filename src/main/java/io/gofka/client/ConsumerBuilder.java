@@ -34,6 +34,15 @@ public interface ConsumerBuilder<T> {
   /**
    * The group that shares the work. Required, unless there is a {@link #queue}.
    *
+   * <p>The group notes in the metadata of its offsets that it has begun with its topic or pattern.
+   * The position applies if the group is new, has changed to another topic or pattern, or has
+   * offsets of another client in only some partitions.
+   *
+   * <p>A group may have no offsets although it had members, or has members that still wait for
+   * partitions. Its topic is then read from the beginning if no record's timestamp is older than an
+   * hour; otherwise records may be skipped. Brokers forget a group without offsets and members
+   * within ten minutes ({@code offsets.retention.check.interval.ms}), and it then counts as new.
+   *
    * @param ifNoOffset where to start in a partition for which the group has no offset, or one that
    *     no longer exists. {@link Position#latest()} skips only what was there when the group began:
    *     partitions and topics that are added or created again later are read from their beginning.

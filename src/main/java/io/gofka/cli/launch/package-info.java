@@ -3,5 +3,9 @@
  * faster. The scripts only name the files and use them. {@link
  * io.gofka.cli.launch.ClassDataArchive} decides when the archives are due, and {@link
  * io.gofka.cli.launch.ArchiveMaker} makes them in the background.
+ *
+ * <p>Commands have one archive, and nodes another. Both are due after the first successful command
+ * or start, for each new Java or jar, and if an archive is damaged. The maker has a low priority,
+ * except on Windows.
  */
 package io.gofka.cli.launch;

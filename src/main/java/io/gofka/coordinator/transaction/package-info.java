@@ -12,5 +12,53 @@
  * left open.
  *
  * <p>What a partition checks is in {@code log/shard}, offsets in transactions are in {@code group}.
+ *
+ * <p>A partition accepts a transaction's first records only after the coordinator has confirmed
+ * that the partition belongs to the transaction. A coordinator that has been replaced answers
+ * nothing.
+ *
+ * <h2>Orphaned transactions</h2>
+ *
+ * <p>The leader of a partition looks for orphaned transactions a few seconds after its election.
+ * Later it checks each transaction that is open for a minute or holds up a marker. It ends no
+ * transaction while a coordinator doesn't answer. If {@code
+ * transaction.partition.verification.enable} is {@code false}, it only warns, unless a marker waits
+ * for the transaction.
+ *
+ * <ul>
+ *   <li>An orphaned transaction is aborted. Its producer is fenced first if it could still commit.
+ *   <li>In the new protocol, a transaction that its coordinator remembers as committed gets its
+ *       lost commit marker again.
+ *   <li>The producer's new records in that partition get a retriable error until the orphaned
+ *       transaction has ended.
+ *   <li>The marker of a later transaction waits as long, so it can't change the orphaned
+ *       transaction's outcome. An abort of the old protocol doesn't wait.
+ *   <li>If a partition knows a later epoch of a producer than the coordinator, the producer is
+ *       fenced once. Its successor gets an epoch that the partition accepts.
+ * </ul>
+ *
+ * <h2>Lost epochs</h2>
+ *
+ * <p>The metadata log records each event after which {@code __transaction_state} may have lost its
+ * end:
+ *
+ * <ul>
+ *   <li>an unclean election in that topic, which also follows a power failure of all replicas
+ *   <li>with {@code eligible.leader.replicas.version=0}, the unclean shutdown of a last in-sync
+ *       replica of that topic
+ *   <li>the unclean shutdown of a single node, also by {@code kill -9}
+ *   <li>a disaster recovery
+ * </ul>
+ *
+ * <p>From then on, coordinators give no new epoch of any producer id that existed at the event. A
+ * failover or a rolling restart changes no producer id.
+ *
+ * <ul>
+ *   <li>A producer that starts, or asks for a new epoch, gets a new producer id. Earlier producers
+ *       are fenced.
+ *   <li>A running producer of the new protocol gets a new producer id when its transaction ends.
+ *       That end waits until the broker has new ids from a controller.
+ *   <li>A running producer of the old protocol keeps its producer id and epoch.
+ * </ul>
  */
 package io.gofka.coordinator.transaction;

@@ -7,5 +7,25 @@
  * one {@link io.gofka.mirror.copy.CopyStep} at a time. {@link io.gofka.mirror.copy.MirrorFetcher}
  * collects the steps of all partitions of a mirror; {@code SourceSteps} and {@code LocalSteps}
  * carry them out.
+ *
+ * <h2>Compacted topics</h2>
+ *
+ * <p>The source removes tombstones and transaction markers after {@code delete.retention.ms}, by
+ * default a day. A copy that is behind for longer can miss them, and would show deleted keys or
+ * aborted records. So a topic becomes {@code unsure} in these cases:
+ *
+ * <ul>
+ *   <li>It is behind by more than {@code delete.retention.ms}, and by more than four minutes.
+ *   <li>It is behind by {@code delete.retention.ms}, and the source's batches lack an offset.
+ * </ul>
+ *
+ * <p>Cutting the source's {@code delete.retention.ms} to less than a quarter can also make the
+ * topic {@code unsure}. If that setting was cut and restored while the mirror was down, the mirror
+ * can't know: run {@code verify}.
+ *
+ * <p>Older releases of Kafka can remove the last batches of a log (KAFKA-17076). After at least ten
+ * seconds of empty answers, the mirror appends an empty batch, so that both logs end at the same
+ * offset. If the source later shows a batch in that gap, the topic stops as {@code diverged}.
+ * Offsets in the tiered storage of Kafka 3.5 or later never count as a gap.
  */
 package io.gofka.mirror.copy;

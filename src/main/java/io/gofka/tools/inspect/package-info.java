@@ -21,5 +21,26 @@
  * io.gofka.tools.inspect.DataFormat} also turns text into bytes, for sending, as {@link
  * io.gofka.tools.inspect.SchemaEncoder} does with JSON. Exports are {@link
  * io.gofka.tools.inspect.JsonPrinter} and {@link io.gofka.tools.inspect.CsvPrinter}.
+ *
+ * <h2>Records with a schema</h2>
+ *
+ * <ul>
+ *   <li>The id or GUID comes from the header {@code __key_schema_id} or {@code __value_schema_id},
+ *       or else from the start of the data.
+ *   <li>An id that the registry lacks is shown as "schema 7, unknown", with the bytes. If the
+ *       output is a pipe, that note goes to the standard error.
+ *   <li>After 100 unknown ids of values, or of keys, a reader looks up no further ids for up to 30
+ *       seconds.
+ *   <li>If the registry can't be reached or a schema can't be parsed, that is reported, and reading
+ *       goes on.
+ *   <li>A key or value of exactly eight bytes could be a plain int64. It is decoded only if its
+ *       schema id belongs to the subject {@code TOPIC-key} or {@code TOPIC-value}.
+ *   <li>When a record is sent again, an unedited payload keeps its bytes if the schema reads it the
+ *       same. An id in a header stays in that header.
+ *   <li>{@code produce --json} refuses a {@code value} that has lost or changed its id, and warns
+ *       if {@code value} differs from {@code valueJson} in any other way.
+ *   <li>A string needs no quotes, unless it looks like a number and the schema allows numbers.
+ *       Blank lines are skipped, except with a schema for strings.
+ * </ul>
  */
 package io.gofka.tools.inspect;

@@ -33,6 +33,32 @@
         <include>SECURITY.md</include>
         <include>conf/**</include>
         <include>docs/**</include>
+        <!-- What the pages link to. Test: LinksTest. -->
+        <include>.github/workflows/release.yml</include>
+        <include>CONTRIBUTING.md</include>
+        <include>docker/*.yaml</include>
+        <include>docker/java-modules</include>
+        <include>examples/*/*.txt</include>
+        <include>examples/*/README.md</include>
+        <include>examples/*/pom.xml</include>
+        <include>examples/*/src/**</include>
+        <include>k8s/base/network-policy.yaml</include>
+        <include>k8s/chart/values.yaml</include>
+        <include>src/main/java/io/gofka/**/package-info.java</include>
+        <include>src/main/java/io/gofka/client/*.java</include>
+        <include>src/main/java/io/gofka/log/message/LogAddresses.java</include>
+        <include>src/main/java/io/gofka/log/replica/LeaderReplica.java</include>
+        <include>src/main/java/io/gofka/metadata/raft/core/RaftCore.java</include>
+        <include>src/main/java/io/gofka/node/Machine.java</include>
+        <include>src/main/java/io/gofka/node/MemoryLimit.java</include>
+        <include>src/main/java/io/gofka/streams/*.java</include>
+        <include>src/main/java/io/gofka/streams/operator/Envelope.java</include>
+        <include>src/main/java/io/gofka/streams/state/TimedKey.java</include>
+        <include>src/main/java/io/gofka/testing/GofkaCluster.java</include>
+        <include>src/main/resources/META-INF/LICENSE-libraries.txt</include>
+        <include>src/main/resources/META-INF/NOTICE</include>
+        <include>src/main/resources/proto/**</include>
+        <include>src/test/java/io/gofka/simulation/package-info.java</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

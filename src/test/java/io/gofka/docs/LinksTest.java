@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +41,27 @@ class LinksTest {
     }
     assertEquals(List.of(), broken);
     assertTrue(links > 30, "only " + links);
+  }
+
+  @Test
+  void archiveHasEveryFileThatAPageLinksTo() throws IOException {
+    List<PathMatcher> included =
+        Pattern.compile("<include>(.+)</include>")
+            .matcher(Files.readString(Path.of("src/main/assembly/archive.xml")))
+            .results()
+            .map(include -> FileSystems.getDefault().getPathMatcher("glob:" + include.group(1)))
+            .toList();
+    List<Path> missing = new ArrayList<>();
+    for (Path page : Pages.all()) {
+      LINK.matcher(Pages.prose(page))
+          .results()
+          .map(link -> link.group(1))
+          .filter(link -> !link.startsWith("https://"))
+          .map(link -> target(page, link))
+          .filter(file -> included.stream().noneMatch(include -> include.matches(file)))
+          .forEach(missing::add);
+    }
+    assertEquals(List.of(), missing, "Include these files in src/main/assembly/archive.xml");
   }
 
   /** In the dashboard, a link to such a heading would open the form. */
@@ -90,9 +113,13 @@ class LinksTest {
 
   private static boolean resolves(Path page, String link) {
     int hash = link.indexOf('#');
-    String file = hash < 0 ? link : link.substring(0, hash);
-    Path target = file.isEmpty() ? page : page.resolveSibling(file).normalize();
+    Path target = target(page, link);
     return Files.exists(target) && (hash < 0 || anchors(target).contains(link.substring(hash + 1)));
+  }
+
+  private static Path target(Path page, String link) {
+    String file = link.replaceFirst("#.*", "");
+    return file.isEmpty() ? page : page.resolveSibling(file).normalize();
   }
 
   /** How GitHub names the headings of a page. */

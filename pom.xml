@@ -550,6 +550,7 @@
         <directory>docs</directory>
         <includes>
           <include>*.md</include>
+          <include>images/*.svg</include>
         </includes>
         <targetPath>webroot/manual</targetPath>
       </resource>

@@ -1,5 +1,6 @@
-// Draws the Markdown that the manual uses: headings, paragraphs, flat lists, tables and code.
+// Draws the Markdown that the manual uses: headings, paragraphs, flat lists, tables, code and drawings.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
+import { url } from './address.js';
 
 const ITEM = /^(?:-|\d+\.) /m;
 const BLOCK = /^```[^]*?^```$|^#+ .*|(?:^(?!```|#+ ).+\n?)+/gm;
@@ -9,7 +10,8 @@ const ENTITIES = { '&lt;': '<', '&gt;': '>', '&amp;': '&' };
 const SPANS = [
   [/\\([^\w\s])/, ([, sign]) => sign],
   [/(`+)([^`].*?)\1/s, ([, , text]) => html`<code>${text}</code>`],
-  [/!\[[^\]]*\]\([^)]+\)/, () => nothing],
+  [/<!--.*?-->/, () => nothing],
+  [/!\[([^\]]*)\]\(([^)]+)\)/, ([, text, file]) => picture(text, file)],
   [/\[([^\]]+)\]\(([^)\s]+)\)/, ([, text, target]) => link(spans(text), target)],
   [/\*\*(.+?)\*\*/s, ([, text]) => html`<b>${spans(text)}</b>`],
   [/\*([^\s*][^*]*)\*/, ([, text]) => html`<em>${spans(text)}</em>`],
@@ -24,6 +26,11 @@ function link(content, target) {
   const page = /^([a-z-]+)\.md(#.*)?$/.exec(target);
   if (page) return html`<a href=${`/manual/${page[1]}${page[2] ?? ''}`}>${content}</a>`;
   return /^(#|https?:)/.test(target) ? html`<a href=${target}>${content}</a>` : content;
+}
+
+/** A node has the manual's drawings, but not its screenshots. */
+function picture(text, file) {
+  return /^images\/[a-z-]+\.svg$/.test(file) ? html`<img src=${url(`/manual/${file}`)} alt=${text} />` : nothing;
 }
 
 function spans(text) {

@@ -133,6 +133,13 @@ tests['the manual is drawn from Markdown, and other markup stays text'] = () => 
   equal(['c\n  d', '*e*', 'g | h', '# i\n\nj'], texts('li, td, pre'));
 };
 
+tests['the manual shows its drawings, but no screenshots and no comments'] = () => {
+  const box = document.createElement('div');
+  lit.render(markdown('a<!-- b -->![c](images/cluster.svg)![d](images/dashboard.png)![e](../mark.svg)'), box);
+  equal('a', box.textContent.trim());
+  equal(['c /manual/images/cluster.svg'], [...box.querySelectorAll('img')].map(each => `${each.alt} ${each.getAttribute('src')}`));
+};
+
 tests['a link to a script stays text, and so do a number sign and code in two backticks'] = () => {
   const box = document.createElement('div');
   lit.render(markdown('#4f2a [a](javascript:b) [c](data:d) ``e`f`` `g`\n## h'), box);

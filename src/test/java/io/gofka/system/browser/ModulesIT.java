@@ -53,6 +53,15 @@ class ModulesIT {
     }
   }
 
+  @Test
+  void nodeServesTheDrawingsOfTheManual() {
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/manual/learn-kafka");
+    BROWSER.see("Replicas and leaders");
+    assertEquals(
+        true,
+        BROWSER.run("return document.querySelector('.manual img').decode().then(() => true)"));
+  }
+
   private static String script() throws IOException {
     try (InputStream stream = ModulesIT.class.getResourceAsStream("/dashboard/modules.js")) {
       assertNotNull(stream);

@@ -96,7 +96,7 @@ class LastCopyIT {
 
   @Test
   void lastLeaderWithoutItsFolderCopiesFromTheOtherReplicas() throws Exception {
-    try (Cluster cluster = Cluster.combined(3, DURABLE)) {
+    try (Cluster cluster = Cluster.combined(3, DEFAULTS)) {
       startAndFill(cluster, List.of(1, 2, 3));
       stopInTurn(cluster);
       TestFolders.delete(segments(cluster.node(1), 0).get(0).getParent());
@@ -107,9 +107,26 @@ class LastCopyIT {
     }
   }
 
+  /** Only with a controller of its own does the last broker's stop count as clean. */
+  @Test
+  @InLongRuns
+  void cleanStopDoesNotMakeAReplicaWithoutItsFolderEligible() throws Exception {
+    try (Cluster cluster = Cluster.separate(1, 3, DURABLE)) {
+      startAndFill(cluster, List.of(101, 102, 103));
+      List.of(103, 102, 101).forEach(id -> cluster.node(id).stop());
+      TestFolders.delete(segments(cluster.node(101), 0).get(0).getParent());
+
+      cluster.node(101).start();
+      cluster.start();
+
+      awaitIsr(Set.of(101, 102, 103));
+      assertAllIsServed();
+    }
+  }
+
   @Test
   void wholeReplicaLeadsInPlaceOfALastLeaderWithARemovedOrCutSegment() throws Exception {
-    try (Cluster cluster = Cluster.combined(3, DURABLE)) {
+    try (Cluster cluster = Cluster.combined(3, DEFAULTS)) {
       startAndFill(cluster, List.of(1, 2, 3));
       stopInTurn(cluster);
       Broker damaged = cluster.node(1);

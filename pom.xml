@@ -1377,7 +1377,7 @@
                     <exclude>%regex[io.gofka.protocol.record.(BatchThinning|BatchValidator|Filler|RawRecords|Recompressor|RefusedSequences)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.schema.rest.Rest(Api|Request)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|ClientQuotas|Controller|DelegationToken|Mirror|QuorumEpoch|RaftVoter|ShareGroupState|Snapshot|Telemetry|TopologyDescriptionUpdate|UserGroups).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|ClientQuotas|Controller|DelegationToken|Mirror|QuorumEpoch|RaftVoter|SetAside|ShareGroupState|Snapshot|Telemetry|TopologyDescriptionUpdate|UserGroups).*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|CreateAcls|DeleteAcls|DescribeNodes|DescribeTiers|DescribeTopicPartitions|DescribeUserScramCredentials|Envelope|ExplainAccess|ExportMetadata|ListConfigResources|RestoreTopic|StreamsGroupHeartbeat|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
                   </excludes>
                 </filter>

@@ -84,6 +84,14 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} is only {{ $value | humanizePercentage }} free."
           description: "A full disk refuses writes. Free some space now."
+      # Ordinary failovers leave only folders of the kind "expiring".
+      - alert: GofkaRecordsSetAside
+        expr: gofka_set_aside_folders{kind="kept"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.directory }} on {{ $labels.instance }} has set-aside records, which may be the last copy of committed records."
+          description: "'gofka set-aside' lists the folders. Save what you need with 'gofka set-aside print', then run 'gofka set-aside delete'."
       - alert: GofkaCertificateExpiring
         expr: gofka_certificate_expiry_timestamp_seconds < time() + 14 * 86400
         for: 5m

@@ -32,6 +32,7 @@ const remedies = {
   racks: manual('cluster#commands'),
   min_insync_replicas: manual('durability#what-acknowledged-means'),
   disks: manual('durability#when-a-disk-fails'),
+  set_aside: manual('durability#records-that-are-set-aside'),
   certificates: manual('security#tls'),
   transactions: manual('command-line#find-and-end-a-hanging-transaction'),
   versions: manual('upgrade'),

@@ -6,6 +6,7 @@ import { now, watch } from '../feed.js';
 import { ago, count, plural, size, span } from '../format.js';
 import { Moves, planning } from '../moves.js';
 import { css, health, loading, meter, note, state } from '../parts.js';
+import { setAsidePanel, setAsideSummary } from '../set-aside.js';
 import { Settings } from '../settings.js';
 
 export const title = 'Nodes';
@@ -28,7 +29,7 @@ const inOrder = nodes => Object.entries(nodes).sort(([, a], [, b]) => kind(a) - 
 const used = (total, free) => 1 - free / total;
 
 const row = chosen => ([name, node]) => html`<tr aria-selected=${name === chosen} @click=${event => event.target.closest('a') || go(pathOf(name))}>
-  <td class=${node.broker || node.controller ? nothing : 'clip'}><a href=${pathOf(name)}>${node.name}</a>${node.leads ? html` <span title="leads the controllers">★</span>` : nothing}</td><td>${condition(node)}</td><td class="wider">${upFor(node)}</td>
+  <td class=${node.broker || node.controller ? nothing : 'clip'}><a href=${pathOf(name)}>${node.name}</a>${node.leads ? html` <span title="leads the controllers">★</span>` : nothing}</td><td>${condition(node)}${node.keptFolders ? html`<br>${state('warn', 'records set aside')}` : nothing}</td><td class="wider">${upFor(node)}</td>
   <td class="wider">${node.heapMax ? html`${meter(node.heapUsed / node.heapMax)} ${size(node.heapUsed)}` : '–'}</td>
   <td class="ax">${node.diskSize ? html`${meter(used(node.diskSize, node.diskFree), { long: true, warn: used(node.diskSize, node.diskFree) > SCARCE })} ${Math.round(100 * used(node.diskSize, node.diskFree))}${'\u00a0'}%` : '–'}</td>
   <td class="num wide">${node.requests === undefined ? '–' : count(node.requests)}</td><td class="num wider">${node.connections === undefined ? '–' : count(node.connections)}</td></tr>`;
@@ -62,6 +63,7 @@ const facts = (name, node) => html`<dl class="facts">
   ${fact('Version', node.version && `Gofka ${node.version}`)}${fact('Process', node.pid && String(node.pid))}${fact('Up for', node.startedAt && upFor(node))}
   ${fact('Processors', node.cpu === undefined ? undefined : `${node.cpu.toFixed(2)} in use`)}${fact('Heap', node.heapMax && `${size(node.heapUsed)} of ${size(node.heapMax)}`)}
   ${Object.entries(node.disks).map(([path, disk]) => html`<dt>Data</dt><dd><span class="code">${path}</span><br>${disk.offline ? state('bad', 'offline') : `${size(disk.used)} of records; ${size(disk.free)} of ${size(disk.size)} free`}</dd>`)}
+  ${node.broker ? fact('Set aside', setAsideSummary(node.setAside)) : nothing}
   ${node.lost ? html`<dt>No news</dt><dd>${node.lost}</dd>` : nothing}</dl>`;
 
 function connections(clients) {
@@ -85,7 +87,7 @@ function pushed(clients) {
 function detail(name, node) {
   if (!node) return html`<section class="panel">${loading(6)}</section>`;
   if (!node.known) return note('warn', `There is no node ${name}.`, 'It may have left the cluster. Choose one from the list.');
-  return html`<div class="cols">
+  return html`${setAsidePanel(node.id, node.setAside)}<div class="cols">
       <section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">The node does not answer.</p>`}</section>
       <section class="panel"><header class="wraps"><h2>This node</h2>${node.broker ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${node.broker || node.controller ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
     </div>

@@ -23,6 +23,19 @@ tests:
           - {labels: '{alertname="GofkaDiskSpaceLow",directory="/full"}', value: 1}
           - {labels: '{alertname="GofkaDiskAlmostFull",directory="/full"}', value: 1}
 
+  - name: set-aside folders
+    interval: 1m
+    input_series:
+      - {series: 'gofka_set_aside_folders{directory="/failover",kind="expiring"}', values: 9x30}
+      - {series: 'gofka_set_aside_folders{directory="/failover",kind="kept"}', values: 0x30}
+      - {series: 'gofka_set_aside_folders{directory="/unclean",kind="kept"}', values: 1x30}
+      - {series: 'gofka_set_aside_folders{directory="/deleted",kind="kept"}', values: 1x27 0x2}
+    promql_expr_test:
+      - expr: count by (alertname, directory) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GofkaRecordsSetAside",directory="/unclean"}', value: 1}
+
   # The clock begins at 0, and a day has 86400 seconds.
   - name: certificates
     interval: 1m

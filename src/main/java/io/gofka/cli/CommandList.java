@@ -4,6 +4,7 @@ import io.gofka.cli.access.AclsCommand;
 import io.gofka.cli.access.QuotasCommand;
 import io.gofka.cli.access.UserGroupsCommand;
 import io.gofka.cli.access.UsersCommand;
+import io.gofka.cli.aside.SetAsideCommand;
 import io.gofka.cli.certs.CertsCommand;
 import io.gofka.cli.chaos.ChaosCommand;
 import io.gofka.cli.cluster.BrokersCommand;
@@ -71,6 +72,7 @@ enum CommandList {
   BROKERS(BrokersCommand.class, BrokersCommand.SUMMARY),
   DOCTOR(DoctorCommand.class, DoctorCommand.SUMMARY),
   METADATA(MetadataCommand.class, MetadataCommand.SUMMARY),
+  SET_ASIDE(SetAsideCommand.class, SetAsideCommand.SUMMARY),
   CERTS(CertsCommand.class, CertsCommand.SUMMARY),
   KUBERNETES(KubernetesCommand.class, KubernetesCommand.SUMMARY),
   DEMO(DemoCommand.class, DemoCommand.SUMMARY),

@@ -4,6 +4,7 @@ import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.Fault;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -138,6 +139,15 @@ public class CommandOutput {
     printWarnings();
     error.print(spec.commandLine().getErr(), json());
     return ServerRunner.FAILURE;
+  }
+
+  /** The same for the standard output. A reader that has closed its pipe is no failure. */
+  public final int failToWrite(IOException failure) {
+    return StandardStreams.isClosedPipe(failure)
+        ? 0
+        : fail(
+            new CommandError(
+                "UNWRITABLE_OUTPUT", "The output can't be written: " + failure.getMessage()));
   }
 
   /**

@@ -16,7 +16,8 @@
  * writes amounts and times. {@code launch} makes the class-data archive for the scripts {@code
  * gofka} and {@code gofka.cmd}. {@code kubernetes} has the steps of the Helm chart.
  *
- * <p>{@code oauth} gets, keeps and renews the tokens of {@code gofka login}.
+ * <p>{@code aside} has {@code gofka set-aside}. {@code oauth} gets, keeps and renews the tokens of
+ * {@code gofka login}.
  *
  * <h2>Timeouts</h2>
  *

@@ -24,6 +24,7 @@ import io.gofka.coordinator.transaction.OrphanVerticle;
 import io.gofka.coordinator.transaction.TransactionCoordinatorVerticle;
 import io.gofka.coordinator.transaction.TransactionRouterVerticle;
 import io.gofka.coordinator.transaction.TransactionSettings;
+import io.gofka.log.aside.SetAsideVerticle;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
@@ -244,6 +245,7 @@ final class NodeBroker {
                         new SharePartitionsVerticle(
                             bus, at, shards, brokerId, kafka, node.clock(), sharePartitions)),
             () -> stages.control(new InternalTopicGrowthVerticle(bus, brokerId, kafka)),
+            () -> stages.page(new SetAsideVerticle(bus, dirs)),
             () -> stages.page(new BalancingVerticle(bus, brokerId, shards, kafka, others.links())),
             () ->
                 stages.data(1, only -> new TelemetryVerticle(bus, kafka.get(TELEMETRY_MAX_BYTES))),

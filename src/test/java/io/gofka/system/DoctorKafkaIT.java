@@ -42,6 +42,7 @@ class DoctorKafkaIT extends ConnectionScenario {
   @Test
   void checksThatNeedGofkaAreReportedAsNotChecked() {
     assertEquals(
-        List.of("racks", "disks", "certificates", "clocks", "versions", "access"), notChecked());
+        List.of("racks", "disks", "set_aside", "certificates", "clocks", "versions", "access"),
+        notChecked());
   }
 }

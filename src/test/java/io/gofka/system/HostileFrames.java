@@ -5,13 +5,16 @@ import io.gofka.protocol.WireWriter;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterUserGroupsRequest;
 import io.gofka.protocol.message.ClaimBucketRequest;
+import io.gofka.protocol.message.DeleteSetAsideRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeNodesRequest;
 import io.gofka.protocol.message.DescribeTiersRequest;
 import io.gofka.protocol.message.DescribeUserGroupsRequest;
 import io.gofka.protocol.message.ExplainAccessRequest;
 import io.gofka.protocol.message.ExportMetadataRequest;
+import io.gofka.protocol.message.ListSetAsideRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.ReadSetAsideRequest;
 import io.gofka.protocol.message.RestoreTopicRequest;
 import io.gofka.protocol.message.VerifyTierRequest;
 import io.netty.buffer.ByteBuf;
@@ -150,6 +153,9 @@ final class HostileFrames {
             Map.entry(ApiKey.DESCRIBE_USER_GROUPS, new DescribeUserGroupsRequest()),
             Map.entry(
                 ApiKey.EXPLAIN_ACCESS, new ExplainAccessRequest().principal(name).operation(step)),
+            Map.entry(ApiKey.LIST_SET_ASIDE, new ListSetAsideRequest().after(name).timeoutMs(step)),
+            Map.entry(ApiKey.READ_SET_ASIDE, new ReadSetAsideRequest().folder(name).position(step)),
+            Map.entry(ApiKey.DELETE_SET_ASIDE, new DeleteSetAsideRequest().folder(name)),
             Map.entry(ApiKey.EXPORT_METADATA, new ExportMetadataRequest()),
             Map.entry(
                 ApiKey.DESCRIBE_NODES, new DescribeNodesRequest().detailsOf(name).timeoutMs(step)),

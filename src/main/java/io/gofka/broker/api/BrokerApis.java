@@ -5,10 +5,13 @@ import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_S
 
 import io.gofka.broker.api.acl.AclApis;
 import io.gofka.broker.api.cluster.ClaimBucketHandler;
+import io.gofka.broker.api.cluster.DeleteSetAsideHandler;
 import io.gofka.broker.api.cluster.DescribeNodesHandler;
 import io.gofka.broker.api.cluster.DescribeTiersHandler;
 import io.gofka.broker.api.cluster.ExportMetadataHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
+import io.gofka.broker.api.cluster.ListSetAsideHandler;
+import io.gofka.broker.api.cluster.ReadSetAsideHandler;
 import io.gofka.broker.api.cluster.RestoreTopicHandler;
 import io.gofka.broker.api.cluster.VerifyTierHandler;
 import io.gofka.broker.api.data.DeleteRecordsHandler;
@@ -130,6 +133,10 @@ public final class BrokerApis {
     apis.register(ApiKey.DESCRIBE_TIERS, new DescribeTiersHandler(broker));
     apis.register(ApiKey.RESTORE_TOPIC, new RestoreTopicHandler(broker));
     apis.register(ApiKey.VERIFY_TIER, new VerifyTierHandler(broker));
+    apis.register(ApiKey.LIST_SET_ASIDE, new LazyHandler<>(() -> new ListSetAsideHandler(broker)));
+    apis.register(ApiKey.READ_SET_ASIDE, new LazyHandler<>(() -> new ReadSetAsideHandler(broker)));
+    apis.register(
+        ApiKey.DELETE_SET_ASIDE, new LazyHandler<>(() -> new DeleteSetAsideHandler(broker)));
     ControllerApis.register(apis, broker, ControllerApis.loggers());
     registerGroups(apis, broker);
     return apis;

@@ -170,12 +170,7 @@ public final class ConsumeCommand implements Callable<Integer> {
           try {
             return read(kafka, start, stop);
           } catch (IOException failure) {
-            return StandardStreams.isClosedPipe(failure)
-                ? 0
-                : connection.fail(
-                    new CommandError(
-                        "UNWRITABLE_OUTPUT",
-                        "The output can't be written: " + failure.getMessage()));
+            return connection.failToWrite(failure);
           }
         });
   }

@@ -13,7 +13,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options that say how {@code consume} prints a record. */
-final class OutputOptions {
+public final class OutputOptions {
   @Option(
       names = {"-d", "--details"},
       description = "Also print time, partition, offset and headers of each record.")
@@ -42,7 +42,8 @@ final class OutputOptions {
   /**
    * @throws IllegalArgumentException when the options are wrong, or contradict each other
    */
-  RecordPrinter printer(ClientConnection connection, FormatOptions formats, RecordDecoder decoder) {
+  public RecordPrinter printer(
+      ClientConnection connection, FormatOptions formats, RecordDecoder decoder) {
     checkCombinations(connection.json(), formats);
     List<Field> fields = columns == null ? List.of() : Field.list(columns);
     if (csv) {
@@ -66,7 +67,7 @@ final class OutputOptions {
   }
 
   /** Whether the output names the schema of each record. */
-  boolean namesSchemas(ClientConnection connection) {
+  public boolean namesSchemas(ClientConnection connection) {
     return details || (connection.json() && columns == null);
   }
 

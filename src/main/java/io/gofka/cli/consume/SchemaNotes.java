@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * Waits for the schemas of each record, and tells once of each schema and of an absent registry.
  */
-final class SchemaNotes {
+public final class SchemaNotes {
   private static final int MAX_NOTES = 20;
 
   private final RecordDecoder decoder;
@@ -29,7 +29,7 @@ final class SchemaNotes {
   /**
    * @param namesSchemas false where the output has their names
    */
-  SchemaNotes(RecordDecoder decoder, boolean namesSchemas, Consumer<String> notes) {
+  public SchemaNotes(RecordDecoder decoder, boolean namesSchemas, Consumer<String> notes) {
     this.decoder = decoder;
     this.namesSchemas = namesSchemas;
     this.notes = notes;
@@ -45,7 +45,7 @@ final class SchemaNotes {
     }
   }
 
-  void prepare(KafkaRecord<byte[], byte[]> record) {
+  public void prepare(KafkaRecord<byte[], byte[]> record) {
     if (decoder.isReady(record)) {
       return;
     }

@@ -26,7 +26,7 @@ import java.util.List;
  * <p>Every length is compared with the record that contains it. All methods throw an {@link
  * IOException} when the bytes are invalid.
  */
-final class BatchRecords implements AutoCloseable {
+public final class BatchRecords implements AutoCloseable {
   private final TopicPartition partition;
   private final RecordWindow in;
   private final long baseOffset;
@@ -39,7 +39,7 @@ final class BatchRecords implements AutoCloseable {
   private int previousDelta = -1;
 
   /** Reads a batch whose CRC has been checked. */
-  BatchRecords(TopicPartition partition, RecordBatch batch) throws IOException {
+  public BatchRecords(TopicPartition partition, RecordBatch batch) throws IOException {
     this.partition = partition;
     this.baseOffset = batch.baseOffset();
     this.lastOffsetDelta = batch.lastOffsetDelta();
@@ -56,7 +56,7 @@ final class BatchRecords implements AutoCloseable {
   }
 
   /** The next record from an offset on; null when the batch has no more. */
-  StoredRecord next(long fromOffset) throws IOException {
+  public StoredRecord next(long fromOffset) throws IOException {
     while (index < count) {
       in.enterRecord();
       index++;

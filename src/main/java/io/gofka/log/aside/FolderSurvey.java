@@ -43,12 +43,14 @@ final class FolderSurvey {
    */
   static SetAsideNote of(Disk disk, String folder, String original) throws IOException {
     UUID id = LogDirectory.topicIdOf(disk, folder, original).orElse(Uuids.ZERO);
+    return new FolderSurvey(disk, folder, partitionOf(id, original)).note();
+  }
+
+  static TopicIdPartition partitionOf(UUID id, String original) {
     Matcher name = PARTITION.matcher(original);
-    TopicIdPartition partition =
-        name.matches()
-            ? new TopicIdPartition(id, name.group(1), Integer.parseInt(name.group(2)))
-            : new TopicIdPartition(id, original, -1);
-    return new FolderSurvey(disk, folder, partition).note();
+    return name.matches()
+        ? new TopicIdPartition(id, name.group(1), Integer.parseInt(name.group(2)))
+        : new TopicIdPartition(id, original, -1);
   }
 
   private SetAsideNote note() throws IOException {

@@ -1,5 +1,6 @@
 package io.gofka.log.aside;
 
+import io.gofka.common.Uuids;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.platform.disk.Disk;
@@ -101,8 +102,18 @@ public record SetAsideFolder(
     if (stored.isPresent()) {
       return stored.get();
     }
-    String original = name.replaceFirst("(\\.\\p{XDigit}{32})?-[a-z]+$", "");
-    return FolderSurvey.of(disk, name, original);
+    return FolderSurvey.of(disk, name, original(name));
+  }
+
+  private static String original(String name) {
+    return name.replaceFirst("(\\.\\p{XDigit}{32})?-[a-z]+$", "");
+  }
+
+  /** What the name tells of a folder for which {@link #read} fails. Its offsets are -1. */
+  static SetAsideFolder unreadable(String name) {
+    var partition = FolderSurvey.partitionOf(Uuids.ZERO, original(name));
+    var note = new SetAsideNote(partition, -1, -1, -1, SetAsideReason.UNREADABLE, 0);
+    return new SetAsideFolder(name, Kind.of(name).orElseThrow(), note, List.of(), 0);
   }
 
   /** Wall clock. The folder goes earlier if it is not needed, or the disk is short of room. */

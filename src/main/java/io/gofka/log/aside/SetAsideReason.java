@@ -2,6 +2,7 @@ package io.gofka.log.aside;
 
 /** Why records were set aside. Notes store the constants' names. */
 public enum SetAsideReason {
+  UNREADABLE("Some of the folder's files can't be read. Check the disk and their permissions."),
   DIVERGED("The leader doesn't have these records. They were not known to be committed."),
   COMMITTED("These records begin below the high watermark, and the leader doesn't have them."),
   UNCLEAN_ELECTION("A leader was elected that may lack these records. They may be committed."),

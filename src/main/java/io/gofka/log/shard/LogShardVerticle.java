@@ -10,10 +10,10 @@ import io.gofka.common.Clock;
 import io.gofka.common.HeapShare;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.log.disk.CaseSensitiveDisk;
 import io.gofka.log.disk.FileWriteBack;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.CleanLog;
+import io.gofka.log.message.FileLogFolders;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
@@ -208,15 +208,7 @@ public final class LogShardVerticle extends ImageVerticle {
   }
 
   private Disk disk(String directory) throws IOException {
-    Disk stored =
-        directories
-            .disks()
-            .disk(
-                Path.of(directory, LogDirs.FOLDER).toString(),
-                directory,
-                directories.reserve(directory),
-                LogFiles::reserveUse);
-    Disk disk = CaseSensitiveDisk.of(stored);
+    Disk disk = FileLogFolders.open(directories, directory);
     return directories
         .faults()
         .<Disk>map(faults -> new FileBreakableDisk(disk, faults, LogFiles::reserveUse))

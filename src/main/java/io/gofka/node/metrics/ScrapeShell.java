@@ -15,6 +15,7 @@ import io.gofka.coordinator.share.ShareAddresses;
 import io.gofka.coordinator.share.partition.message.MeasureShares;
 import io.gofka.coordinator.transaction.MeasureTransactions;
 import io.gofka.coordinator.transaction.TransactionAddresses;
+import io.gofka.log.aside.SetAsideAddresses;
 import io.gofka.log.message.FindOpenTransactions;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureLogs;
@@ -57,6 +58,7 @@ public final class ScrapeShell {
         List.of(
             node(),
             resources(),
+            setAside(),
             image.compose(this::controller),
             image.compose(this::topics),
             image.compose(this::validation),
@@ -84,6 +86,13 @@ public final class ScrapeShell {
     return bus.request(
             ResourcesVerticle.RESOURCES_MEASURE, new ResourcesVerticle.MeasureResources())
         .map(ResourceMetrics::text)
+        .otherwise("");
+  }
+
+  /** Empty on a node that isn't a broker. */
+  private Future<String> setAside() {
+    return bus.request(SetAsideAddresses.SET_ASIDE_LIST, SetAsideMetrics.QUESTION)
+        .map(SetAsideMetrics::text)
         .otherwise("");
   }
 

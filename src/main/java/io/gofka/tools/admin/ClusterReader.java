@@ -73,6 +73,18 @@ public final class ClusterReader {
                                 })));
   }
 
+  /** The brokers by id, also the fenced brokers. It needs no controller and no permission. */
+  public Uni<List<Node>> brokers() {
+    return cluster
+        .loop()
+        .uniWithCause(
+            () ->
+                describeCluster(BROKERS)
+                    .map(ClusterReader::onlyBrokers)
+                    .onSuccess(this::updateAddresses)
+                    .map(ClusterDescription::nodes));
+  }
+
   private static ClusterDescription onlyBrokers(DescribeClusterResponse cluster) {
     return new ClusterDescription(
         cluster.clusterId(),

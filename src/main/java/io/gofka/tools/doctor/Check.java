@@ -15,6 +15,7 @@ public enum Check {
   RACKS("Racks"),
   MIN_INSYNC_REPLICAS("min.insync.replicas"),
   DISKS("Disks"),
+  SET_ASIDE("Set aside"),
   CERTIFICATES("Certificates"),
   CLOCKS("Clocks"),
   TRANSACTIONS("Transactions"),

@@ -9,6 +9,7 @@ import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.broker.telemetry.ListPushed;
 import io.gofka.broker.validation.ValidationCounts;
 import io.gofka.docs.MarkdownTable;
+import io.gofka.log.aside.SetAsideAddresses.DirectoryListing;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
@@ -58,6 +59,8 @@ class MonitoringPageTest {
                         1,
                         Optional.of(new ResourceMetrics.OpenFiles(1, 1)))
                     .text()
+                + SetAsideMetrics.text(
+                    List.of(new DirectoryListing("/a", List.of(), Optional.empty())))
                 + ControllerMetricsTest.text(Role.LEADER)
                 + TopicMetricsTest.example()
                 + validation()

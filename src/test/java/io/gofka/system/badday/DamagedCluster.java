@@ -47,6 +47,7 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>The transactions {@code open} and {@code ended} are open in the topic {@code pending};
  *       broker 101 coordinates both.
  *   <li>The mirrors of {@link #MIRRORS} copy one topic each.
+ *   <li>Broker 101 has an empty set-aside folder of {@code gone-0}.
  * </ul>
  */
 final class DamagedCluster implements AutoCloseable {
@@ -134,6 +135,8 @@ final class DamagedCluster implements AutoCloseable {
     source.prepare();
     source.launch();
     cluster.start();
+    Files.createDirectory(
+        cluster.node(HEALTHY).dataDir().resolve("logs/gone-0." + "0".repeat(31) + "1-stray"));
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap()))) {
       createTopics(admin);
       write();

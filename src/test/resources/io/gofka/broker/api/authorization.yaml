@@ -588,6 +588,21 @@ ClaimBucket:
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+ListSetAside:
+  request: {}
+  asks: [DESCRIBE CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+ReadSetAside:
+  request: {}
+  asks: [DESCRIBE CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+DeleteSetAside:
+  request: {}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 DescribeNodes:
   request: {}
   asks: [DESCRIBE_CONFIGS CLUSTER kafka-cluster]

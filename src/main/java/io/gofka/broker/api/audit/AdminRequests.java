@@ -29,6 +29,7 @@ import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.DeleteAclsRequest;
 import io.gofka.protocol.message.DeleteGroupsRequest;
 import io.gofka.protocol.message.DeleteRecordsRequest;
+import io.gofka.protocol.message.DeleteSetAsideRequest;
 import io.gofka.protocol.message.DeleteShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.ElectLeadersRequest;
@@ -114,6 +115,7 @@ final class AdminRequests {
           case ALTER_MIRROR -> mirror((AlterMirrorRequest) request);
           case PROMOTE_MIRROR -> promotion((PromoteMirrorRequest) request);
           case CLAIM_BUCKET, EXPORT_METADATA -> "";
+          case DELETE_SET_ASIDE -> ((DeleteSetAsideRequest) request).folder();
           case RESTORE_TOPIC -> restore((RestoreTopicRequest) request);
           default -> null;
         });

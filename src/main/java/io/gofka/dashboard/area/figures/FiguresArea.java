@@ -4,12 +4,19 @@ import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.report.ReportedSetAside;
+import io.gofka.log.aside.SetAsideAddresses;
+import io.gofka.log.aside.SetAsideAddresses.ListFolders;
 import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 
 /** What a node measures of itself while somebody looks: the sections of its report. */
 public final class FiguresArea implements Area {
+  private static final long SET_ASIDE_EVERY_MS = 5_000;
+  private static final long DISK_TIMEOUT_MS = 1_000;
+
   private final List<ReportSource<?>> sources;
 
   public FiguresArea(DashboardContext context) {
@@ -27,6 +34,7 @@ public final class FiguresArea implements Area {
         List.of(
             new ProcessShell(),
             new DisksShell(vertx, shards),
+            ReportSource.of(ReportedSetAside.SECTION, SET_ASIDE_EVERY_MS, () -> setAside(bus)),
             traffic,
             traffic.requests(),
             new ConnectionsShell(bus, parts),
@@ -35,6 +43,13 @@ public final class FiguresArea implements Area {
             new SamplesShell(shards),
             new PartitionsShell(vertx, bus, cluster, parts),
             new QuorumShell(bus));
+  }
+
+  /** Only a broker that has started answers. */
+  private static Future<ReportedSetAside> setAside(Bus bus) {
+    return bus.request(SetAsideAddresses.SET_ASIDE_LIST, new ListFolders(DISK_TIMEOUT_MS))
+        .map(ReportedSetAside::of)
+        .otherwise(new ReportedSetAside(0, 0, 0, List.of(), List.of("the broker hasn't started")));
   }
 
   @Override

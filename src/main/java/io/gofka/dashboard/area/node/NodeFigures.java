@@ -5,6 +5,7 @@ import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.ReportedDisk;
 import io.gofka.dashboard.report.ReportedProcess;
 import io.gofka.dashboard.report.ReportedRequests;
+import io.gofka.dashboard.report.ReportedSetAside;
 import io.gofka.dashboard.report.ReportedTraffic;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
@@ -15,8 +16,8 @@ final class NodeFigures {
 
   /**
    * {@code {name, id, broker, controller, level, word, since, startedAt, heapUsed, heapMax,
-   * diskSize, diskFree, requests, connections}}. Figures that are old because the node is silent
-   * are left out, and so are unknown ones.
+   * diskSize, diskFree, keptFolders, requests, connections}}. Figures that are old because the node
+   * is silent are left out, and so are unknown ones.
    */
   static JsonObject row(Member member) {
     NodeState node = member.node();
@@ -31,6 +32,9 @@ final class NodeFigures {
     condition.silentSinceMs().ifPresent(since -> row.put("since", since));
     ReportedDisk.fullest(node)
         .ifPresent(disk -> row.put("diskSize", disk.size()).put("diskFree", disk.free()));
+    node.find(ReportedSetAside.SECTION)
+        .filter(it -> it.kept() > 0)
+        .ifPresent(it -> row.put("keptFolders", it.kept()));
     if (node.lost().isEmpty()) {
       node.find(ReportedProcess.SECTION)
           .ifPresent(

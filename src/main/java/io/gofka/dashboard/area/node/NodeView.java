@@ -11,6 +11,7 @@ import io.gofka.dashboard.report.ReportedDisk;
 import io.gofka.dashboard.report.ReportedProcess;
 import io.gofka.dashboard.report.ReportedPush;
 import io.gofka.dashboard.report.ReportedRequests;
+import io.gofka.dashboard.report.ReportedSetAside;
 import io.gofka.metadata.image.BrokerImage;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
@@ -20,8 +21,8 @@ import java.util.function.Function;
 
 /**
  * One node: its row (see {@link NodeFigures#row}) and {@code {leads, follows, address, version,
- * cpu, disks, requests, clients, pushed, term, leader}}. {@code known} is false when there is no
- * such node.
+ * cpu, disks, setAside, requests, clients, pushed, term, leader}}. {@code known} is false when
+ * there is no such node.
  */
 final class NodeView implements View {
   private static final int MOST_CONNECTIONS = 50;
@@ -86,6 +87,10 @@ final class NodeView implements View {
           .put("apis", RecordJson.of(node.section(ReportedRequests.SECTION)))
           .put("clients", RecordJson.of(node.section(ReportedConnection.SECTION)))
           .put("pushed", RecordJson.of(node.section(ReportedPush.SECTION)));
+      if (shown.containsKey("broker")) {
+        node.find(ReportedSetAside.SECTION)
+            .ifPresent(it -> shown.put("setAside", RecordJson.of(it)));
+      }
     } else {
       shown.put("lost", node.lost().get());
     }

@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.node;
 
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.ReportedDisk;
+import io.gofka.dashboard.report.ReportedSetAside;
 import io.gofka.tools.doctor.cluster.DiskChecks;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,7 +36,7 @@ record NodesSentence(String said, String rest) {
     }
     if (troubles.isEmpty()) {
       return new NodesSentence(
-          count == 1 ? "The node answers." : "All " + count + " nodes answer.", disks(nodes));
+          count == 1 ? "The node answers." : "All " + count + " nodes answer.", storage(nodes));
     }
     String others =
         count == 1 ? "" : " The other " + (count - 1) + (count == 2 ? " goes on." : " go on.");
@@ -50,6 +51,25 @@ record NodesSentence(String said, String rest) {
 
   private static String rest(NodeTrouble trouble) {
     return trouble.what() + (trouble.onPurpose() ? ", on purpose" : "");
+  }
+
+  /** Set-aside records matter more than free space, unless a disk is nearly full. */
+  private static String storage(Collection<NodeState> nodes) {
+    boolean isScarce =
+        nodes.stream()
+            .flatMap(node -> ReportedDisk.fullest(node).stream())
+            .anyMatch(disk -> disk.freePart() < DiskChecks.SCARCE);
+    List<String> names =
+        nodes.stream()
+            .filter(node -> node.section(ReportedSetAside.SECTION).kept() > 0)
+            .map(NodeName::of)
+            .toList();
+    String more = isScarce ? " " + disks(nodes) : "";
+    return switch (names.size()) {
+      case 0 -> disks(nodes);
+      case 1 -> names.get(0) + " has set records aside." + more;
+      default -> names.size() + " brokers have set records aside." + more;
+    };
   }
 
   private static String disks(Collection<NodeState> nodes) {

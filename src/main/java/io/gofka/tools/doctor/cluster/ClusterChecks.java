@@ -21,6 +21,7 @@ public final class ClusterChecks {
             ReplicaChecks.racks(facts),
             ReplicaChecks.minInsyncReplicas(facts),
             DiskChecks.disks(facts),
+            DiskChecks.setAside(facts),
             NodeChecks.certificates(facts),
             NodeChecks.clocks(facts),
             transactions(facts),

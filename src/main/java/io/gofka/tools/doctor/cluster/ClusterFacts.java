@@ -7,6 +7,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.tools.admin.ClusterDescription;
+import io.gofka.tools.aside.BrokerFolder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ public record ClusterFacts(
     Map<TopicPartition, List<Integer>> addingReplicas,
     Known<TopicRules> rules,
     Known<LogDirectory> directories,
+    Known<BrokerFolder> setAside,
     Known<Boolean> recoveryHold,
     Known<OpenTransaction> transactions,
     Known<DescribedNode> nodes) {

@@ -1,10 +1,13 @@
 package io.gofka.tools.doctor.cluster;
 
+import io.gofka.common.Counts;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
+import io.gofka.tools.aside.BrokerFolder;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
+import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import java.util.Comparator;
 import java.util.List;
@@ -59,6 +62,31 @@ public final class DiskChecks {
     }
     double least = freeParts.values().stream().min(Comparator.naturalOrder()).orElse(1.0);
     return verdict.orPassed("The fullest disk has " + percent(least) + " free.");
+  }
+
+  /** Folders that expire come from ordinary failovers, and are no problem. */
+  static List<Finding> setAside(ClusterFacts facts) {
+    Verdict verdict = new Verdict(Check.SET_ASIDE);
+    List<BrokerFolder> folders = verdict.use(facts.setAside());
+    List<String> kept =
+        folders.stream()
+            .filter(BrokerFolder::isKept)
+            .map(it -> it.partition() + " on broker " + it.brokerId())
+            .distinct()
+            .toList();
+    if (!kept.isEmpty()) {
+      verdict.warn(
+          Cause.RECORDS_SET_ASIDE,
+          "Records of %s are set aside. No consumer gets them, and they may be the last copy of committed records."
+              .formatted(Words.list(kept)),
+          "'gofka set-aside' lists the folders. Save what you need with 'gofka set-aside print', then run 'gofka set-aside delete'.");
+    }
+    return verdict.orPassed(
+        folders.isEmpty()
+            ? "Nothing is set aside."
+            : "Only as a precaution: "
+                + Counts.of(folders.size(), "folder")
+                + ", which will expire.");
   }
 
   private static void judge(String place, double freePart, Verdict verdict) {

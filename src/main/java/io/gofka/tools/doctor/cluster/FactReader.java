@@ -7,6 +7,7 @@ import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Failures;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.value.NamedResource;
 import io.gofka.common.ApiException;
@@ -27,6 +28,8 @@ import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.admin.TopicListing;
+import io.gofka.tools.aside.BrokerFolder;
+import io.gofka.tools.aside.SetAsideAdmin;
 import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
@@ -38,6 +41,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -45,6 +49,8 @@ import java.util.TreeSet;
 public final class FactReader {
   private static final String MIN_ISR = "min.insync.replicas";
   private static final String UNCLEAN = "unclean.leader.election.enable";
+
+  private record OnDisks(Known<LogDirectory> directories, Known<BrokerFolder> setAside) {}
 
   private final Tools tools;
   private final Duration limit;
@@ -69,12 +75,15 @@ public final class FactReader {
             topics,
             topics.chain(this::addingReplicas),
             topics.chain(this::rules),
-            brokers.chain(this::directories),
+            Uni.combine()
+                .all()
+                .unis(brokers.chain(this::directories), setAside())
+                .with(OnDisks::new),
             recoveryHold(),
             topics.chain(this::transactions),
             nodes())
         .with(
-            (cluster, running, layouts, adding, rules, directories, hold, open, nodes) ->
+            (cluster, running, layouts, adding, rules, disks, hold, open, nodes) ->
                 new ClusterFacts(
                     Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()),
                     cluster,
@@ -82,7 +91,8 @@ public final class FactReader {
                     layouts,
                     adding,
                     rules,
-                    directories,
+                    disks.directories(),
+                    disks.setAside(),
                     hold,
                     open,
                     nodes));
@@ -210,6 +220,22 @@ public final class FactReader {
                         it.errorCode() != ErrorCode.NONE.code(),
                         it.totalBytes(),
                         it.usableBytes()))
+            .toList());
+  }
+
+  private Uni<Known<BrokerFolder>> setAside() {
+    return known(
+        "The set-aside folders",
+        "Describe on the cluster",
+        new SetAsideAdmin(tools).list(Optional.empty()).map(FactReader::foldersIn));
+  }
+
+  private static Known<BrokerFolder> foldersIn(Partial<List<BrokerFolder>> listed) {
+    return new Known<>(
+        listed.value(),
+        listed.faults().stream()
+            .map(Fault::message)
+            .map(text -> Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".")
             .toList());
   }
 

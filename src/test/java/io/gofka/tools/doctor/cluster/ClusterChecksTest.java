@@ -88,6 +88,7 @@ class ClusterChecksTest {
             adding,
             Known.all(List.of(rules)),
             Known.all(directories),
+            Known.all(List.of()),
             Known.all(List.of(false)),
             Known.all(transactions),
             Known.all(nodes)));
@@ -123,7 +124,8 @@ class ClusterChecksTest {
             Known.none("e"),
             Known.none("f"),
             Known.none("g"),
-            Known.none("h"));
+            Known.none("h"),
+            Known.none("i"));
     assertEquals(
         Collections.nCopies(findings().size(), Status.NOT_CHECKED),
         ClusterChecks.of(facts).stream().map(Finding::status).toList());

@@ -113,9 +113,11 @@ final class Leader {
       if (accepted.matchIndex() > state.log.lastIndex()) {
         return; // No replica of this quorum sends this.
       }
-      progress.onMatch(accepted.matchIndex());
+      progress.onMatch(accepted.matchIndex(), sender.nextRound());
     } else if (reply instanceof AppendRejected rejected) {
-      if (progress.isNews(rejected)) {
+      if (progress.hasLostEntries(rejected)) {
+        progress.startOver(backOff(rejected));
+      } else if (progress.isNews(rejected)) {
         progress.becomeProbe(backOff(rejected));
       }
     } else if (reply instanceof SnapshotReply received) {
@@ -148,7 +150,7 @@ final class Leader {
     }
     SnapshotMeta sending = progress.sending().meta();
     if (reply.snapshotIndex() == sending.index() && reply.nextOffset() == sending.sizeBytes()) {
-      progress.onMatch(sending.index());
+      progress.onMatch(sending.index(), sender.nextRound());
     } else {
       progress.onChunkWanted(reply.snapshotIndex(), reply.nextOffset());
     }

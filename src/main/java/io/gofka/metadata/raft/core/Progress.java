@@ -20,9 +20,10 @@ import java.util.Optional;
  *       snapshot in chunks. When the replica has stored it, this leads to PROBE.
  * </ul>
  *
- * <p>{@link #match} never decreases: within a term, the leader only appends, and a follower neither
- * truncates matching entries nor acknowledges entries that aren't durable. Therefore replies may be
- * late, duplicated and out of order.
+ * <p>{@link #match} decreases only if the replica {@linkplain #hasLostEntries has lost entries}:
+ * within a term, the leader only appends, and a follower neither truncates matching entries nor
+ * acknowledges entries that aren't durable. Therefore replies may be late, duplicated and out of
+ * order.
  */
 final class Progress {
   enum Mode {
@@ -35,6 +36,10 @@ final class Progress {
 
   private Mode mode = Mode.PROBE;
   private long match = -1;
+
+  /** The first round that begins after {@link #match} last rose. */
+  private long roundAfterMatch = Long.MAX_VALUE;
+
   private long next;
   private boolean probing;
   private final Deque<Long> inflight = new ArrayDeque<>();
@@ -137,8 +142,13 @@ final class Progress {
 
   /**
    * The replica has all entries up to this one. Late and repeated acknowledgements have no effect.
+   *
+   * @param nextRound of the leader's next heartbeat
    */
-  void onMatch(long index) {
+  void onMatch(long index, long nextRound) {
+    if (index > match) {
+      roundAfterMatch = nextRound;
+    }
     match = Math.max(match, index);
     next = Math.max(next, match + 1);
     while (!inflight.isEmpty() && inflight.element() <= match) {
@@ -166,6 +176,21 @@ final class Progress {
       return false;
     }
     return mode == Mode.REPLICATE || rejected.prevIndex() == next - 1;
+  }
+
+  /**
+   * Whether the replica lacks an entry that it has acknowledged, because it has started from an
+   * earlier copy of its disk. A late rejection can't have a round that began after the
+   * acknowledgement arrived.
+   */
+  boolean hasLostEntries(RaftMessage.AppendRejected rejected) {
+    return rejected.prevIndex() <= match && rejected.round() >= roundAfterMatch;
+  }
+
+  /** Nothing is known to match any more; starts probing at an entry. */
+  void startOver(long from) {
+    match = -1;
+    becomeProbe(from);
   }
 
   /** Starts probing at an entry, but after the entries that are known to match. */

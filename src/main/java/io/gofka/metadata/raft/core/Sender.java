@@ -35,6 +35,11 @@ final class Sender {
     return nowMs >= nextHeartbeatMs;
   }
 
+  /** The round of the next heartbeat. */
+  long nextRound() {
+    return round + 1;
+  }
+
   long nextHeartbeatMs() {
     return nextHeartbeatMs;
   }

@@ -241,6 +241,20 @@ class ReplicationTest {
   }
 
   @Test
+  void replicaFromAnOldCopyOfItsDiskGetsItsEntriesAgainAndDoesNotCountUntilThen() {
+    OneReplica a = leader();
+    a.propose("x");
+    a.acknowledge("b");
+    long round = sent(a.pass(OneReplica.HEARTBEAT), "b", AppendRequest.class).get(0).round();
+
+    List<RaftEffect> effects = a.from("b", new AppendRejected(2, 1, 0, 0, round, true));
+
+    assertEquals(2, OneReplica.only(effects, "b", AppendRequest.class).entries().size());
+    assertEquals(List.of(), delivered(a.persisted()));
+    assertEquals(List.of(1L), delivered(a.accepted("b", 1)));
+  }
+
+  @Test
   void lateAcknowledgementTakesNothingBack() {
     OneReplica a = leader();
     a.propose("x");

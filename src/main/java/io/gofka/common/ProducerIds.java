@@ -8,7 +8,7 @@ package io.gofka.common;
  */
 public final class ProducerIds {
   /**
-   * Clusters count producer ids from 0, and don't get this far by counting. With its first mirror
+   * A cluster's first producer ids are far lower, and take decades to get here. With its first mirror
    * or restored topic, a cluster continues at a random id from here on.
    */
   public static final long FIRST_HIGH_ID = 1L << 40;

@@ -127,11 +127,9 @@ class PowerFailureTest {
   }
 
   @Test
-  void newInstanceGetsTheNextEpochAfterACleanRestartAndANewProducerIdAfterAPowerFailure()
-      throws Exception {
-    TransactionDescription first = startInstance();
-    node.restart();
-    TransactionDescription second = startInstance();
+  void newInstanceGetsTheNextEpochButANewProducerIdAfterAPowerFailure() throws Exception {
+TransactionDescription first = startInstance();
+TransactionDescription second = startInstance();
     assertEquals(first.producerId(), second.producerId());
     assertEquals(first.producerEpoch() + 1, second.producerEpoch());
 

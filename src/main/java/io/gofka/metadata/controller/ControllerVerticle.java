@@ -387,6 +387,9 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
             perform(
                 decisions.unregisterController(
                     asked.controllerId(), log.state().voters().voters().keySet())));
+    decide(
+        Commands.ALLOCATE_PRODUCER_IDS,
+        asked -> perform(decisions.allocateProducerIds(asked, log.timestampMs())));
     decide(Commands.ASK_TO_STOP, asked -> readIndex().map(read -> mayStop(asked)));
     for (Command<?, ?> command : Commands.all()) {
       if (!byCommand.containsKey(command)) {

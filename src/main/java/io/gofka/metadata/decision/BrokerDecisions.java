@@ -151,29 +151,7 @@ public final class BrokerDecisions {
             List.of(ToRecord.brokerChange(broker, fenced, inControlledShutdown)), null);
   }
 
-  /**
-   * @throws ApiException BROKER_ID_NOT_REGISTERED for an unknown broker; UNKNOWN_SERVER_ERROR when
-   *     the ids have run out
-   */
-  public static Decision<AllocateProducerIdsResponse> allocateProducerIds(
-      ClusterImage image, AllocateProducerIdsRequest request) {
-    registered(image, request.brokerId());
-    long first = image.nextProducerId();
-    if (first > Long.MAX_VALUE - ProducerIdBlock.SIZE) {
-      throw new ApiException(
-          ErrorCode.UNKNOWN_SERVER_ERROR, "there are no producer ids left after " + first);
-    }
-    return new Decision<>(
-        List.of(
-            new ProducerIdsRecord()
-                .brokerId(request.brokerId())
-                .nextProducerId(first + ProducerIdBlock.SIZE)),
-        new AllocateProducerIdsResponse()
-            .producerIdStart(first)
-            .producerIdLen(ProducerIdBlock.SIZE));
-  }
-
-  private static BrokerImage registered(ClusterImage image, int brokerId) {
+  static BrokerImage registered(ClusterImage image, int brokerId) {
     return image
         .broker(brokerId)
         .orElseThrow(

@@ -35,15 +35,13 @@ import java.util.TreeMap;
  *
  * <p>The only broker of a single node is never fenced, and stays the leader of its partitions.
  *
- * <p>After an unclean shutdown, a broker may lead {@code __transaction_state} without an unclean
- * election: on a single node, and without ELR if it is among the last replicas in the ISR. Its
- * registration then raises {@link ClusterImage#firstSafeProducerId}.
+ * <p>A single node leads {@code __transaction_state} without an election, also after a power failure or from a backup. So each of its starts raises {@link ClusterImage#firstSafeProducerId}.
  */
 public final class BrokerRegistration implements Steps<Registration> {
   private final RegisterBroker command;
   private final TopicRules topicRules;
   private Optional<PartitionSweep> sweep = Optional.empty();
-  private boolean staysInSyncWithLostEpochs;
+  
 
   public BrokerRegistration(RegisterBroker command, TopicRules topicRules) {
     this.command = command;
@@ -115,14 +113,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     return command.isStartOfSingleNode() && image.topic(TopicImage.SHARE_GROUP_STATE).isPresent();
   }
 
-  private boolean isUncleanStartOfSingleNode(ClusterImage image, int id) {
-    OptionalLong previous = command.previousBrokerEpoch();
-    return command.isStartOfSingleNode()
-        && image
-            .broker(id)
-            .filter(known -> previous.equals(OptionalLong.of(known.epoch())))
-            .isEmpty();
-  }
+  
 
   private static Wish newLeaderEpochs(int id) {
     return (topic, partition, rules) -> {
@@ -147,15 +138,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     // A recovery lists the replicas with the longest log as the last known ELR, or else as the ISR.
     boolean hasLostRecoveredLogs =
         known != null && !command.logDirs().containsAll(known.logDirs()) && isOnHold(image);
-    Wish unclean = afterUncleanRestart(id, hasLostRecoveredLogs);
-    return (topic, partition, rules) -> {
-      Optional<PartitionImage> next = unclean.next(topic, partition, rules);
-      if (topic.name().equals(TopicImage.TRANSACTION_STATE)
-          && next.orElse(topic.partitions().get(partition)).isr().contains(id)) {
-        staysInSyncWithLostEpochs = true;
-      }
-      return next;
-    };
+    return afterUncleanRestart(id, hasLostRecoveredLogs);
   }
 
   private static Wish afterUncleanRestart(int id, boolean hasLostRecoveredLogs) {
@@ -188,9 +171,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (!image.nodeIds().containsKey(command.nodeId())) {
       records.add(new NodeIdRecord().nodeId(command.nodeId()).numericId(id));
     }
-    if (staysInSyncWithLostEpochs
-        || (isUncleanStartOfSingleNode(image, id)
-            && image.topic(TopicImage.TRANSACTION_STATE).isPresent())) {
+    if (command.isStartOfSingleNode() && image.topic(TopicImage.TRANSACTION_STATE).isPresent()) {
       records.add(ToRecord.lostEpochs(image.nextProducerId() + ProducerIdBlock.SIZE));
     }
     records.add(

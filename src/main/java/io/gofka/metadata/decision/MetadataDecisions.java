@@ -1,5 +1,7 @@
 package io.gofka.metadata.decision;
 
+import io.gofka.protocol.message.AllocateProducerIdsResponse;
+import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
@@ -44,6 +46,7 @@ public final class MetadataDecisions {
   private final ReassignmentDecisions reassignments;
   private final FeatureDecisions features;
   private final UserDecisions users;
+  private final ProducerIdBlocks producerIds = new ProducerIdBlocks();
   private final RandomGenerator random;
   private final Map<Command<?, ?>, Function<?, ?>> byCommand = new HashMap<>();
 
@@ -93,7 +96,6 @@ public final class MetadataDecisions {
                 clusterConfig
                     .under(image)
                     .get(BrokerSaslKeys.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS)));
-    decide(Commands.ALLOCATE_PRODUCER_IDS, BrokerDecisions::allocateProducerIds);
     decide(Commands.REGISTER_CONTROLLER, BrokerDecisions::registerController);
     decide(Commands.UNREGISTER_BROKER, BrokerDecisions::unregister);
     decide(
@@ -151,6 +153,13 @@ public final class MetadataDecisions {
    */
   public Steps<UnregisterControllerResponse> unregisterController(int id, Set<String> voters) {
     return atOnce((image, asked) -> BrokerDecisions.unregisterController(image, asked, voters), id);
+  }
+
+  /**
+   * @param timestampMs wall clock
+   */
+  public Steps<AllocateProducerIdsResponse> allocateProducerIds(AllocateProducerIdsRequest request, long timestampMs) {
+    return atOnce((image, asked) -> producerIds.allocate(image, asked, timestampMs), request);
   }
 
   /** Updates all partitions, after a change that they depend on. */

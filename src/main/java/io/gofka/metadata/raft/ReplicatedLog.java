@@ -125,6 +125,9 @@ public interface ReplicatedLog {
   /** The clock of {@link #state}: monotonic, in milliseconds. */
   long nowMs();
 
+  /** This node's wall clock. */
+  long timestampMs();
+
   /** Transfers the leadership if another voter can take it, flushes all proposals, then stops. */
   CompletionStage<Void> close();
 }

@@ -425,9 +425,14 @@ public final class ImageUpdate {
       throw unfit(changed, "epochs go back from " + old);
     }
     // The election needs no second record, so it counts even if an earlier release has decided it.
-    if (topic.name.equals(TopicImage.TRANSACTION_STATE) && isUncleanElection(old, state)) {
+    if (topic.name.equals(TopicImage.TRANSACTION_STATE) && mayHaveLostRecords(old, state)) {
       firstSafeProducerId = nextProducerId;
     }
+  }
+
+  /** While a partition has no leader, all its replicas may have been restored from a backup. */
+  private static boolean mayHaveLostRecords(PartitionImage before, PartitionImage after) {
+    return (!before.hasLeader() && after.hasLeader()) || isUncleanElection(before, after);
   }
 
   /** Also true if a partition gets another leader before it has recovered from such an election. */

@@ -1,5 +1,6 @@
 package io.gofka.metadata.recovery;
 
+import io.gofka.metadata.decision.ProducerIdBlocks;
 import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
@@ -46,7 +47,10 @@ public final class RecoveryPlanner {
   /** More than the elections and ISR changes of one partition between export and loss. */
   public static final int EPOCH_GAP = 1_000_000;
 
-  /** For producer ids, and for metadata offsets, which are also the broker epochs. */
+  /** Each lost controller process may have skipped up to a period. */
+  static final long PRODUCER_ID_GAP = 16 * ProducerIdBlocks.PERIOD;
+
+  /** For metadata offsets, which are also the broker epochs. */
   static final long ID_GAP = 1L << 32;
 
   private record Source(String name, MetadataExport metadata, long term) {
@@ -282,7 +286,7 @@ public final class RecoveryPlanner {
         generation + 1,
         new UUID(random.nextLong(), random.nextLong()),
         (int) above(epoch, EPOCH_GAP),
-        above(producerId, ID_GAP),
+        above(producerId, PRODUCER_ID_GAP),
         above(offset, ID_GAP),
         above(term, EPOCH_GAP));
   }

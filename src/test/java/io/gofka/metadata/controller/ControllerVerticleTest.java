@@ -210,7 +210,7 @@ class ControllerVerticleTest {
   void firstProducerAfterTheFirstMirrorGetsAHighId() throws Exception {
     Node node = new Node().start();
     await(node.vertx.deployVerticle(new ProducerIdVerticle(node.bus, node.register().brokerId())));
-    assertEquals(0, node.nextProducerId());
+    assertTrue(node.nextProducerId() < ProducerIds.FIRST_HIGH_ID);
 
     node.ask(
         Commands.ALTER_MIRROR,

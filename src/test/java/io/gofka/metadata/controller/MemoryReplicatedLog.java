@@ -283,6 +283,11 @@ final class MemoryReplicatedLog implements ReplicatedLog {
   }
 
   @Override
+  public long timestampMs() {
+    return clock.timestampMs();
+  }
+
+  @Override
   public CompletionStage<Void> close() {
     return CompletableFuture.completedFuture(null);
   }

@@ -1,5 +1,6 @@
 package io.gofka.metadata.controller;
 
+import io.gofka.metadata.decision.ProducerIdBlocks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -134,8 +135,7 @@ class MetadataReplayTest {
         case 0 -> BrokerDecisions.createCluster(image, "c", BrokerConfig.DEFAULTS);
         case 1 -> registered(image);
         case 2 ->
-            BrokerDecisions.allocateProducerIds(
-                image, new AllocateProducerIdsRequest().brokerId(1 + random.nextInt(4)));
+            new ProducerIdBlocks().allocate(image, new AllocateProducerIdsRequest().brokerId(1 + random.nextInt(4)), 0);
         case 3 -> topics.delete(image, Requests.delete(name));
         case 4 -> partitions.create(image, Requests.grow(Requests.to(name, random.nextInt(9))));
         case 5 -> configs.alter(image, List.of(alteration(name)), false);

@@ -36,29 +36,6 @@ class BrokerDecisionsTest {
   }
 
   @Test
-  void producerIdBlocksFollowEachOther() {
-    ClusterImage image = Images.cluster(1, 2);
-    var first =
-        BrokerDecisions.allocateProducerIds(image, new AllocateProducerIdsRequest().brokerId(1));
-    assertEquals(0, first.reply().producerIdStart());
-    assertEquals(1000, first.reply().producerIdLen());
-    image = after(image, first);
-    var second =
-        BrokerDecisions.allocateProducerIds(image, new AllocateProducerIdsRequest().brokerId(2));
-    assertEquals(1000, second.reply().producerIdStart());
-    assertEquals(1000, second.reply().producerIdLen());
-    ClusterImage held = image;
-    assertEquals(
-        ErrorCode.BROKER_ID_NOT_REGISTERED,
-        assertThrows(
-                ApiException.class,
-                () ->
-                    BrokerDecisions.allocateProducerIds(
-                        held, new AllocateProducerIdsRequest().brokerId(3)))
-            .errorCode());
-  }
-
-  @Test
   void controllerIsUnregisteredOnlyWithoutAVoteAndWhenAllNodesCanReadThat() {
     var controller =
         new ControllerImage(

@@ -299,10 +299,10 @@ class BrokerRegistrationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void cleanRestartOfAllReplicasLosesNoEpochs(boolean elr) {
-    threeBrokersWithTransactions(elr);
-    restartAll(true);
-    assertEquals(0, image.firstSafeProducerId());
+  void cleanRestartOfAllReplicasMayBeARestoreThatLosesEpochs(boolean elr) {
+threeBrokersWithTransactions(elr);
+restartAll(true);
+assertAllProducerIdsMayHaveLostEpochs();
   }
 
   @ParameterizedTest
@@ -329,17 +329,14 @@ class BrokerRegistrationTest {
   }
 
   @Test
-  void onlyAnUncleanStartOfASingleNodeMayLoseEpochs() {
+  void everyStartOfASingleNodeMayLoseEpochs() {
     var start = new RegisterBroker("a", OptionalInt.empty(), List.of(), Optional.empty());
     register(start);
-    long staleEpoch = register(start).brokerEpoch();
+    long cleanEpoch = register(start).brokerEpoch();
     assertEquals(0, image.firstSafeProducerId(), "without transactions");
     withTransactions(1);
 
-    register(start.after(staleEpoch));
-    assertEquals(0, image.firstSafeProducerId(), "after a clean stop");
-
-    register(start.after(staleEpoch));
+    register(start.after(cleanEpoch));
     assertAllProducerIdsMayHaveLostEpochs();
 
     image = Images.apply(image, new ProducerIdsRecord().nextProducerId(3 * ALLOCATED));
@@ -381,7 +378,7 @@ class BrokerRegistrationTest {
     assertEquals(1, partition("t").leader());
     assertEquals(1, partition(TopicImage.TRANSACTION_STATE).leader());
     assertTrue(partition("t").leaderEpoch() > leaderEpoch);
-    assertEquals(clean ? 0 : image.nextProducerId(), image.firstSafeProducerId());
+    assertAllProducerIdsMayHaveLostEpochs();
   }
 
   @Test

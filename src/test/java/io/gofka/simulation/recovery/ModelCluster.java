@@ -255,9 +255,7 @@ final class ModelCluster {
   void allocateProducerIds(ModelNode broker) {
     var block =
         run(
-            decisions.steps(
-                Commands.ALLOCATE_PRODUCER_IDS,
-                new AllocateProducerIdsRequest().brokerId(broker.id)));
+            decisions.allocateProducerIds(new AllocateProducerIdsRequest().brokerId(broker.id), 0));
     assertTrue(block.producerIdStart() >= producerIdEnd, "producer ids");
     producerIdEnd = block.producerIdStart() + block.producerIdLen();
   }

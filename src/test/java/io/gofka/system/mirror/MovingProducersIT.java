@@ -56,7 +56,7 @@ class MovingProducersIT {
 
   /** With the same id and sequence number, "new" would be taken for a repetition of "old". */
   @Test
-  void producersWithIdZeroOfEitherClusterAreRefusedUntilTheyAreRestarted() throws Exception {
+  void producersWithLowIdsOfEitherClusterAreRefusedUntilTheyAreRestarted() throws Exception {
     target.createTopic("local", 1, Map.of());
     try (var ofTarget = target.producer(Map.of())) {
       send(ofTarget, "local", "any");
@@ -65,7 +65,7 @@ class MovingProducersIT {
         send(ofSource, ORDERS, "old");
         brokerOf(target).start();
         assertEquals(List.of(0L), producerIds(source, ORDERS));
-        assertEquals(List.of(0L), producerIds(target, "local"));
+        assertTrue(producerIds(target, "local").get(0) < ProducerIds.FIRST_HIGH_ID);
 
         loseSourceAndPromote(fixture);
 

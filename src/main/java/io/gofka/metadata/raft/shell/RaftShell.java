@@ -334,6 +334,11 @@ public final class RaftShell implements ReplicatedLog {
   }
 
   @Override
+  public long timestampMs() {
+    return clock.timestampMs();
+  }
+
+  @Override
   public CompletionStage<Void> close() {
     if (closing == null) {
       closing = Promise.promise();

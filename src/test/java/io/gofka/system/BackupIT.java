@@ -1,0 +1,219 @@
+package io.gofka.system;
+
+import static io.gofka.system.KafkaClients.get;
+import static io.gofka.system.KafkaClients.send;
+import static io.gofka.system.KafkaClients.values;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.TestFolders;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidPidMappingException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes start from earlier copies of their disks, while clients or other nodes keep running. */
+class BackupIT {
+  private static final BrokerSettings SINGLE =
+      BrokerSettings.named("backup").with("transaction.state.log.num.partitions", "1");
+  private static final BrokerSettings CLUSTER =
+      BrokerSettings.ofCluster("backup", "256m").with("transaction.state.log.num.partitions", "1");
+  private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+  private static final TopicPartition LATER = new TopicPartition("later", 0);
+  private static final Map<String, String> BILLING = Map.of("transactional.id", "billing");
+
+  @TempDir Path backups;
+
+  private final List<Producer<String, String>> producers = new ArrayList<>();
+  private String bootstrap;
+
+  @AfterEach
+  void closeProducers() {
+    producers.forEach(producer -> producer.close(Duration.ZERO));
+  }
+
+  @Test
+  void producersFromBeforeAndAfterRestoresLoseNoRecord() throws Exception {
+    try (Broker node = Broker.create(SINGLE)) {
+      bootstrap = node.bootstrap();
+      restoreTwiceUnderProducers(List.of(node));
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void producersLoseNoRecordWhenThreeNodesAreRestored() throws Exception {
+    try (Cluster cluster = Cluster.combined(3, CLUSTER)) {
+      bootstrap = cluster.bootstrap();
+      restoreTwiceUnderProducers(cluster.nodes());
+    }
+  }
+
+  private void restoreTwiceUnderProducers(Collection<Broker> nodes) throws Exception {
+    start(nodes);
+    create(ORDERS, nodes.size());
+    backUp(nodes);
+    for (int run = 0; run < 3; run++) {
+      if (run > 0) {
+        restore(nodes);
+      }
+      // With a producer for each broker in each run, two runs use the same block of ids.
+      for (int i = 0; i < nodes.size(); i++) {
+        send(producer(Map.of()), new TopicPartition("run-" + run, 0), List.of("has an id"));
+      }
+    }
+
+    List<String> acknowledged = new ArrayList<>();
+    for (var producer : producers) {
+      for (String value : values("from " + acknowledged.size() + ": ", 20)) {
+        send(producer, ORDERS, List.of(value));
+        acknowledged.add(value);
+      }
+    }
+    assertEquals(acknowledged, committed(ORDERS));
+  }
+
+  @Test
+  void transactionalProducerFromBeforeARestoreIsFencedByItsSuccessor() throws Exception {
+    try (Broker node = Broker.create(SINGLE)) {
+      bootstrap = node.bootstrap();
+      restoreUnderTransactionalProducer(List.of(node));
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void transactionalProducerIsFencedWhenThreeNodesAreRestored() throws Exception {
+    try (Cluster cluster = Cluster.combined(3, CLUSTER)) {
+      bootstrap = cluster.bootstrap();
+      restoreUnderTransactionalProducer(cluster.nodes());
+    }
+  }
+
+  private void restoreUnderTransactionalProducer(Collection<Broker> nodes) throws Exception {
+    start(nodes);
+    create(ORDERS, nodes.size());
+    producer(BILLING).initTransactions();
+    backUp(nodes);
+    var old = producer(BILLING);
+    old.initTransactions();
+    restore(nodes);
+
+    var successor = producer(BILLING);
+    successor.initTransactions();
+    successor.beginTransaction();
+    send(successor, ORDERS, List.of("of the successor"));
+    old.beginTransaction();
+    var refusal = assertThrows(ExecutionException.class, () -> send(old, ORDERS, List.of("old")));
+    successor.commitTransaction();
+
+    assertInstanceOf(InvalidPidMappingException.class, refusal.getCause());
+    assertEquals(List.of("of the successor"), committed(ORDERS));
+  }
+
+  @Test
+  @InLongRuns
+  void oneNodeOfThreeCatchesUpFromAnOldSnapshot() throws Exception {
+    try (Cluster cluster = Cluster.combined(3, CLUSTER)) {
+      bootstrap = cluster.bootstrap();
+      start(cluster.nodes());
+      int active = cluster.activeController();
+      List<Broker> follower = List.of(cluster.node(active % 3 + 1));
+      backUp(follower);
+      create(LATER, 3);
+      send(bootstrap, LATER, List.of("kept"));
+
+      restore(follower);
+
+      try (Admin admin = KafkaClients.admin(bootstrap)) {
+        Await.until(
+            "all replicas are in sync",
+            () ->
+                get(admin.describeTopics(List.of("later")).allTopicNames())
+                        .get("later")
+                        .partitions()
+                        .get(0)
+                        .isr()
+                        .size()
+                    == 3);
+      }
+      cluster.node(active).stop();
+      create(ORDERS, 2); // Needs the vote of the restored node.
+      assertEquals(List.of("kept"), committed(LATER));
+    }
+  }
+
+  private void start(Collection<Broker> nodes) {
+    nodes.forEach(Broker::launch);
+    nodes.forEach(Broker::awaitReady);
+  }
+
+  private void backUp(Collection<Broker> nodes) throws IOException {
+    nodes.forEach(Broker::stop);
+    for (Broker node : nodes) {
+      TestFolders.copy(node.dataDir(), backupOf(node));
+    }
+    start(nodes);
+  }
+
+  private void restore(Collection<Broker> nodes) throws IOException {
+    nodes.forEach(Broker::kill);
+    for (Broker node : nodes) {
+      TestFolders.delete(node.dataDir());
+      TestFolders.copy(backupOf(node), node.dataDir());
+    }
+    start(nodes);
+  }
+
+  private Path backupOf(Broker node) {
+    return backups.resolve(Integer.toString(node.port()));
+  }
+
+  private void create(TopicPartition partition, int replicas) throws Exception {
+    try (Admin admin = KafkaClients.admin(bootstrap)) {
+      Await.until("the brokers", () -> get(admin.describeCluster().nodes()).size() >= replicas);
+      get(admin.createTopics(List.of(new NewTopic(partition.topic(), 1, (short) replicas))).all());
+    }
+  }
+
+  private Producer<String, String> producer(Map<String, String> settings) {
+    var producer = KafkaClients.producer(bootstrap, settings);
+    producers.add(producer);
+    return producer;
+  }
+
+  /** The last record is written without a producer id, so it can't pass for a duplicate. */
+  private List<String> committed(TopicPartition partition) throws Exception {
+    send(producer(Map.of("enable.idempotence", "false")), partition, List.of("end"));
+    List<String> values = new ArrayList<>();
+    try (var consumer =
+        KafkaClients.consumer(bootstrap, Map.of("isolation.level", "read_committed"))) {
+      consumer.assign(List.of(partition));
+      Await.until(
+          () -> "the end is read after " + values,
+          () -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            return values.remove("end");
+          });
+    }
+    return values;
+  }
+}

@@ -19,7 +19,9 @@ final class TransactionMutants {
               ""),
           new Mutant(
               "an unclean restart without ELR counts as losing no epochs",
-              "metadata/record/ImageUpdate.java", "(!before.hasLeader() && after.hasLeader())", "false"),
+              "metadata/record/ImageUpdate.java",
+              "(!before.hasLeader() && after.hasLeader())",
+              "false"),
           new Mutant(
               "the end of a transaction gives an epoch that may have been lost",
               COORDINATOR,

@@ -128,8 +128,8 @@ class PowerFailureTest {
 
   @Test
   void newInstanceGetsTheNextEpochButANewProducerIdAfterAPowerFailure() throws Exception {
-TransactionDescription first = startInstance();
-TransactionDescription second = startInstance();
+    TransactionDescription first = startInstance();
+    TransactionDescription second = startInstance();
     assertEquals(first.producerId(), second.producerId());
     assertEquals(first.producerEpoch() + 1, second.producerEpoch());
 

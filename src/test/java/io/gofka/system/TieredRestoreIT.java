@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,6 +193,28 @@ class TieredRestoreIT {
     gofka(0, "tiered restore clicks --as disabled");
     assertReads("disabled", 100);
     assertPrints(0, "tiered restore", "The bucket has no uploads");
+  }
+
+  /** After the first restore, the cluster gives producer ids that restored topics accept. */
+  @Test
+  void producerOfADeletedTopicWritesToItUnderItsNewName() throws Exception {
+    createAndUpload();
+    gofka(0, "topics delete clicks --yes");
+    gofka(0, "tiered restore clicks");
+    try (var producer = KafkaClients.producer(node.bootstrap(), Map.of())) {
+      for (String value : RECORDS.subList(100, 110)) {
+        KafkaClients.send(producer, new TopicPartition("clicks", 0), List.of(value));
+      }
+      awaitUpload("clicks", 110);
+      gofka(0, "topics delete clicks --yes");
+      gofka(0, "tiered restore clicks --as views");
+
+      for (int offset = 110; offset < 130; offset++) {
+        var sent = producer.send(new ProducerRecord<>("views", 0, null, RECORDS.get(offset)));
+        assertEquals(offset, sent.get().offset());
+      }
+    }
+    assertReads("views", 130);
   }
 
   @Test

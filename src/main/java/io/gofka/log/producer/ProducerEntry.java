@@ -52,9 +52,13 @@ final class ProducerEntry {
   void enter(short newEpoch) {
     if (newEpoch != epoch) {
       epoch = newEpoch;
-      batches = 0;
-      consecutive = 0;
+      forgetBatches();
     }
+  }
+
+  void forgetBatches() {
+    batches = 0;
+    consecutive = 0;
   }
 
   int lastSequence() {

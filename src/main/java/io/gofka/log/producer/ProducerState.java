@@ -269,6 +269,9 @@ public final class ProducerState {
 
   private void wrote(RecordBatch batch, long timestampMs) {
     ProducerEntry producer = enter(batch, timestampMs);
+    if (batch.baseSequence() == 0 && next(producer.lastSequence()) != 0) {
+      producer.forgetBatches(); // The leader had forgotten the producer, which has begun again.
+    }
     producer.remember(
         batch.lastSequence(), batch.lastOffsetDelta(), batch.lastOffset(), batch.maxTimestamp());
     // A transactional batch emptied by compaction belongs to a transaction that has ended.
@@ -472,6 +475,18 @@ public final class ProducerState {
         producer.lastTimestampMs,
         producer.coordinatorEpoch,
         producer.transactionFirstOffset);
+  }
+
+  /** Removes the producer if its last batch is below the offset, and it has no open transaction. */
+  public void forgetIfIdleSince(long producerId, long offset) {
+    ProducerEntry producer = producers.get(producerId);
+    if (producer != null
+        && producer.batches() > 0
+        && producer.batch(0).lastOffset() < offset
+        && !producer.isInTransaction()) {
+      producers.remove(producerId);
+      onRemoved(1);
+    }
   }
 
   /** Removes producers that were inactive for too long, except those with an open transaction. */

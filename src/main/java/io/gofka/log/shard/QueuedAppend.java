@@ -12,6 +12,7 @@ import io.gofka.log.message.ContentCheck;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState.Duplicate;
+import io.gofka.metadata.image.TiersImage;
 import io.gofka.platform.config.SchemaValidation;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
@@ -233,6 +234,17 @@ public final class QueuedAppend {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * A producer numbers its batches for each topic name, and a restored topic may have a new name.
+   * So the restored batches don't tell which batch is a duplicate.
+   */
+  void maybeForgetRestoredProducer(PartitionLog log, TiersImage tiers) {
+    long restoredEndOffset = tiers.restoredEndOffset(id());
+    if (restoredEndOffset > 0 && isFromClient()) {
+      log.producers().forgetIfIdleSince(firstBatch().producerId(), restoredEndOffset);
+    }
   }
 
   private Optional<Duplicate> checkClientBatch(PartitionLog log, RecordBatch batch) {

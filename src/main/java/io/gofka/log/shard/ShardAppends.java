@@ -219,6 +219,7 @@ public final class ShardAppends {
       if (next.isMirrored()) {
         return placeMirrored(next, group, log);
       }
+      next.maybeForgetRestoredProducer(log, shard.image().tiers());
       if (next.maybeRefuseContent(log, group)) {
         return true;
       }

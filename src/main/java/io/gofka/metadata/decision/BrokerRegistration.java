@@ -10,7 +10,6 @@ import io.gofka.metadata.decision.PartitionSweep.Wish;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerLogKeys;
@@ -35,13 +34,13 @@ import java.util.TreeMap;
  *
  * <p>The only broker of a single node is never fenced, and stays the leader of its partitions.
  *
- * <p>A single node leads {@code __transaction_state} without an election, also after a power failure or from a backup. So each of its starts raises {@link ClusterImage#firstSafeProducerId}.
+ * <p>A single node leads {@code __transaction_state} without an election, also after a power
+ * failure or from a backup. So each of its starts raises {@link ClusterImage#firstSafeProducerId}.
  */
 public final class BrokerRegistration implements Steps<Registration> {
   private final RegisterBroker command;
   private final TopicRules topicRules;
   private Optional<PartitionSweep> sweep = Optional.empty();
-  
 
   public BrokerRegistration(RegisterBroker command, TopicRules topicRules) {
     this.command = command;
@@ -112,8 +111,6 @@ public final class BrokerRegistration implements Steps<Registration> {
   private boolean needsNewLeaderEpochs(ClusterImage image) {
     return command.isStartOfSingleNode() && image.topic(TopicImage.SHARE_GROUP_STATE).isPresent();
   }
-
-  
 
   private static Wish newLeaderEpochs(int id) {
     return (topic, partition, rules) -> {

@@ -1,7 +1,5 @@
 package io.gofka.metadata.decision;
 
-import io.gofka.protocol.message.AllocateProducerIdsResponse;
-import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
@@ -11,6 +9,8 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerLogKeys;
 import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.protocol.message.AllocateProducerIdsRequest;
+import io.gofka.protocol.message.AllocateProducerIdsResponse;
 import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.BrokerRemovalRecord;
@@ -158,7 +158,8 @@ public final class MetadataDecisions {
   /**
    * @param timestampMs wall clock
    */
-  public Steps<AllocateProducerIdsResponse> allocateProducerIds(AllocateProducerIdsRequest request, long timestampMs) {
+  public Steps<AllocateProducerIdsResponse> allocateProducerIds(
+      AllocateProducerIdsRequest request, long timestampMs) {
     return atOnce((image, asked) -> producerIds.allocate(image, asked, timestampMs), request);
   }
 

@@ -50,17 +50,24 @@ final class RestoreDecisions {
     DeleteDelay delay = DeleteDelay.of(image);
     List<MetadataRecord> records = new ArrayList<>(topics.createOne(image, creatable(command)));
     List<MetadataRecord> pointers = new ArrayList<>();
+    List<TierPointer> ends = new ArrayList<>();
+    for (RestoredPartition old : command.partitions()) {
+      int index = ends.size();
+      ends.add(
+          deleted
+              .map(folder -> folder.pointers().get(index))
+              .orElseGet(() -> pointer(old, command.folder(), index)));
+    }
     for (MetadataRecord record : records) {
       if (record instanceof TieredTopicRecord tiered) {
-        tiered.restored(true);
+        tiered
+            .restored(true)
+            .restoredEndOffsets(ends.stream().map(TierPointer::endOffset).toList());
         deleted.ifPresent(folder -> tiered.folder(command.folder()));
       } else if (record instanceof PartitionRecord created) {
         RestoredPartition old = command.partitions().get(created.partition());
         int index = created.partition();
-        TierPointer pointer =
-            deleted
-                .map(folder -> folder.pointers().get(index))
-                .orElseGet(() -> pointer(old, command.folder(), index));
+        TierPointer pointer = ends.get(index);
         int usedEpoch = deleted.map(DeletedFolder::leaderEpoch).orElse(old.leaderEpoch());
         created.leaderEpoch(Math.max(0, Math.max(usedEpoch, pointer.lastEpoch()) + 1));
         if (!pointer.equals(TierPointer.EMPTY)) {

@@ -1,6 +1,7 @@
 package io.gofka.metadata.image;
 
 import io.gofka.common.TopicIdPartition;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -9,22 +10,21 @@ import java.util.UUID;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
 /**
  * What the cluster has in its bucket.
  *
  * @param topics by id; a topic is tiered exactly while it is here
  * @param deletedFolders of topics that were deleted or disabled, until they are emptied
- * @param restored ids of the topics with another cluster's records, also if they aren't tiered any
- *     more
+ * @param restoredEnds for each {@link #restored} topic, the end offsets of its partitions at the
+ *     restore; none after a restore by release 0.3.0
  * @param loans the other clusters' folders in which this cluster blocks deletions, each with {@link
  *     #IN_USE}, or with the quiet time since which no topic uses it
  */
 public record TiersImage(
     PSortedMap<UUID, TieredTopicImage> topics,
     PSortedMap<String, DeletedFolder> deletedFolders,
-    PSortedSet<UUID> restored,
+    PSortedMap<UUID, List<Long>> restoredEnds,
     Lineage lineage,
     BucketOwnership ownership,
     PSortedMap<String, Long> loans) {
@@ -34,7 +34,7 @@ public record TiersImage(
       new TiersImage(
           TreePMap.empty(),
           TreePMap.empty(),
-          TreePSet.empty(),
+          TreePMap.empty(),
           Lineage.EMPTY,
           BucketOwnership.UNKNOWN,
           TreePMap.empty());
@@ -52,9 +52,22 @@ public record TiersImage(
   /** The other topics' folders that tiered topics use, and that deleted topics would use again. */
   public SortedSet<String> borrowedFolders() {
     SortedSet<String> folders = new TreeSet<>();
-    restored.forEach(id -> topic(id).ifPresent(topic -> folders.addAll(topic.borrowedFolders())));
+    restored().forEach(id -> topic(id).ifPresent(topic -> folders.addAll(topic.borrowedFolders())));
     deletedFolders.values().forEach(deleted -> folders.addAll(deleted.borrowedFolders()));
     return folders;
+  }
+
+  /**
+   * The ids of the topics that were restored from the bucket, also if they aren't tiered any more.
+   */
+  public PSortedSet<UUID> restored() {
+    return restoredEnds.keySet();
+  }
+
+  /** The records below this offset were written to another topic; 0 if none are known to be. */
+  public long restoredEndOffset(TopicIdPartition partition) {
+    List<Long> ends = restoredEnds.getOrDefault(partition.topicId(), List.of());
+    return partition.partition() < ends.size() ? ends.get(partition.partition()) : 0;
   }
 
   public Optional<TieredTopicImage> topic(UUID topicId) {
@@ -71,7 +84,7 @@ public record TiersImage(
     return new TiersImage(
         topics.plus(topicId, topic),
         deletedFolders.minus(topic.folder()),
-        restored,
+        restoredEnds,
         lineage,
         ownership,
         loans);
@@ -86,26 +99,27 @@ public record TiersImage(
     var folders =
         deletedFolders.plus(
             tiered.folder(), DeletedFolder.of(topic, settings, tiered, ownership.quietMs()));
-    return new TiersImage(topics.minus(topic.id()), folders, restored, lineage, ownership, loans);
+    return new TiersImage(
+        topics.minus(topic.id()), folders, restoredEnds, lineage, ownership, loans);
   }
 
   public TiersImage withDeletedFolders(PSortedMap<String, DeletedFolder> next) {
-    return new TiersImage(topics, next, restored, lineage, ownership, loans);
+    return new TiersImage(topics, next, restoredEnds, lineage, ownership, loans);
   }
 
-  public TiersImage withRestored(PSortedSet<UUID> next) {
+  public TiersImage withRestoredEnds(PSortedMap<UUID, List<Long>> next) {
     return new TiersImage(topics, deletedFolders, next, lineage, ownership, loans);
   }
 
   public TiersImage withLineage(Lineage next) {
-    return new TiersImage(topics, deletedFolders, restored, next, ownership, loans);
+    return new TiersImage(topics, deletedFolders, restoredEnds, next, ownership, loans);
   }
 
   public TiersImage withOwnership(BucketOwnership next) {
-    return new TiersImage(topics, deletedFolders, restored, lineage, next, loans);
+    return new TiersImage(topics, deletedFolders, restoredEnds, lineage, next, loans);
   }
 
   public TiersImage withLoans(PSortedMap<String, Long> next) {
-    return new TiersImage(topics, deletedFolders, restored, lineage, ownership, next);
+    return new TiersImage(topics, deletedFolders, restoredEnds, lineage, ownership, next);
   }
 }

@@ -84,7 +84,7 @@ public enum TopicWriters {
                   .formatted(partition.topic(), producerId)
               + " restart this producer, so that it gets a new id");
     }
-    if (image.tiers().restored().contains(partition.topicId())
+    if (image.tiers().restoredEnds().containsKey(partition.topicId())
         && !ProducerIds.isOwnHighId(producerId, image.nextProducerId())) {
       return Optional.of(
           "topic %s was restored from the bucket, and producer id %s is older than that;"

@@ -293,8 +293,10 @@ public final class ImageUpdate {
     if (!set.folder().isEmpty()) {
       tiers = tiers.with(id, new TieredTopicImage(set.folder()));
     }
-    if (set.restored()) {
-      tiers = tiers.withRestored(tiers.restored().plus(id));
+    if (set.restored() && !tiers.restored().contains(id)) {
+      tiers =
+          tiers.withRestoredEnds(
+              tiers.restoredEnds().plus(id, List.copyOf(set.restoredEndOffsets())));
     }
     for (int i = 0; i < partitionCount(topic); i++) {
       changedPointers.add(topic.partition(i));
@@ -457,7 +459,7 @@ public final class ImageUpdate {
       mirrors = mirrors.withoutTopic(gone.topicId());
       changedMirroredTopics.add(gone.topicId());
     }
-    tiers = withoutFolder(topic).withRestored(tiers.restored().minus(topic.id()));
+    tiers = withoutFolder(topic).withRestoredEnds(tiers.restoredEnds().minus(topic.id()));
     ConfigResource resource = ConfigResource.topic(topic.name());
     if (configs.containsKey(resource)) {
       configs = configs.minus(resource);

@@ -30,7 +30,12 @@ public final class TierRecords {
   /** The whole image, for a snapshot. */
   static List<MetadataRecord> all(TiersImage tiers) {
     List<MetadataRecord> records = new ArrayList<>();
-    tiers.restored().forEach(id -> records.add(new TieredTopicRecord().topicId(id).restored(true)));
+    tiers
+        .restoredEnds()
+        .forEach(
+            (id, ends) ->
+                records.add(
+                    new TieredTopicRecord().topicId(id).restored(true).restoredEndOffsets(ends)));
     tiers
         .topics()
         .forEach(

@@ -1,11 +1,11 @@
 package io.gofka.metadata.recovery;
 
-import io.gofka.metadata.decision.ProducerIdBlocks;
 import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.NodeIds;
+import io.gofka.metadata.decision.ProducerIdBlocks;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;

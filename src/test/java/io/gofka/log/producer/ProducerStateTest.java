@@ -229,4 +229,17 @@ class ProducerStateTest {
     state.expire(NOW - 50_000 + 1000, 1000);
     assertEquals(0, state.size());
   }
+
+  @Test
+  void followerForgetsTheEarlierBatchesOfAProducerThatBeginsAgain() {
+    for (int sequence = 0; sequence < 3; sequence++) {
+      append(0, sequence, 1);
+    }
+    RecordBatch replicated = batch(0, 0, 1);
+    replicated.assign(nextOffset, 0);
+    state.appended(replicated, NOW);
+
+    assertEquals(Optional.of(nextOffset), duplicate(0, 0, 1));
+    assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, refusal(0, 2, 1));
+  }
 }

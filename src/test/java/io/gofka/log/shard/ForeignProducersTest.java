@@ -20,7 +20,10 @@ import io.gofka.log.message.WriteTransactionMarkers.Written;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.message.TieredTopicRecord;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -123,5 +126,28 @@ class ForeignProducersTest {
     fixture.shard().markers().write(new WriteTransactionMarkers(List.of(marker)), written::addAll);
     host.runAll();
     assertEquals(ErrorCode.NONE, written.get(0).error());
+  }
+
+  @Test
+  void producerOfRestoredRecordsBeginsAgainAndOnlyItsNewBatchesAreDuplicates() {
+    produce(FIRST_HIGH_ID, "restored");
+    var restore =
+        new TieredTopicRecord()
+            .topicId(partition.topicId())
+            .restored(true)
+            .restoredEndOffsets(List.of(2L));
+    var image = fixture.image();
+    fixture
+        .shard()
+        .onChange(
+            ImageUpdate.apply(
+                image,
+                image.metadataOffset() + 1,
+                List.of(restore, ToRecord.lostEpochs(FIRST_HIGH_ID + 1))));
+
+    assertEquals(ErrorCode.NONE, produce(FIRST_HIGH_ID, "new").error());
+    assertEquals(ErrorCode.NONE, produce(FIRST_HIGH_ID, "new").error());
+
+    assertEquals(List.of("0=source", "1=restored", "2=new"), fixture.records(partition));
   }
 }

@@ -1,6 +1,5 @@
 package io.gofka.metadata.controller;
 
-import io.gofka.metadata.decision.ProducerIdBlocks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +16,7 @@ import io.gofka.metadata.decision.ClusterConfig;
 import io.gofka.metadata.decision.ConfigDecisions;
 import io.gofka.metadata.decision.Decision;
 import io.gofka.metadata.decision.PartitionDecisions;
+import io.gofka.metadata.decision.ProducerIdBlocks;
 import io.gofka.metadata.decision.TopicDecisions;
 import io.gofka.metadata.decision.TopicRules;
 import io.gofka.metadata.image.BrokerImage;
@@ -135,7 +135,9 @@ class MetadataReplayTest {
         case 0 -> BrokerDecisions.createCluster(image, "c", BrokerConfig.DEFAULTS);
         case 1 -> registered(image);
         case 2 ->
-            new ProducerIdBlocks().allocate(image, new AllocateProducerIdsRequest().brokerId(1 + random.nextInt(4)), 0);
+            new ProducerIdBlocks()
+                .allocate(
+                    image, new AllocateProducerIdsRequest().brokerId(1 + random.nextInt(4)), 0);
         case 3 -> topics.delete(image, Requests.delete(name));
         case 4 -> partitions.create(image, Requests.grow(Requests.to(name, random.nextInt(9))));
         case 5 -> configs.alter(image, List.of(alteration(name)), false);

@@ -12,7 +12,6 @@ import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

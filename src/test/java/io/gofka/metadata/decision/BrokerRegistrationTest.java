@@ -300,9 +300,9 @@ class BrokerRegistrationTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void cleanRestartOfAllReplicasMayBeARestoreThatLosesEpochs(boolean elr) {
-threeBrokersWithTransactions(elr);
-restartAll(true);
-assertAllProducerIdsMayHaveLostEpochs();
+    threeBrokersWithTransactions(elr);
+    restartAll(true);
+    assertAllProducerIdsMayHaveLostEpochs();
   }
 
   @ParameterizedTest

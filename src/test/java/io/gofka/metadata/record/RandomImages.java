@@ -142,7 +142,8 @@ final class RandomImages {
             new TieredTopicRecord()
                 .topicId(topic)
                 .folder("old" + uuid())
-                .restored(random.nextBoolean()));
+                .restored(random.nextBoolean())
+                .restoredEndOffsets(List.of(7L, 0L)));
       }
       String folder = random.nextBoolean() ? "f" + i : "";
       records.add(new TieredTopicRecord().topicId(topic).folder(folder));

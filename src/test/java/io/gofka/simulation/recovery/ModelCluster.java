@@ -254,8 +254,7 @@ final class ModelCluster {
 
   void allocateProducerIds(ModelNode broker) {
     var block =
-        run(
-            decisions.allocateProducerIds(new AllocateProducerIdsRequest().brokerId(broker.id), 0));
+        run(decisions.allocateProducerIds(new AllocateProducerIdsRequest().brokerId(broker.id), 0));
     assertTrue(block.producerIdStart() >= producerIdEnd, "producer ids");
     producerIdEnd = block.producerIdStart() + block.producerIdLen();
   }

@@ -219,6 +219,7 @@ class ArchitectureTest {
           "io.gofka.metadata.raft..",
           "io.gofka.metadata.record",
           "io.gofka.metadata.command",
+          "io.gofka.metadata.election",
           "io.gofka.metadata.decision",
           "io.gofka.metadata.recovery",
           "io.gofka.metadata.controller",

@@ -26,6 +26,7 @@
  *   <li>{@code replica}: leading and following one partition: what is committed, who is in sync,
  *       where a log is truncated.
  *   <li>{@code replication}: a shard's part in that.
+ *   <li>{@code report}: how a starting broker finds out what its replicas have lost.
  *   <li>{@code tier}: tiered storage, the part of a log that is in a bucket.
  * </ul>
  *

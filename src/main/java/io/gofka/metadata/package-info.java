@@ -25,6 +25,7 @@
  * <ul>
  *   <li>{@code raft}: the log that the controllers agree on.
  *   <li>{@code command}: what can be asked.
+ *   <li>{@code election}: the choice of a leader by the replicas' logs.
  *   <li>{@code decision}: the rules.
  *   <li>{@code record}: their results, as they are stored.
  *   <li>{@code image}: the state that all nodes read.

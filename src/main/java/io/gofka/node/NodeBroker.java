@@ -200,13 +200,13 @@ final class NodeBroker {
                 bucket.isEmpty()
                     ? Future.succeededFuture()
                     : startTier(brokerId, brokerEpoch, bucket.get()),
+            () -> stages.control(new FailedReplicasVerticle(bus, brokerId, node.incarnationId())),
             () -> startShards(brokerId, brokerEpoch, dirs, bucket),
             () -> others.followLeaders(brokerId),
             () -> stages.control(new LogCleanerVerticle(bus, shards, brokerId, kafka)),
             () -> stages.control(new IsrVerticle(bus, brokerId, node.incarnationId())),
             () -> stages.control(new LeadershipVerticle(bus, shards, brokerEpoch)),
             () -> stages.control(new ProducerIdVerticle(bus, brokerId)),
-            () -> stages.control(new FailedReplicasVerticle(bus, brokerId, node.incarnationId())),
             () ->
                 stages.control(
                     new GroupCoordinatorVerticle(

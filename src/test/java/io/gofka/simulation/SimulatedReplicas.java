@@ -77,6 +77,7 @@ final class SimulatedReplicas {
             broker.registration().brokerEpoch(),
             config,
             disk,
+            broker.machine().bootId(),
             tier.map(SimulatedTier::ofShard),
             new ShardClock(),
             this::unique);

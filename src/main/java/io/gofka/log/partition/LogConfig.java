@@ -128,6 +128,39 @@ public record LogConfig(
     };
   }
 
+  /** Whether no record is acknowledged before it is durable. */
+  public boolean syncsEachRecord() {
+    return fsync || flushMessages == 1;
+  }
+
+  public LogConfig withFsync() {
+    return new LogConfig(
+        segmentBytes,
+        segmentMs,
+        segmentJitterMs,
+        indexIntervalBytes,
+        retentionBytes,
+        retentionMs,
+        localRetentionBytes,
+        localRetentionMs,
+        uploadMs,
+        copyDisabled,
+        delete,
+        compact,
+        cleaning,
+        rules,
+        validation,
+        minInsyncReplicas,
+        flushMessages,
+        flushMs,
+        true,
+        fileDeleteDelayMs,
+        producerIdExpirationMs,
+        leaderThrottled,
+        followerThrottled,
+        moves);
+  }
+
   /** Whether records are synced because of the topic's settings. */
   boolean asksForSyncs() {
     return fsync || flushMessages != Long.MAX_VALUE || flushMs != Long.MAX_VALUE;

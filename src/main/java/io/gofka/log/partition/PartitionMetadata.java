@@ -78,6 +78,16 @@ public final class PartitionMetadata {
     }
   }
 
+  /** Creates a partition's folder durably, unless a folder has that name. */
+  public static void createFolder(Disk disk, String folder, TopicIdPartition partition)
+      throws IOException {
+    if (!disk.isFolder(folder)) {
+      disk.createFolder(folder);
+      disk.replace(LogFiles.in(folder, LogFiles.PARTITION_METADATA), encode(partition));
+      disk.syncFolder(Disk.ROOT);
+    }
+  }
+
   private static String name(String topicPartition) {
     return topicPartition + '/' + LogFiles.PARTITION_METADATA;
   }

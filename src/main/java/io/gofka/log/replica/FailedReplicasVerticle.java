@@ -3,6 +3,7 @@ package io.gofka.log.replica;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -11,6 +12,7 @@ import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
+import io.gofka.protocol.message.ReportReplicasCommand;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +24,16 @@ import org.slf4j.Logger;
 /**
  * Reports replicas whose disk has failed to the active controller, so that other brokers lead their
  * partitions and no leader waits for them. Repeats the report as long as such a replica is in an
- * ISR and another broker is in that ISR too, or in the ELR.
+ * ISR and another broker is in that ISR too, or in the ELR. It also forwards the shards' reports
+ * for elections, so it starts before the shards.
  */
 public final class FailedReplicasVerticle extends ImageVerticle {
   private static final Logger LOG = Loggers.of(FailedReplicasVerticle.class);
 
   /** Pause before a report is repeated. */
   private static final long RETRY_MS = 2_000;
+
+  private static final int REPORT_TIMEOUT_MS = 5_000;
 
   private final int brokerId;
   private final UUID incarnationId;
@@ -53,7 +58,21 @@ public final class FailedReplicasVerticle extends ImageVerticle {
   @Override
   public Future<?> start() {
     return followMetadata()
-        .compose(known -> handlers.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable));
+        .compose(known -> handlers.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable))
+        .compose(listening -> handlers.serve(ReplicaAddresses.REPLICA_REPORT, this::forward));
+  }
+
+  private Future<Void> forward(ReportReplicasCommand report) {
+    var own =
+        new ReportReplicasCommand()
+            .brokerId(brokerId)
+            .incarnationId(incarnationId)
+            .losses(report.losses())
+            .logs(report.logs());
+    return ForwardingVerticle.ask(
+        bus,
+        new CommandRequest<>(
+            Commands.REPORT_REPLICAS, own, Principal.ANONYMOUS, REPORT_TIMEOUT_MS));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.message.SampleLeaderships;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
+import io.gofka.protocol.message.ReportReplicasCommand;
 import java.util.List;
 
 /**
@@ -83,6 +84,13 @@ public final class ReplicaAddresses {
    */
   public static final Announcement<ReplicasUnusable> REPLICAS_UNUSABLE =
       new Announcement<>("replica.unusable");
+
+  /**
+   * Sends losses and logs to the active controller, in the name of this process. Answered by
+   * FailedReplicasVerticle. Errors: those of {@code Commands.REPORT_REPLICAS}.
+   */
+  public static final Address<ReportReplicasCommand, Void> REPLICA_REPORT =
+      new Address<>("replica.report");
 
   private ReplicaAddresses() {}
 }

@@ -224,6 +224,9 @@ final class ShardFollowing {
         followed.steps().add(new TruncateFullyAndStartAt(start.offset()));
       } else if (effect instanceof FollowerReplica.Adopt adopt) {
         followed.steps().add(new Adopt(adopt.pointer()));
+      } else if (effect instanceof FollowerReplica.ReplicateAgain
+          && !shard.reports().mayEmpty(partition)) {
+        perform(partition, followed, followed.replica().onTruncated(loop.nowMs())); // It pauses.
       } else if (effect instanceof FollowerReplica.ReplicateAgain) {
         LOG.warn(
             "{}: the log is deleted and copied again from leader {}: it ends at {}, and compaction"

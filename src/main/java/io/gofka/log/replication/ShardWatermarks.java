@@ -28,6 +28,7 @@ public final class ShardWatermarks {
   private final long intervalMs;
   private final Map<String, Map<TopicPartition, Long>> stored = new HashMap<>();
   private Map<TopicPartition, Long> found = new HashMap<>();
+  private Map<TopicPartition, Long> ofLastRun = Map.of();
   private boolean hadFiles;
   private boolean storeDue;
   private int timesStored;
@@ -62,9 +63,15 @@ public final class ShardWatermarks {
   /** From now on, logs are opened with these values, and changes are stored. */
   public void start(Map<TopicPartition, Long> atStart) {
     found = new HashMap<>(atStart);
+    ofLastRun = atStart;
     hadFiles = !atStart.isEmpty();
     shard.partitions().stream().filter(ShardPartition::isOpen).forEach(this::onCreated);
     storeLater();
+  }
+
+  /** What the last run has stored under the partition's name; 0 for nothing. */
+  public long storedAtStart(ShardPartition partition) {
+    return ofLastRun.getOrDefault(partition.id().topicPartition(), 0L);
   }
 
   private void storeLater() {

@@ -57,6 +57,8 @@ public final class LogShard {
   private final ShardWrites writes;
   private final ShardReplication replication;
   private final ShardWatermarks watermarks;
+  private final ShardRunFiles runFiles;
+  private final ShardReports reports;
   private final ShardAppends appends;
   private final ShardMarkers markers;
   private final ShardMirrors mirrors;
@@ -106,6 +108,8 @@ public final class LogShard {
     this.writes = new ShardWrites(this, loop);
     this.replication = new ShardReplication(this, loop, brokerId, replicas);
     this.watermarks = new ShardWatermarks(this, loop, replicas.checkpointIntervalMs());
+    this.runFiles = new ShardRunFiles(this, loop, replicas);
+    this.reports = new ShardReports(this, loop);
     this.appends = new ShardAppends(this, loop);
     this.markers = new ShardMarkers(appends, loop, limits.heapBytes());
     this.mirrors = new ShardMirrors(this, loop);
@@ -172,6 +176,14 @@ public final class LogShard {
 
   ShardWatermarks watermarks() {
     return watermarks;
+  }
+
+  ShardRunFiles runFiles() {
+    return runFiles;
+  }
+
+  public ShardReports reports() {
+    return reports;
   }
 
   public ShardAppends appends() {
@@ -249,10 +261,13 @@ public final class LogShard {
     }
     opening.openAll(
         List.copyOf(partitions.values()),
-        () -> {
-          announceDirectories();
-          started.run();
-        },
+        () ->
+            runFiles.start(
+                () -> {
+                  announceDirectories();
+                  started.run();
+                },
+                failure),
         failure);
   }
 
@@ -275,6 +290,8 @@ public final class LogShard {
                 new LogDirState.Changed(shard, directories.states(partitions.values())));
             loop.announce(
                 ReplicaAddresses.REPLICAS_UNUSABLE, new ReplicasUnusable(shard, unusable()));
+            partitions.values().forEach(reports::update);
+            runFiles.storeSoon();
           });
     }
   }
@@ -318,7 +335,7 @@ public final class LogShard {
               partitions
                   .values()
                   .forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
-              stopped.run();
+              runFiles.close(stopped);
             });
   }
 
@@ -342,6 +359,9 @@ public final class LogShard {
     replication.onImageApplied();
     repointed.forEach(tidying::tidy);
     repointed.forEach(tier::updateUploads);
+    if (!change.changedBrokers().isEmpty()) {
+      reports.repeat();
+    }
   }
 
   private List<ShardPartition> updatePointers(ImageChange change) {
@@ -402,6 +422,7 @@ public final class LogShard {
       } else if (known != null) {
         known.updateImage(current);
         replication.update(known);
+        reports.update(known);
         reads.wake(known);
       } else {
         ShardPartition added = newPartition(id, current);
@@ -420,9 +441,10 @@ public final class LogShard {
     }
   }
 
-  private void updateConfig(ShardPartition partition) {
+  void updateConfig(ShardPartition partition) {
     LogConfig before = partition.config();
-    partition.updateConfig(configs.apply(image, partition.id().topic()));
+    partition.updateConfig(
+        runFiles.permitted(partition, configs.apply(image, partition.id().topic())));
     if (partition.config().fsync() != before.fsync() || !partition.hasSingleReplica()) {
       replication.update(partition); // Durability or min.insync.replicas may have changed.
     }

@@ -418,7 +418,8 @@ public final class LogShardVerticle extends ImageVerticle {
         durationMs -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(durationMs)),
         uniqueIds,
         throttles,
-        bucket.isEmpty() ? Optional.empty() : Optional.of(uploader(bucket.get())));
+        bucket.isEmpty() ? Optional.empty() : Optional.of(uploader(bucket.get())),
+        directories.disks()::bootId);
   }
 
   private Uploader uploader(LazyBucket target) {

@@ -231,10 +231,12 @@ final class ShardOpening {
       shard.watermarks().onCreated(partition);
     }
     shard.replication().update(partition);
+    shard.runFiles().onOpened(partition);
+    shard.reports().update(partition);
     shard.moves().proceed();
   }
 
-  /** Creates a log without records; nothing is written to disk before the first one. */
+  /** Creates a log without records; usually nothing is written to disk before the first record. */
   void create(ShardPartition partition) {
     if (folders.take(partition) && !partition.isGone()) {
       String folder = LogDirectory.folderOf(partition.id());
@@ -245,9 +247,37 @@ final class ShardOpening {
               .preferred(partition.id())
               .filter(wanted -> folders.isFree(wanted, folder) && !directories.isCordoned(wanted))
               .orElseGet(() -> directories.place(each -> folders.isFree(each, folder))));
-      opened(partition, newLog(partition));
-      shard.appends().proceed(partition);
+      if (directories.isComplete()) {
+        opened(partition, newLog(partition));
+        shard.appends().proceed(partition);
+      } else {
+        createWithFolder(partition);
+      }
     }
+  }
+
+  /**
+   * Without a folder, the next start would have to assume that the log is in the offline directory.
+   */
+  private void createWithFolder(ShardPartition partition) {
+    shard
+        .work()
+        .inOrder(
+            () -> {
+              PartitionMetadata.createFolder(
+                  partition.directory().disk(),
+                  LogDirectory.folderOf(partition.id()),
+                  partition.id());
+              return openAll(List.of(new ToOpen(partition, false))).get(0);
+            },
+            outcome -> {
+              if (partition.state() == LogState.OPENING) {
+                opened(outcome);
+              } else {
+                outcome.log().ifPresent(PartitionLog::closeFiles);
+              }
+            },
+            failure -> shard.failures().onOpeningFailed(partition, failure));
   }
 
   /** Changes the log directory of a partition without records. */

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  * @param pauseMs blocks the calling thread; only for workers
  * @param throttles shared by all shards
  * @param uploads empty on a broker without a bucket
+ * @param bootId see {@link io.gofka.platform.disk.Disks#bootId}
  */
 public record ShardResources(
     long heapBytes,
@@ -28,4 +29,5 @@ public record ShardResources(
     LongConsumer pauseMs,
     Supplier<UUID> uniqueIds,
     TransferThrottles throttles,
-    Optional<Uploader> uploads) {}
+    Optional<Uploader> uploads,
+    Supplier<Optional<String>> bootId) {}

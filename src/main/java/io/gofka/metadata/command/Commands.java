@@ -38,6 +38,8 @@ import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.DeleteTopicsResponse;
 import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
+import io.gofka.protocol.message.ElectByLogsRequest;
+import io.gofka.protocol.message.ElectByLogsResponse;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.ElectLeadersResponse;
 import io.gofka.protocol.message.FinishRoundCommand;
@@ -50,6 +52,7 @@ import io.gofka.protocol.message.RegisterControllerCommand;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.ReportReplicasCommand;
 import io.gofka.protocol.message.RestoreTopicCommand;
 import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
@@ -373,6 +376,25 @@ public final class Commands {
   public static final Command<BalanceStepCommand, Void> BALANCE_STEP =
       ofNodes(
           FIRST_OWN + 14, "BalanceStep", 0, () -> Form.of(BalanceStepCommand::read), () -> null);
+
+  /**
+   * Report the losses of a broker's replicas, and the logs of partitions without a leader.
+   * Repeating it does no harm. STALE_BROKER_EPOCH; deleted partitions are ignored.
+   */
+  public static final Command<ReportReplicasCommand, Void> REPORT_REPLICAS =
+      ofNodes(
+          FIRST_OWN + 15,
+          "ReportReplicas",
+          0,
+          () -> Form.of(ReportReplicasCommand::read),
+          () -> null);
+
+  /**
+   * Say why partitions have no leader, and elect the best logs without some brokers.
+   * UNKNOWN_TOPIC_OR_PARTITION, BROKER_ID_NOT_REGISTERED.
+   */
+  public static final Command<ElectByLogsRequest, ElectByLogsResponse> ELECT_BY_LOGS =
+      ofClients(ApiKey.ELECT_BY_LOGS, 0);
 
   private Commands() {}
 

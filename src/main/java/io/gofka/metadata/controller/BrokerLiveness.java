@@ -10,13 +10,17 @@ import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.command.ProbeNode.Outcome;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -41,6 +45,11 @@ import java.util.UUID;
  * the probe proves that the broker is alive, whatever the result. A probe without an answer proves
  * nothing, since the process may be paused. But it shortens the session timeout to the time for
  * which a broker considers itself a leader without answered heartbeats ({@link #leaseMs}).
+ *
+ * <p>Brokers that fail together are fenced together, so that their whole ISR enters the ELR.
+ * Otherwise the broker that is fenced last would be the only replica in sync, and intact replicas
+ * would have to wait for it. So a fencing waits while it would leave an ISR with suspected brokers
+ * only.
  *
  * <p>Pure, confined to one thread; times are monotonic. Brokers without an incarnation id belong to
  * this process and are not monitored.
@@ -96,6 +105,10 @@ public final class BrokerLiveness {
     private long lastCaughtUpMs = NEVER;
     private long shutdownOffset = NEVER;
     private long fencingOffset = NEVER;
+
+    /** How the process is known to be dead. */
+    private Optional<String> death = Optional.empty();
+
     private boolean suspected;
     private boolean unanswered;
     private boolean probing;
@@ -113,6 +126,7 @@ public final class BrokerLiveness {
   private final Map<Integer, Contact> contacts = new HashMap<>();
   private final Set<Integer> registering = new HashSet<>();
   private long activeSinceMs;
+  private OptionalLong postponedSinceMs = OptionalLong.empty();
 
   /** Before this time, no broker is fenced for missing heartbeats. */
   private long graceEndsMs = Long.MIN_VALUE;
@@ -132,6 +146,7 @@ public final class BrokerLiveness {
     contacts.clear();
     registering.clear();
     activeSinceMs = nowMs;
+    postponedSinceMs = OptionalLong.empty();
     for (BrokerImage broker : image.brokers().values()) {
       if (isWatched(broker) && !broker.fenced()) {
         Contact contact = new Contact(broker.epoch(), NEVER);
@@ -165,6 +180,7 @@ public final class BrokerLiveness {
     contact.lastHeardMs = nowMs;
     contact.suspected = false;
     contact.unanswered = false;
+    contact.death = Optional.empty();
     contact.metadataOffset = Math.max(contact.metadataOffset, heartbeat.metadataOffset());
     boolean caughtUp = heartbeat.metadataOffset() >= broker.epoch();
     List<Effect> effects = new ArrayList<>(1);
@@ -300,20 +316,81 @@ public final class BrokerLiveness {
     for (BrokerImage broker : image.brokers().values()) {
       if (isWatched(broker) && !broker.fenced()) {
         Contact contact = contact(broker, nowMs);
-        if (nowMs >= Math.max(graceEndsMs, deadlineMs(contact))) {
-          effects.add(
-              wanted(
-                  broker,
-                  true,
-                  broker.inControlledShutdown(),
-                  "it sent no heartbeat for " + silenceMs(contact, nowMs) + " ms"));
-        } else {
+        if (whyToFence(contact, nowMs).isEmpty()) {
           contact.suspected |= silenceMs(contact, nowMs) >= sessionTimeoutMs / 5;
           maybeProbe(broker, contact, nowMs, effects);
         }
       }
     }
+    effects.addAll(fenceFailed(image, nowMs));
     return effects;
+  }
+
+  /** A new process registers, so the broker's unfenced process has ended. */
+  List<Effect> onReplaced(ClusterImage image, BrokerImage former, long nowMs) {
+    contact(former, nowMs).death = Optional.of("a new process registers");
+    return fenceFailed(image, nowMs);
+  }
+
+  /** Whether failed brokers wait for their fencing. */
+  boolean isPostponing() {
+    return postponedSinceMs.isPresent();
+  }
+
+  /** To be called when a broker may have proved to be alive. */
+  List<Effect> maybeEndPostponement(ClusterImage image, long nowMs) {
+    return postponedSinceMs.isPresent() ? fenceFailed(image, nowMs) : List.of();
+  }
+
+  private List<Effect> fenceFailed(ClusterImage image, long nowMs) {
+    Map<Integer, Effect> failed = new TreeMap<>();
+    Set<Integer> suspected = new HashSet<>();
+    for (BrokerImage broker : image.brokers().values()) {
+      if (isWatched(broker) && !broker.fenced()) {
+        Contact contact = contact(broker, nowMs);
+        Optional<String> why = whyToFence(contact, nowMs);
+        if (why.isPresent()) {
+          failed.put(broker.id(), wanted(broker, true, broker.inControlledShutdown(), why.get()));
+        } else if (contact.suspected) {
+          suspected.add(broker.id());
+        }
+      }
+    }
+    long sinceMs = postponedSinceMs.orElse(nowMs);
+    boolean postponed =
+        !failed.isEmpty()
+            && !suspected.isEmpty()
+            && nowMs - sinceMs <= Math.max(sessionTimeoutMs, gracePeriodMs)
+            && leavesOnlySuspected(image, failed.keySet(), suspected);
+    postponedSinceMs = postponed ? OptionalLong.of(sinceMs) : OptionalLong.empty();
+    return postponed ? List.of() : List.copyOf(failed.values());
+  }
+
+  private static boolean leavesOnlySuspected(
+      ClusterImage image, Set<Integer> failed, Set<Integer> suspected) {
+    Set<Integer> both = new HashSet<>(failed);
+    both.addAll(suspected);
+    return image.topicsByName().values().stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .map(PartitionImage::isr)
+        .anyMatch(
+            isr ->
+                both.containsAll(isr) && !failed.containsAll(isr) && !suspected.containsAll(isr));
+  }
+
+  private Optional<String> whyToFence(Contact contact, long nowMs) {
+    return contact.death.isEmpty() && nowMs >= Math.max(graceEndsMs, deadlineMs(contact))
+        ? Optional.of("it sent no heartbeat for " + silenceMs(contact, nowMs) + " ms")
+        : contact.death;
+  }
+
+  /**
+   * Whether a broker has registered or sent a heartbeat within the session timeout, or had no
+   * chance to.
+   */
+  boolean isHeard(int brokerId, long nowMs) {
+    Contact contact = contacts.get(brokerId);
+    return (contact == null ? nowMs - activeSinceMs : silenceMs(contact, nowMs)) < sessionTimeoutMs;
   }
 
   private long silenceMs(Contact contact, long nowMs) {
@@ -383,13 +460,14 @@ public final class BrokerLiveness {
           result.outcome() == Outcome.REFUSED
               ? "no process listens at " + broker.address().map(HostPort::toString).orElse("")
               : "another process answers at its address";
-      return List.of(wanted(broker, true, broker.inControlledShutdown(), why));
+      contact.death = Optional.of(why);
+      return fenceFailed(image, nowMs);
     }
     contact.unanswered = result.outcome() == Outcome.SILENT;
     if (result.outcome() == Outcome.ANSWERED) {
       contact.suspected = false; // It reconnects by itself, or its session times out.
     }
-    return List.of();
+    return maybeEndPostponement(image, nowMs);
   }
 
   /** Whether a probe proves that a process has ended. */
@@ -440,7 +518,7 @@ public final class BrokerLiveness {
     registering.remove(brokerId);
   }
 
-  private static boolean isWatched(BrokerImage broker) {
+  static boolean isWatched(BrokerImage broker) {
     return !broker.incarnationId().equals(Uuids.ZERO);
   }
 

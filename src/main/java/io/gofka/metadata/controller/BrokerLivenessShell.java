@@ -19,11 +19,16 @@ import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.platform.bus.Bus;
+import io.gofka.protocol.message.MetadataRecord;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 
 /**
@@ -64,6 +69,10 @@ final class BrokerLivenessShell {
   private final MetadataDecisions decisions;
   private final ControllerAccess controller;
   private final BrokerLiveness liveness;
+
+  /** Registrations that wait until the previous process is fenced, by broker id. */
+  private final Map<Integer, Promise<Void>> awaitingFencing = new TreeMap<>();
+
   private long lastTickMs;
 
   BrokerLivenessShell(
@@ -136,6 +145,16 @@ final class BrokerLivenessShell {
     if (known.filter(former -> liveness.isRegistering(former.id())).isPresent()) {
       return Future.failedFuture(duplicate(known.get())); // The other new process was first.
     }
+    if (command.incarnationId().isPresent()
+        && replaced
+            .filter(former -> BrokerLiveness.isWatched(former) && !former.fenced())
+            .isPresent()) {
+      List<Effect> fencings = liveness.onReplaced(machine.decided(), replaced.get(), log.nowMs());
+      if (fencings.isEmpty()) {
+        return registerAfterFencing(command, replaced.get());
+      }
+      carryOut(fencings);
+    }
     replaced.ifPresent(former -> liveness.onRegistering(former.id()));
     Optional<LostLogs> lost =
         known.flatMap(former -> LostLogs.of(machine.decided(), former, command.logDirs()));
@@ -151,6 +170,35 @@ final class BrokerLivenessShell {
                   "Broker {} ({}) is registered with epoch {}", brokerId, command.nodeId(), epoch);
               lost.ifPresent(logs -> LOG.atLevel(logs.level()).log("{}", logs));
             });
+  }
+
+  private Future<CommandResult<RegisterBroker.Registration>> registerAfterFencing(
+      RegisterBroker command, BrokerImage former) {
+    LOG.info(
+        "The registration of broker {} waits until it is known which other brokers have failed",
+        former.id());
+    Promise<Void> fenced = Promise.promise();
+    Optional.ofNullable(awaitingFencing.put(former.id(), fenced))
+        .ifPresent(earlier -> earlier.fail(duplicate(former)));
+    return fenced
+        .future()
+        .compose(
+            done -> {
+              controller.checkLeading();
+              return register(command);
+            });
+  }
+
+  private void resumeRegistrations() {
+    if (!controller.leading() || !liveness.isPostponing()) {
+      List<Promise<Void>> waiting = List.copyOf(awaitingFencing.values());
+      awaitingFencing.clear();
+      waiting.forEach(Promise::complete);
+    }
+  }
+
+  boolean isHeard(int brokerId) {
+    return liveness.isHeard(brokerId, log.nowMs());
   }
 
   private static ApiException duplicate(BrokerImage former) {
@@ -177,6 +225,7 @@ final class BrokerLivenessShell {
             heartbeat,
             controller.partitionsInOrder(),
             log.nowMs()));
+    carryOut(liveness.maybeEndPostponement(machine.decided(), log.nowMs()));
     return controller
         .provedToLead()
         .map(
@@ -210,6 +259,7 @@ final class BrokerLivenessShell {
     if (controller.leading()) {
       carryOut(liveness.onTick(machine.decided(), nowMs));
     }
+    resumeRegistrations();
   }
 
   /**
@@ -221,43 +271,57 @@ final class BrokerLivenessShell {
   }
 
   private void carryOut(List<Effect> effects) {
+    List<StateWanted> changes = new ArrayList<>();
+    List<ProbeWanted> probes = new ArrayList<>();
     for (Effect effect : effects) {
       if (effect instanceof StateWanted wanted) {
-        change(wanted);
+        changes.add(wanted);
       } else if (effect instanceof ProbeWanted probe) {
-        probe(probe);
+        probes.add(probe);
       } else {
         throw new IllegalStateException("unknown effect " + effect);
       }
     }
+    if (!changes.isEmpty()) {
+      change(changes);
+    }
+    probes.forEach(this::probe);
   }
 
-  private void change(StateWanted wanted) {
-    LOG.info(
-        "Broker {} with epoch {} becomes {}: {}",
-        wanted.brokerId(),
-        wanted.epoch(),
-        wanted.fenced() ? "fenced" : wanted.inControlledShutdown() ? "stopping" : "active",
-        wanted.why());
+  /** In one entry, so that no partition is updated in between. */
+  private void change(List<StateWanted> changes) {
     Steps<Void> steps =
-        (image, index) ->
-            Step.last(
+        (image, index) -> {
+          List<MetadataRecord> records = new ArrayList<>();
+          for (StateWanted wanted : changes) {
+            LOG.info(
+                "Broker {} with epoch {} becomes {}: {}",
+                wanted.brokerId(),
+                wanted.epoch(),
+                wanted.fenced() ? "fenced" : wanted.inControlledShutdown() ? "stopping" : "active",
+                wanted.why());
+            records.addAll(
                 BrokerDecisions.change(
                         image,
                         wanted.brokerId(),
                         wanted.epoch(),
                         wanted.fenced(),
                         wanted.inControlledShutdown())
-                    .records(),
-                null);
+                    .records());
+          }
+          return Step.last(records, null);
+        };
+    // After a failure, the next heartbeat or tick tries again.
     controller
         .perform(steps)
         .onFailure(
-            cause -> // The next heartbeat or tick tries again.
-            LOG.warn(
-                    "The state of broker {} could not be changed: {}",
-                    wanted.brokerId(),
-                    cause.getMessage()));
+            cause ->
+                changes.forEach(
+                    wanted ->
+                        LOG.warn(
+                            "The state of broker {} could not be changed: {}",
+                            wanted.brokerId(),
+                            cause.getMessage())));
   }
 
   private void probe(ProbeWanted probe) {

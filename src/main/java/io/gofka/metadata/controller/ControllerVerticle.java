@@ -118,6 +118,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   private final Map<Command<?, ?>, Function<?, ?>> byCommand = new HashMap<>();
   private final Supplier<UUID> newIds;
   private final BrokerLivenessShell brokers;
+  private final LogElectionShell elections;
   private final QuorumAdminShell quorum;
   private final QuorumWatchShell watch;
   private final LeaderReturns returns;
@@ -175,6 +176,8 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     this.decisions = new MetadataDecisions(config, random, newIds);
     this.newIds = newIds;
     this.brokers = new BrokerLivenessShell(bus, log, settings, machine, decisions, new Access());
+    this.elections =
+        new LogElectionShell(log, settings, machine, decisions, new Access(), brokers::isHeard);
     this.quorum = new QuorumAdminShell(log);
     this.watch = new QuorumWatchShell(bus, log);
     this.returns = new LeaderReturns(settings.sessionTimeoutMs());
@@ -309,6 +312,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     term = leadership.term();
     leaderNodeId = leadership.leaderNodeId();
     watch.onLeader(!leaderNodeId.isEmpty());
+    elections.onLeadershipChanged();
     List<PendingProposal> lost = List.copyOf(pendingProposals);
     pendingProposals.clear();
     lastDecision = Future.succeededFuture();
@@ -374,6 +378,9 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   private void bindCommands() {
     decisions.commands().forEach(this::decideFromMetadata);
     decide(Commands.REGISTER_BROKER, brokers::register);
+    decide(Commands.REPORT_REPLICAS, elections::onReport);
+    decide(Commands.ELECT_BY_LOGS, elections::elect);
+    decide(Commands.ELECT_LEADERS, elections::elect);
     decide(Commands.DESCRIBE_QUORUM, asked -> readIndex().map(read -> asResult(describeQuorum())));
     decide(
         Commands.ADD_RAFT_VOTER,
@@ -563,6 +570,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
 
   private void onTick() {
     brokers.onTick();
+    elections.onTick();
     watch.onTick();
     maybeReturnLeaders();
     maybeClearDepartedControllers();

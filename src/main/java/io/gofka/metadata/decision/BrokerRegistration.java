@@ -17,6 +17,7 @@ import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.NodeIdRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,11 +27,12 @@ import java.util.TreeMap;
  * Registers a broker. It was already checked that a previous process may be replaced.
  *
  * <p>Steps: the broker is fenced if necessary. It is removed from the ISR and as leader of all its
- * partitions. It is also removed from the ELR, since the end of its log may be lost (KIP-966),
- * unless it stopped cleanly with its last known epoch and still has all log directories. Then it
- * gets the new epoch. It can't be unfenced earlier: no node knows the new epoch yet, and heartbeats
- * with the old one are ignored meanwhile. If the same process registers again, it only gets a new
- * epoch; if it sends its current epoch, to change its endpoints, it keeps that.
+ * partitions. It also moves from the ELR to the last known ELR, since the end of its log may be
+ * lost (KIP-966), unless it stopped cleanly with its last known epoch and still has all log
+ * directories. Then it gets the new epoch. It can't be unfenced earlier: no node knows the new
+ * epoch yet, and heartbeats with the old one are ignored meanwhile. If the same process registers
+ * again, it only gets a new epoch; if it sends its current epoch, to change its endpoints, it keeps
+ * that.
  *
  * <p>The only broker of a single node is never fenced, and stays the leader of its partitions.
  *
@@ -132,19 +134,19 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (clean) {
       return PartitionSweep.IN_ORDER;
     }
-    // A recovery lists the replicas with the longest log as the last known ELR, or else as the ISR.
-    boolean hasLostRecoveredLogs =
-        known != null && !command.logDirs().containsAll(known.logDirs()) && isOnHold(image);
-    return afterUncleanRestart(id, hasLostRecoveredLogs);
+
+    // A recovery's choice is elected without a comparison, so any missing directory counts then.
+    boolean hasLostLogs =
+        known != null
+            && !command.logDirs().containsAll(known.logDirs())
+            && (Collections.disjoint(command.logDirs(), known.logDirs()) || isOnHold(image));
+    return afterUncleanRestart(id, hasLostLogs);
   }
 
-  private static Wish afterUncleanRestart(int id, boolean hasLostRecoveredLogs) {
+  private static Wish afterUncleanRestart(int id, boolean hasLostLogs) {
     return (topic, partition, rules) -> {
       var state = topic.partitions().get(partition);
-      if (hasLostRecoveredLogs
-          && state.replicas().size() > 1
-          && (state.lastKnownElr().contains(id)
-              || (!state.hasLeader() && state.isr().contains(id)))) {
+      if (hasLostLogs && state.replicas().size() > 1 && state.hadAllRecords(id)) {
         return new PartitionChange(state, rules).withLostLog(id).result();
       }
       return state.isr().contains(id) || state.elr().contains(id)
@@ -184,7 +186,8 @@ public final class BrokerRegistration implements Steps<Registration> {
                 sameProcess ? known.fenced() : command.incarnationId().isPresent(),
                 sameProcess && known.inControlledShutdown(),
                 command.logDirs(),
-                new TreeMap<>(command.features()))));
+                new TreeMap<>(command.features()),
+                Optional.ofNullable(known).flatMap(BrokerImage::lastServed))));
     return Step.last(
         records, new Registration(id, image.clusterId(), keepsEpoch ? known.epoch() : index));
   }

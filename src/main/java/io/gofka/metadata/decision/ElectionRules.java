@@ -11,6 +11,12 @@ import java.util.function.IntPredicate;
  *     replicas stay in the ISR even when they are fenced
  * @param minIsr the topic's min.insync.replicas
  * @param unclean whether the topic allows unclean leader elections
+ * @param byLogs whether all nodes take part in elections by logs
  */
 record ElectionRules(
-    IntPredicate active, IntPredicate registered, boolean elr, int minIsr, boolean unclean) {}
+    IntPredicate active,
+    IntPredicate registered,
+    boolean elr,
+    int minIsr,
+    boolean unclean,
+    boolean byLogs) {}

@@ -36,8 +36,10 @@ import java.util.stream.Stream;
 /** Decisions about leaders and ISRs of partitions. */
 final class LeaderDecisions {
   private final TopicRules topicRules;
+  private final LogElections logElections;
 
-  LeaderDecisions(TopicRules topicRules) {
+  LeaderDecisions(TopicRules topicRules, LogElections logElections) {
+    this.logElections = logElections;
     this.topicRules = topicRules;
   }
 
@@ -237,7 +239,7 @@ final class LeaderDecisions {
         }
         TopicImage topic = TopicRules.topicOf(image, partition);
         ElectionRules rules = topicRules.of(image, topic.name());
-        PartitionImage state = elect(topic, partition.partition(), type, rules);
+        PartitionImage state = elect(image, topic, partition.partition(), type, rules);
         records.add(ToRecord.partitionChange(topic.id(), partition.partition(), state));
         results.elected(partition);
       } catch (ApiException refused) {
@@ -273,8 +275,8 @@ final class LeaderDecisions {
     }
   }
 
-  private static PartitionImage elect(
-      TopicImage topic, int partition, ElectionType type, ElectionRules rules) {
+  private PartitionImage elect(
+      ClusterImage image, TopicImage topic, int partition, ElectionType type, ElectionRules rules) {
     PartitionImage state = topic.partitions().get(partition);
     boolean notNeeded =
         type == ElectionType.PREFERRED
@@ -290,7 +292,11 @@ final class LeaderDecisions {
               state.leader()));
     }
     Election election = type == ElectionType.PREFERRED ? Election.PREFERRED : Election.UNCLEAN;
-    Optional<PartitionImage> next = new PartitionChange(state, rules).with(election).result();
+    PartitionChange change = new PartitionChange(state, rules).with(election);
+    if (election == Election.UNCLEAN && rules.byLogs()) {
+      logElections.bestReported(image, topic, partition).ifPresent(change::withWinner);
+    }
+    Optional<PartitionImage> next = change.result();
     boolean elected =
         next.isPresent()
             && (type == ElectionType.PREFERRED
@@ -318,6 +324,7 @@ final class LeaderDecisions {
   private final class ElectionsEverywhere implements Steps<ElectLeadersResponse> {
     private final ElectionResults results = new ElectionResults();
     private final PartitionSweep sweep;
+    private ClusterImage image = ClusterImage.EMPTY;
 
     ElectionsEverywhere(ElectionType type) {
       this.sweep =
@@ -326,7 +333,7 @@ final class LeaderDecisions {
               (topic, partition, rules) -> {
                 TopicPartition name = new TopicPartition(topic.name(), partition);
                 try {
-                  PartitionImage next = elect(topic, partition, type, rules);
+                  PartitionImage next = elect(image, topic, partition, type, rules);
                   results.elected(name);
                   return Optional.of(next);
                 } catch (ApiException refused) {
@@ -339,7 +346,8 @@ final class LeaderDecisions {
     }
 
     @Override
-    public Step<ElectLeadersResponse> next(ClusterImage image, long index) {
+    public Step<ElectLeadersResponse> next(ClusterImage current, long index) {
+      image = current;
       List<MetadataRecord> records = sweep.next(image);
       return sweep.isDone() ? Step.last(records, results.response()) : Step.more(records);
     }

@@ -43,6 +43,7 @@ public final class MetadataDecisions {
   private final PartitionDecisions partitions;
   private final ConfigDecisions configs;
   private final LeaderDecisions leaders;
+  private final LogElections logElections;
   private final ReassignmentDecisions reassignments;
   private final FeatureDecisions features;
   private final UserDecisions users;
@@ -60,7 +61,8 @@ public final class MetadataDecisions {
     partitions = new PartitionDecisions(clusterConfig, random);
     topics = new TopicDecisions(clusterConfig, partitions, topicIds);
     configs = new ConfigDecisions(clusterConfig, topicIds);
-    leaders = new LeaderDecisions(topicRules);
+    logElections = new LogElections(topicRules);
+    leaders = new LeaderDecisions(topicRules, logElections);
     reassignments = new ReassignmentDecisions(topicRules);
     features = new FeatureDecisions(topicRules);
     users = new UserDecisions(topicIds);
@@ -161,6 +163,10 @@ public final class MetadataDecisions {
   public Steps<AllocateProducerIdsResponse> allocateProducerIds(
       AllocateProducerIdsRequest request, long timestampMs) {
     return atOnce((image, asked) -> producerIds.allocate(image, asked, timestampMs), request);
+  }
+
+  public LogElections logElections() {
+    return logElections;
   }
 
   /** Updates all partitions, after a change that they depend on. */

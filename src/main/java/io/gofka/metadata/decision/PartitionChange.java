@@ -1,5 +1,6 @@
 package io.gofka.metadata.decision;
 
+import io.gofka.metadata.election.LogElection.Elected;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import java.util.ArrayList;
@@ -26,15 +27,18 @@ import java.util.function.IntPredicate;
  *       eligible leader replica (ELR): nothing is committed without it, so it has all committed
  *       records. When the ISR is large enough again, the ELR is cleared (KIP-966).
  *   <li>Without ELR, the ISR never becomes empty: the last replicas stay in it, even if they can't
- *       be leader for now. The exception is a replica that has lost its log after a recovery.
+ *       be leader for now. The exception is a replica that may have lost records.
  *   <li>A leader keeps the leadership while it is in sync. Otherwise, the first in-sync replica in
  *       the order of the assignment is elected; if there is none, the first active one in the ELR,
  *       which then is the only one in the ISR. If that satisfies min.insync.replicas, the ELR is
  *       cleared.
- *   <li>When ISR and ELR are empty, because all replicas have restarted uncleanly, the last leader
- *       is elected (Kafka's balanced recovery). If the topic allows unclean elections, or one was
- *       requested, any replica is. In both cases records may be lost, and the partition is marked
- *       as recovering.
+ *   <li>A replica that has restarted uncleanly moves from the ISR or ELR to the last known ELR,
+ *       which is cleared together with the ELR. If only such replicas run, {@link LogElections}
+ *       compares their logs, and the winner is marked as recovering.
+ *   <li>No logs are compared for a single replica, after a disaster recovery, and while a node's
+ *       release can't report them. When ISR and ELR are empty then, the last known ELR has the last
+ *       leader or the recovery's choice, which is elected. If the topic allows unclean elections,
+ *       any replica is.
  *   <li>The leader epoch increases when the leader changes, also to none. As in Kafka since 3.6, it
  *       stays the same when the ISR shrinks. The partition epoch increases with every change.
  * </ol>
@@ -52,6 +56,7 @@ final class PartitionChange {
 
   private final PartitionImage before;
   private final ElectionRules rules;
+  private final boolean byLogs;
   private List<Integer> replicas;
   private List<Integer> isr;
   private List<Integer> adding;
@@ -63,12 +68,15 @@ final class PartitionChange {
   private IntPredicate uncleanlyRestarted = id -> false;
   private IntPredicate withoutLog = id -> false;
   private IntPredicate unusable = id -> false;
+  private IntPredicate doubtful = id -> false;
+  private Optional<Elected> winner = Optional.empty();
   private boolean endsLeaderEpoch;
   private int uncleanLeaderEpoch;
 
   PartitionChange(PartitionImage before, ElectionRules rules) {
     this.before = before;
     this.rules = rules;
+    this.byLogs = rules.byLogs() && before.replicas().size() > 1 && !before.awaitsRecoveredLeader();
     this.replicas = before.replicas();
     this.isr = before.isr();
     this.adding = before.addingReplicas();
@@ -80,11 +88,11 @@ final class PartitionChange {
   }
 
   /**
-   * A broker may have lost the end of its log, so it is removed from ISR and ELR. Without ELR, the
-   * state stays as it is.
+   * A broker may have lost the end of its log, so it is removed from ISR and ELR. Without ELR and
+   * elections by logs, the state stays as it is.
    */
   PartitionChange withUncleanRestart(int brokerId) {
-    if (rules.elr()) {
+    if (rules.elr() || byLogs) {
       uncleanlyRestarted = id -> id == brokerId;
       isr = without(isr, uncleanlyRestarted);
     }
@@ -100,6 +108,18 @@ final class PartitionChange {
     isr = without(isr, withoutLog);
     lastKnownElr = without(lastKnownElr, withoutLog);
     return withUncleanRestart(brokerId);
+  }
+
+  /** A broker can't read its log, or may have lost an unsynced end: the replica isn't intact. */
+  PartitionChange withDoubtfulLog(int brokerId) {
+    doubtful = id -> id == brokerId;
+    return byLogs ? withUncleanRestart(brokerId) : this;
+  }
+
+  /** This replica leads if no replica of the ISR or ELR can. */
+  PartitionChange withWinner(Elected elected) {
+    winner = Optional.of(elected);
+    return this;
   }
 
   /** A broker can't use its replica now: it is removed from the ISR and as leader. */
@@ -159,14 +179,16 @@ final class PartitionChange {
     maybeCompleteReassignment();
     if (isr.isEmpty() && !rules.elr()) {
       List<Integer> stay = without(before.isr(), id -> !replicas.contains(id));
-      isr = without(stay.isEmpty() ? before.isr() : stay, withoutLog);
+      isr = without(stay.isEmpty() ? before.isr() : stay, withoutLog.or(uncleanlyRestarted));
     }
     updateElr();
     int leader = elect();
     boolean replicaGone = !replicas.containsAll(before.replicas());
     boolean newEpoch = leader != before.leader() || replicaGone || endsLeaderEpoch;
-    if (isr.isEmpty() && before.hasLeader()) {
-      lastKnownElr = List.of(before.leader());
+    if (byLogs) {
+      updateLastKnownElr(leader != PartitionImage.NO_LEADER);
+    } else if (isr.isEmpty() && before.hasLeader()) {
+      lastKnownElr = without(List.of(before.leader()), withoutLog);
     }
     PartitionImage after =
         new PartitionImage(
@@ -180,7 +202,7 @@ final class PartitionChange {
             adding,
             removing,
             recovery,
-            List.of(),
+            without(lastKnownElr, id -> !isIntact(id)),
             uncleanLeaderEpoch);
     return after.equals(before) ? Optional.empty() : Optional.of(withNextPartitionEpoch(after));
   }
@@ -193,9 +215,7 @@ final class PartitionChange {
     List<Integer> remainingIsr = without(isr, removing::contains);
     // An in-sync replica is dropped only when enough others are in sync.
     boolean noneHasAll =
-        removing.stream()
-            .noneMatch(
-                id -> isr.contains(id) || before.isr().contains(id) || before.elr().contains(id));
+        removing.stream().noneMatch(id -> isr.contains(id) || before.hadAllRecords(id));
     boolean enough =
         noneHasAll || remainingIsr.size() >= Math.min(rules.minIsr(), remaining.size());
     if (isr.containsAll(adding) && !remaining.isEmpty() && !remainingIsr.isEmpty() && enough) {
@@ -221,6 +241,35 @@ final class PartitionChange {
     elr = List.copyOf(eligible);
   }
 
+  private void updateLastKnownElr(boolean hasLeader) {
+    boolean isUnclean = uncleanLeaderEpoch != before.uncleanLeaderEpoch();
+    if (hasLeader && (isUnclean || !rules.elr() || isEnoughInSync())) {
+      lastKnownElr = List.of();
+      return;
+    }
+    Set<Integer> known = new LinkedHashSet<>();
+    if (!hasLeader) {
+      // As in Kafka, the last leader is listed even while it is in the ELR.
+      known.addAll(before.hasLeader() ? List.of(before.leader()) : before.lastKnownElr());
+    }
+    known.addAll(without(replicas, id -> !before.hadAllRecords(id) || elr.contains(id)));
+    known.removeIf(id -> isr.contains(id) || withoutLog.test(id) || !replicas.contains(id));
+    lastKnownElr = List.copyOf(known);
+  }
+
+  /** A restarted broker takes that back before it is unfenced, if it finds a sign of a loss. */
+  private boolean isIntact(int id) {
+    boolean wasWhole =
+        before.isr().contains(id)
+            || before.elr().contains(id)
+            || before.intactReplicas().contains(id);
+    return byLogs
+        && wasWhole
+        && !elr.contains(id)
+        && !doubtful.test(id)
+        && rules.registered().test(id);
+  }
+
   private int elect() {
     if (election == Election.PREFERRED && mayLead(replicas.get(0))) {
       return replicas.get(0);
@@ -238,14 +287,19 @@ final class PartitionChange {
         return electEligible(id);
       }
     }
-    if (rules.elr() && elr.isEmpty()) {
+    if (winner.isPresent()) {
+      recovery = LeaderRecoveryState.RECOVERING;
+      int id = winner.get().leader();
+      return winner.get().unclean() ? electUncleanly(id) : electEligible(id);
+    }
+    if (!byLogs && rules.elr() && elr.isEmpty()) {
       for (int id : lastKnownElr) {
         if (replicas.contains(id) && canServe(id)) {
           return electUncleanly(id);
         }
       }
     }
-    if (election == Election.UNCLEAN || rules.unclean()) {
+    if (election == Election.UNCLEAN || (rules.unclean() && !byLogs)) {
       for (int id : replicas) {
         if (canServe(id)) {
           return electUncleanly(id);

@@ -6,6 +6,8 @@ import static io.gofka.platform.config.BrokerClusterKeys.UNCLEAN_LEADER_ELECTION
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerLogKeys;
@@ -15,6 +17,8 @@ import io.gofka.platform.config.TopicConfigs;
 /** Creates the {@link ElectionRules} of a topic from its settings and the states of the brokers. */
 public final class TopicRules {
   private final ClusterConfig config;
+  private ClusterImage lastImage = ClusterImage.EMPTY;
+  private boolean byLogs;
 
   public TopicRules(ClusterConfig config) {
     this.config = config;
@@ -36,7 +40,19 @@ public final class TopicRules {
         !config.under(image).get(BrokerLogKeys.GOFKA_RECOVERY_HOLD)
             && (unclean == null
                 ? config.under(image).get(UNCLEAN_LEADER_ELECTION_ENABLE)
-                : Boolean.parseBoolean(unclean)));
+                : Boolean.parseBoolean(unclean)),
+        electsByLogs(image));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A sweep asks for each topic, with the same image.
+  private boolean electsByLogs(ClusterImage image) {
+    if (image != lastImage) {
+      lastImage = image;
+      byLogs =
+          image.brokers().values().stream().allMatch(BrokerImage::reportsLogs)
+              && FeatureDecisions.nodesBelow(image, BrokerRun.FIRST_GOFKA_VERSION).isEmpty();
+    }
+    return byLogs;
   }
 
   /**

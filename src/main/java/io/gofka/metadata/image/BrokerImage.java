@@ -4,6 +4,7 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,6 +23,9 @@ import java.util.UUID;
  * @param inControlledShutdown whether its leaderships are being moved so that it can stop
  * @param logDirs ids of its log directories
  * @param features supported feature levels, by name
+ * @param lastServed its latest process that was unfenced; a disk that this process hasn't written
+ *     is an old copy. Empty if unknown, or if that process {@linkplain #reportsLogs reported no
+ *     logs}
  */
 public record BrokerImage(
     int id,
@@ -34,7 +38,11 @@ public record BrokerImage(
     boolean fenced,
     boolean inControlledShutdown,
     List<UUID> logDirs,
-    SortedMap<String, VersionRange> features) {
+    SortedMap<String, VersionRange> features,
+    Optional<BrokerRun> lastServed) {
+  /** The feature that says which releases may run in the cluster. */
+  public static final String GOFKA_VERSION = "gofka.version";
+
   /**
    * A listener of a broker.
    *
@@ -46,6 +54,40 @@ public record BrokerImage(
     endpoints = List.copyOf(endpoints);
     logDirs = List.copyOf(logDirs);
     features = Collections.unmodifiableSortedMap(new TreeMap<>(features));
+    if (!fenced) {
+      lastServed =
+          reportsLogs(incarnationId, features)
+              ? Optional.of(new BrokerRun(incarnationId, epoch))
+              : Optional.empty();
+    }
+  }
+
+  /** A broker without a known earlier process. */
+  public BrokerImage(
+      int id,
+      String nodeId,
+      long epoch,
+      UUID incarnationId,
+      List<Endpoint> endpoints,
+      Optional<HostPort> address,
+      Optional<String> rack,
+      boolean fenced,
+      boolean inControlledShutdown,
+      List<UUID> logDirs,
+      SortedMap<String, VersionRange> features) {
+    this(
+        id,
+        nodeId,
+        epoch,
+        incarnationId,
+        endpoints,
+        address,
+        rack,
+        fenced,
+        inControlledShutdown,
+        logDirs,
+        features,
+        Optional.empty());
   }
 
   /** A broker with only the data that clients need. */
@@ -75,6 +117,26 @@ public record BrokerImage(
     return !fenced && !inControlledShutdown;
   }
 
+  /**
+   * Whether it checks its replicas at the start, and reports the logs of partitions without a
+   * leader.
+   */
+  public boolean reportsLogs() {
+    return reportsLogs(incarnationId, features);
+  }
+
+  private static boolean reportsLogs(UUID incarnationId, Map<String, VersionRange> features) {
+    VersionRange levels = features.get(GOFKA_VERSION);
+    return !incarnationId.equals(Uuids.ZERO)
+        && levels != null
+        && levels.contains(BrokerRun.FIRST_GOFKA_VERSION);
+  }
+
+  /** Whether the registered process has never been unfenced. */
+  public boolean isStarting() {
+    return fenced && lastServed.filter(run -> run.incarnationId().equals(incarnationId)).isEmpty();
+  }
+
   /** A copy with another state. */
   public BrokerImage with(boolean fenced, boolean inControlledShutdown) {
     return new BrokerImage(
@@ -88,6 +150,7 @@ public record BrokerImage(
         fenced,
         inControlledShutdown,
         logDirs,
-        features);
+        features,
+        lastServed);
   }
 }

@@ -10,8 +10,8 @@ import java.util.List;
  * @param isr in-sync replicas, a subset of {@code replicas}
  * @param elr eligible leader replicas (KIP-966): no longer in sync, but known to have all committed
  *     records, because the ISR has been smaller than min.insync.replicas since they left it
- * @param lastKnownElr replicas that would be in the ELR if they had not restarted uncleanly; used
- *     only when no other replica is left
+ * @param lastKnownElr replicas that would be in the ELR if they had not restarted uncleanly, so
+ *     they may lack an unsynced end; without a leader, also the last leader
  * @param leader broker id, {@link #NO_LEADER} for none
  * @param leaderEpoch increases with each change of the leader
  * @param partitionEpoch increases with each change of this state
@@ -111,6 +111,11 @@ public record PartitionImage(
    */
   public boolean hadAllRecords(int brokerId) {
     return isr.contains(brokerId) || elr.contains(brokerId) || lastKnownElr.contains(brokerId);
+  }
+
+  /** Whether a disaster recovery has compared the logs, and its choice has yet to be elected. */
+  public boolean awaitsRecoveredLeader() {
+    return uncleanLeaderEpoch > leaderEpoch;
   }
 
   /** The first replica, which is the leader whenever possible. */

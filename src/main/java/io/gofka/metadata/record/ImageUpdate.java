@@ -72,7 +72,7 @@ import org.pcollections.TreePSet;
  */
 public final class ImageUpdate {
   /** The feature that says which releases may run in the cluster. */
-  public static final String GOFKA_VERSION = "gofka.version";
+  public static final String GOFKA_VERSION = BrokerImage.GOFKA_VERSION;
 
   private final long index;
   private final ClusterImage before;

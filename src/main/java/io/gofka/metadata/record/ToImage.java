@@ -3,9 +3,11 @@ package io.gofka.metadata.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.Uuids;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
@@ -97,7 +99,9 @@ public final class ToImage {
         record.fenced(),
         record.inControlledShutdown(),
         record.logDirs(),
-        features);
+        features,
+        Optional.of(new BrokerRun(record.lastServedId(), record.lastServedEpoch()))
+            .filter(run -> !run.incarnationId().equals(Uuids.ZERO)));
   }
 
   static TierPointer pointer(TierPointerRecord record) {

@@ -3,9 +3,11 @@ package io.gofka.metadata.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.Uuids;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -129,6 +131,8 @@ public final class ToRecord {
         .fenced(broker.fenced())
         .inControlledShutdown(broker.inControlledShutdown())
         .logDirs(broker.logDirs())
+        .lastServedId(broker.lastServed().map(BrokerRun::incarnationId).orElse(Uuids.ZERO))
+        .lastServedEpoch(broker.lastServed().map(BrokerRun::epoch).orElse(0L))
         .features(features);
   }
 

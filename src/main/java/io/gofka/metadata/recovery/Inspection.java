@@ -1,6 +1,7 @@
 package io.gofka.metadata.recovery;
 
 import io.gofka.common.HostPort;
+import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.raft.Recovery;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -3,6 +3,7 @@ package io.gofka.metadata.recovery;
 import io.gofka.common.HostPort;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.metadata.raft.Recovery;

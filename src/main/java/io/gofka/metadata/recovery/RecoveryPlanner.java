@@ -6,6 +6,7 @@ import io.gofka.common.Uuids;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.NodeIds;
 import io.gofka.metadata.decision.ProducerIdBlocks;
+import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -45,7 +46,7 @@ import java.util.random.RandomGenerator;
  */
 public final class RecoveryPlanner {
   /** More than the elections and ISR changes of one partition between export and loss. */
-  public static final int EPOCH_GAP = 1_000_000;
+  public static final int EPOCH_GAP = InspectedLog.RECOVERY_EPOCH_GAP;
 
   /** Each lost controller process may have skipped up to a period. */
   static final long PRODUCER_ID_GAP = 16 * ProducerIdBlocks.PERIOD;

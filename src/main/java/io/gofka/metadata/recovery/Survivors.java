@@ -1,6 +1,7 @@
 package io.gofka.metadata.recovery;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.raft.Recovery;
 import java.util.Collections;

@@ -3,6 +3,8 @@ package io.gofka.metadata.recovery;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.InternalTopics;
+import io.gofka.metadata.election.InspectedLog;
+import io.gofka.metadata.election.LogChoice;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
@@ -273,6 +275,8 @@ final class TopicRecovery {
         leaderEpoch,
         List.of(),
         List.of(),
-        LeaderRecoveryState.RECOVERED);
+        LeaderRecoveryState.RECOVERED,
+        List.of(),
+        leaderEpoch + 1);
   }
 }

@@ -10,7 +10,7 @@ import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.WatermarkCheckpoint;
-import io.gofka.metadata.recovery.InspectedLog;
+import io.gofka.metadata.election.InspectedLog;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;

@@ -2,6 +2,7 @@ package io.gofka.platform.disk;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -54,6 +55,12 @@ public interface Disks {
 
   /** Whether two directories share their free space. */
   boolean areOnOneDisk(String one, String other);
+
+  /**
+   * Changes whenever unsynced writes may have been lost; empty if unknown. The first call may
+   * block.
+   */
+  Optional<String> bootId();
 
   /** Whether a write may have to wait. */
   default boolean mayBeSlow() {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -125,5 +126,25 @@ public final class FileDisks implements Disks {
     file.read(pid, 0);
     String text = new String(pid.array(), 0, pid.position(), StandardCharsets.US_ASCII).trim();
     return text.matches("\\d+") ? " (pid " + text + ")" : "";
+  }
+
+  @Override
+  public Optional<String> bootId() {
+    return Kernel.BOOT_ID;
+  }
+
+  /** Read at the first use. Only Linux tells its boot id. */
+  private static final class Kernel {
+    static final Optional<String> BOOT_ID = readBootId();
+
+    private static Optional<String> readBootId() {
+      try {
+        return Files.readAllLines(Path.of("/proc/sys/kernel/random/boot_id")).stream()
+            .filter(id -> id.matches("[0-9a-f-]{36}"))
+            .findFirst();
+      } catch (IOException unknown) {
+        return Optional.empty();
+      }
+    }
   }
 }

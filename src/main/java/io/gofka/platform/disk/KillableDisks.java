@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -247,5 +248,10 @@ public final class KillableDisks implements Disks {
     public void sync() throws IOException {
       unlessKilled(file::sync);
     }
+  }
+
+  @Override
+  public Optional<String> bootId() {
+    return disks.bootId();
   }
 }

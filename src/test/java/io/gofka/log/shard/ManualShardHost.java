@@ -105,7 +105,8 @@ public class ManualShardHost implements Loop {
         this::pause,
         () -> new UUID(0, nextId++),
         throttles,
-        uploads);
+        uploads,
+        Optional::empty);
   }
 
   public TransferThrottles throttles() {

@@ -96,12 +96,14 @@ public final class SimulatedShard {
       long brokerEpoch,
       BrokerConfig config,
       MemoryDisk disk,
+      String bootId,
       Optional<Tier> tier,
       Clock clock,
       Supplier<UUID> uniqueIds) {
     this.bus = bus;
     LogDirs directories =
-        new LogDirs(new OneDisk(disk), List.of("data"), new TreeMap<>(), Map.of());
+        new LogDirs(
+            new OneDisk(disk, Optional.of(bootId)), List.of("data"), new TreeMap<>(), Map.of());
     this.verticle =
         new LogShardVerticle(
             bus,
@@ -304,7 +306,7 @@ public final class SimulatedShard {
   }
 
   /** The only log directory, which outlives the broker's process. */
-  private record OneDisk(MemoryDisk content) implements Disks {
+  private record OneDisk(MemoryDisk content, Optional<String> bootId) implements Disks {
     @Override
     public Disk disk(
         String directory,

@@ -115,6 +115,7 @@ class CommandsTest {
     boolean ofClients =
         command.id() < Commands.FIRST_OWN
             || command.equals(Commands.ALTER_MIRROR)
+            || command.equals(Commands.ELECT_BY_LOGS)
             || command.equals(Commands.ALTER_USER_GROUPS);
     assertEquals(ofClients, ApiKey.of(command.id()).isPresent());
     assertTrue(command.versions().contains(command.versions().max()));
@@ -123,7 +124,7 @@ class CommandsTest {
   @Test
   void allConstantsAreCommandsOfThisRelease() {
     assertEquals(commands().size(), Commands.all().size());
-    assertEquals(35, commands().size());
+    assertEquals(37, commands().size());
     assertEquals(Optional.empty(), Commands.of(32_000));
   }
 

@@ -40,8 +40,9 @@ class LeaderDecisionsTest {
   private static final LeaderRecoveryState RECOVERED = LeaderRecoveryState.RECOVERED;
   private static final LeaderRecoveryState RECOVERING = LeaderRecoveryState.RECOVERING;
 
+  private final TopicRules topicRules = new TopicRules(new ClusterConfig(BrokerConfig.DEFAULTS));
   private final LeaderDecisions decisions =
-      new LeaderDecisions(new TopicRules(new ClusterConfig(BrokerConfig.DEFAULTS)));
+      new LeaderDecisions(topicRules, new LogElections(topicRules));
 
   /** Brokers 1 to 4, of which 4 is fenced; topic t on 1, 2, 3, led by 1 in epoch 3. */
   private static ClusterImage image() {
@@ -261,7 +262,7 @@ class LeaderDecisionsTest {
             new FeatureLevelRecord().feature(Features.ELIGIBLE_LEADER_REPLICAS).level((short) 1),
             change(0, state));
     PartitionImage next =
-        new PartitionChange(state, new ElectionRules(id -> true, id -> true, true, 2, false))
+        new PartitionChange(state, new ElectionRules(id -> true, id -> true, true, 2, false, false))
             .withUnusable(2)
             .result()
             .orElseThrow();

@@ -22,15 +22,16 @@ class PartitionChangeTest {
   private static final List<Integer> REPLICAS = List.of(1, 2, 3);
 
   private static ElectionRules elr(int minIsr, Integer... active) {
-    return new ElectionRules(Set.of(active)::contains, id -> true, true, minIsr, false);
+    return new ElectionRules(Set.of(active)::contains, id -> true, true, minIsr, false, false);
   }
 
   private static ElectionRules withoutElr(Integer... active) {
-    return new ElectionRules(Set.of(active)::contains, id -> true, false, 1, false);
+    return new ElectionRules(Set.of(active)::contains, id -> true, false, 1, false, false);
   }
 
   private static ElectionRules unclean(ElectionRules rules) {
-    return new ElectionRules(rules.active(), rules.registered(), rules.elr(), rules.minIsr(), true);
+    return new ElectionRules(
+        rules.active(), rules.registered(), rules.elr(), rules.minIsr(), true, false);
   }
 
   private static PartitionImage inSync(Integer... isr) {
@@ -375,7 +376,7 @@ class PartitionChangeTest {
     private PartitionChange change() {
       Set<Integer> now = Set.copyOf(active);
       return new PartitionChange(
-          state, new ElectionRules(now::contains, id -> true, elr, minIsr, false));
+          state, new ElectionRules(now::contains, id -> true, elr, minIsr, false, false));
     }
 
     void step() {
@@ -502,7 +503,7 @@ class PartitionChangeTest {
             List.of(),
             List.of(),
             LeaderRecoveryState.RECOVERED);
-    var onlySecondRuns = new ElectionRules(id -> id == 2, id -> true, true, 3, false);
+    var onlySecondRuns = new ElectionRules(id -> id == 2, id -> true, true, 3, false, false);
     PartitionImage next = new PartitionChange(leaderless, onlySecondRuns).result().orElseThrow();
     assertEquals(2, next.leader());
     assertEquals(List.of(1, 3), next.elr());

@@ -73,7 +73,7 @@ final class PartitionControllers {
 
   private static ElectionRules rules(ClusterImage cluster) {
     return new ElectionRules(
-        cluster::isActive, cluster.brokers()::containsKey, true, MIN_ISR, false);
+        cluster::isActive, cluster.brokers()::containsKey, true, MIN_ISR, false, false);
   }
 
   private void agree(ClusterImage cluster, PartitionImage state) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -81,5 +82,10 @@ public final class StrictDisks implements Disks {
   @Override
   public Space space(String directory) {
     return memory.space(directory);
+  }
+
+  @Override
+  public Optional<String> bootId() {
+    return memory.bootId();
   }
 }

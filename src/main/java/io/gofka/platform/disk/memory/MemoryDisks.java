@@ -195,4 +195,10 @@ public final class MemoryDisks implements Disks {
   synchronized void syncFolder(String path) throws IOException {
     folder(path).sync();
   }
+
+  /** Files in memory lose no writes while they exist. */
+  @Override
+  public Optional<String> bootId() {
+    return Optional.of("memory");
+  }
 }

@@ -1,11 +1,11 @@
-package io.gofka.metadata.recovery;
+package io.gofka.metadata.election;
 
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import java.util.List;
 
 /**
- * One replica's log on the disk of a stopped broker.
+ * One replica's log, while nothing changes it.
  *
  * @param createdMs wall clock: when the folder was created
  * @param highWatermark as last stored, so it may be too low; at least {@code startOffset}
@@ -19,17 +19,20 @@ public record InspectedLog(
     long highWatermark,
     List<OffsetAndEpoch> epochs) {
 
+  /** A disaster recovery raises each leader epoch by at least this much. */
+  public static final int RECOVERY_EPOCH_GAP = 1_000_000;
+
   public InspectedLog {
     epochs = List.copyOf(epochs);
   }
 
   /** The leader epoch of the last record, -1 without records. */
-  int lastEpoch() {
+  public int lastEpoch() {
     return epochAt(endOffset - 1);
   }
 
   /** The leader epoch of a record, -1 if the log doesn't have the offset. */
-  int epochAt(long offset) {
+  public int epochAt(long offset) {
     int epoch = -1;
     for (OffsetAndEpoch start : epochs) {
       if (start.offset() <= offset && offset < endOffset) {
@@ -43,7 +46,7 @@ public record InspectedLog(
    * The offset up to which both logs are equal (KIP-279). Records that either log has deleted were
    * committed, and count as equal, except to the records of a recovery that it has missed.
    */
-  long commonEndOffset(InspectedLog other) {
+  public long commonEndOffset(InspectedLog other) {
     long common = Math.max(startOffset, other.startOffset);
     for (OffsetAndEpoch start : epochs) {
       int epoch = start.leaderEpoch();
@@ -56,13 +59,13 @@ public record InspectedLog(
   private long comparableEndOffset(InspectedLog other) {
     int last = other.lastEpoch();
     return epochs.stream()
-        .filter(start -> last >= 0 && start.leaderEpoch() - last >= RecoveryPlanner.EPOCH_GAP)
+        .filter(start -> last >= 0 && start.leaderEpoch() - last >= RECOVERY_EPOCH_GAP)
         .mapToLong(OffsetAndEpoch::offset)
         .findFirst()
         .orElse(endOffset);
   }
 
-  boolean isPrefixOf(InspectedLog other) {
+  public boolean isPrefixOf(InspectedLog other) {
     return commonEndOffset(other) == endOffset;
   }
 

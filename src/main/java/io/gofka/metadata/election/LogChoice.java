@@ -1,4 +1,4 @@
-package io.gofka.metadata.recovery;
+package io.gofka.metadata.election;
 
 import io.gofka.metadata.image.PartitionImage;
 import java.util.ArrayList;
@@ -26,18 +26,18 @@ import java.util.SortedMap;
  * @param complete the brokers whose logs end like the chosen log
  * @param diverged the brokers with other records that may have been committed
  */
-record LogChoice(InspectedLog chosen, List<Integer> complete, List<Integer> diverged) {
+public record LogChoice(InspectedLog chosen, List<Integer> complete, List<Integer> diverged) {
 
   /**
    * @param state as in the recovered metadata
    * @param lostReplicas how many logs may be missing
    */
-  record Context(PartitionImage state, int minIsr, int lostReplicas) {}
+  public record Context(PartitionImage state, int minIsr, int lostReplicas) {}
 
   /**
    * @param logs by broker id; not empty
    */
-  static LogChoice of(SortedMap<Integer, InspectedLog> logs, Context context) {
+  public static LogChoice of(SortedMap<Integer, InspectedLog> logs, Context context) {
     InspectedLog chosen =
         logs.values().stream()
             .filter(log -> logs.values().stream().noneMatch(other -> isBehind(log, other)))
@@ -62,7 +62,7 @@ record LogChoice(InspectedLog chosen, List<Integer> complete, List<Integer> dive
 
   /** Then both branches may be committed, each by another quorum. */
   private static boolean hasMissedRecovery(InspectedLog log, InspectedLog chosen) {
-    return chosen.lastEpoch() - log.lastEpoch() >= RecoveryPlanner.EPOCH_GAP;
+    return chosen.lastEpoch() - log.lastEpoch() >= InspectedLog.RECOVERY_EPOCH_GAP;
   }
 
   private static boolean isBehind(InspectedLog log, InspectedLog other) {

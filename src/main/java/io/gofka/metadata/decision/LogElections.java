@@ -1,0 +1,220 @@
+package io.gofka.metadata.decision;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.election.LogElection;
+import io.gofka.metadata.election.LogElection.Elected;
+import io.gofka.metadata.election.LogElection.Outcome;
+import io.gofka.metadata.election.LogElection.Waited;
+import io.gofka.metadata.election.LogReports;
+import io.gofka.metadata.election.ReportedLog;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.protocol.message.ElectByLogsRequest;
+import io.gofka.protocol.message.ElectByLogsResponse;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.ReportReplicasCommand;
+import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLogReport;
+import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLoss;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.IntPredicate;
+
+/**
+ * Decides about the brokers' reports of their replicas: see {@link LogElection}. Brokers repeat
+ * their reports while a partition has no leader, so no timer is needed here.
+ *
+ * <p>Confined to one thread, without I/O or clock.
+ */
+public final class LogElections {
+  /**
+   * What the active controller knows besides the metadata.
+   *
+   * @param nowMs monotonic
+   * @param heard whether a broker has sent a heartbeat within the session timeout
+   * @param briefWaitMs how long a running broker's report is awaited
+   * @param longWaitMs how long a replica is awaited that wasn't in sync
+   */
+  public record Moment(long nowMs, IntPredicate heard, long briefWaitMs, long longWaitMs) {}
+
+  private final TopicRules topicRules;
+  private final LogReports reports = new LogReports();
+
+  LogElections(TopicRules topicRules) {
+    this.topicRules = topicRules;
+  }
+
+  public LogReports reports() {
+    return reports;
+  }
+
+  /**
+   * The reply has the partitions whose election was unclean.
+   *
+   * @throws ApiException STALE_BROKER_EPOCH unless the registered process has sent the report
+   */
+  public Decision<List<TopicIdPartition>> onReport(
+      ClusterImage image, ReportReplicasCommand command, Moment moment) {
+    BrokerImage broker =
+        image
+            .broker(command.brokerId())
+            .filter(known -> known.incarnationId().equals(command.incarnationId()))
+            .orElseThrow(
+                () ->
+                    new ApiException(
+                        ErrorCode.STALE_BROKER_EPOCH,
+                        "this process is not registered as broker " + command.brokerId()));
+    Map<TopicIdPartition, PartitionImage> changed = new LinkedHashMap<>();
+    for (ReplicaLoss loss : command.losses()) {
+      topicOf(image, loss.topicId(), loss.partition())
+          .ifPresent(
+              topic ->
+                  afterLoss(image, topic, broker, loss)
+                      .ifPresent(next -> changed.put(topic.partition(loss.partition()), next)));
+    }
+    for (ReplicaLogReport log : command.logs()) {
+      topicOf(image, log.topicId(), log.partition())
+          .ifPresent(
+              topic ->
+                  afterReport(image, topic, broker, log, moment)
+                      .ifPresent(
+                          next -> changed.putIfAbsent(topic.partition(log.partition()), next)));
+    }
+    List<MetadataRecord> records = new ArrayList<>();
+    List<TopicIdPartition> unclean = new ArrayList<>();
+    changed.forEach(
+        (id, next) -> {
+          records.add(ToRecord.partitionChange(id.topicId(), id.partition(), next));
+          if (next.uncleanLeaderEpoch() == next.leaderEpoch()) {
+            unclean.add(id);
+          }
+        });
+    return new Decision<>(records, unclean);
+  }
+
+  private static Optional<TopicImage> topicOf(ClusterImage image, UUID topicId, int partition) {
+    return image
+        .topic(topicId)
+        .filter(topic -> partition >= 0 && partition < topic.partitions().size());
+  }
+
+  private Optional<PartitionImage> afterLoss(
+      ClusterImage image, TopicImage topic, BrokerImage broker, ReplicaLoss loss) {
+    PartitionImage state = topic.partitions().get(loss.partition());
+    // A delayed report must not discredit a replica that has caught up since.
+    boolean isCurrent =
+        loss.partitionEpoch() < 0
+            ? broker.isStarting()
+            : loss.partitionEpoch() == state.partitionEpoch();
+    // The recovery has seen the loss, and found no better log.
+    boolean isLastChoice =
+        state.awaitsRecoveredLeader()
+            && state.replicas().stream().filter(state::hadAllRecords).count() == 1;
+    if (!isCurrent
+        || isLastChoice
+        || state.replicas().size() == 1
+        || !state.hadAllRecords(broker.id())) {
+      return Optional.empty();
+    }
+    var change = new PartitionChange(state, topicRules.of(image, topic.name()));
+    return (loss.lost() ? change.withLostLog(broker.id()) : change.withDoubtfulLog(broker.id()))
+        .result();
+  }
+
+  private Optional<PartitionImage> afterReport(
+      ClusterImage image,
+      TopicImage topic,
+      BrokerImage broker,
+      ReplicaLogReport log,
+      Moment moment) {
+    PartitionImage state = topic.partitions().get(log.partition());
+    if (state.hasLeader() || state.leaderEpoch() != log.leaderEpoch()) {
+      return Optional.empty();
+    }
+    reports.add(
+        broker,
+        state.leaderEpoch(),
+        ReportedLog.of(topic.partition(log.partition()), log),
+        moment.nowMs());
+    return decide(image, topic, log.partition(), Set.of(), moment) instanceof Elected elected
+        ? new PartitionChange(state, topicRules.of(image, topic.name()))
+            .withWinner(elected)
+            .result()
+        : Optional.empty();
+  }
+
+  Outcome decide(
+      ClusterImage image, TopicImage topic, int partition, Set<Integer> givenUp, Moment moment) {
+    long waitedMs =
+        reports.waitedMs(
+            topic.partition(partition),
+            topic.partitions().get(partition).leaderEpoch(),
+            moment.nowMs());
+    Waited waited =
+        waitedMs >= moment.longWaitMs()
+            ? Waited.LONG
+            : waitedMs >= moment.briefWaitMs() ? Waited.BRIEFLY : Waited.NOT_YET;
+    IntPredicate running =
+        id ->
+            image
+                .broker(id)
+                .filter(BrokerImage::reportsLogs)
+                .filter(
+                    broker -> broker.isActive() || (broker.isStarting() && moment.heard().test(id)))
+                .isPresent();
+    return election(image, topic, partition, givenUp)
+        .decide(running, waited, topicRules.of(image, topic.name()).unclean());
+  }
+
+  /** The winner of a requested unclean election; empty if no log was reported. */
+  Optional<Elected> bestReported(ClusterImage image, TopicImage topic, int partition) {
+    return election(image, topic, partition, Set.of()).decide(id -> false, Waited.LONG, true)
+            instanceof Elected elected
+        ? Optional.of(elected)
+        : Optional.empty();
+  }
+
+  private LogElection election(
+      ClusterImage image, TopicImage topic, int partition, Set<Integer> givenUp) {
+    PartitionImage state = topic.partitions().get(partition);
+    ElectionRules rules = topicRules.of(image, topic.name());
+    return new LogElection(
+        state,
+        rules.minIsr(),
+        image.tiers().topics().containsKey(topic.id()),
+        rules.registered(),
+        reports.of(image, topic.partition(partition), state),
+        givenUp);
+  }
+
+  /** Whether an active broker has yet to report a partition without a leader. */
+  public boolean lacksReports(ClusterImage image) {
+    for (TopicImage topic : image.topicsByName().values()) {
+      for (int i = 0; i < topic.partitions().size(); i++) {
+        PartitionImage state = topic.partitions().get(i);
+        if (!state.hasLeader()
+            && reports.of(image, topic.partition(i), state).size()
+                < state.replicas().stream()
+                    .filter(id -> image.isActive(id) && image.brokers().get(id).reportsLogs())
+                    .count()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** See {@link io.gofka.metadata.command.Commands#ELECT_BY_LOGS}. */
+  public Steps<ElectByLogsResponse> elect(ElectByLogsRequest request, Moment moment) {
+    return new ElectionsWithout(this, topicRules, request, moment);
+  }
+}

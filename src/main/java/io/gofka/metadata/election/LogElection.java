@@ -1,0 +1,222 @@
+package io.gofka.metadata.election;
+
+import io.gofka.common.WaitReason;
+import io.gofka.metadata.image.PartitionImage;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+
+/**
+ * The election of one partition whose ISR and ELR have no active replica. Pure.
+ *
+ * <p><b>Who wins.</b> A replica is <em>listed</em> if it {@linkplain PartitionImage#hadAllRecords
+ * had all committed records}. The best listed log is chosen by its last record's epoch, then by its
+ * end. Another log wins only if it continues that log. Having led last proves nothing.
+ *
+ * <p><b>When.</b> A silent or unreadable replica never counts as empty. After the running replicas
+ * have reported, one of these conditions must hold:
+ *
+ * <ul>
+ *   <li>An {@linkplain PartitionImage#intactReplicas intact} replica has reported. A disk's
+ *       snapshot from the broker's last run looks intact too, so a second log is needed. With
+ *       min.insync.replicas=1, the second log is awaited only briefly.
+ *   <li>All replicas have reported.
+ *   <li>All listed replicas have reported, and the partition has waited long. That risks only
+ *       unsynced records, and the election counts as unclean.
+ * </ul>
+ */
+public final class LogElection {
+  /** The result of an election. */
+  public sealed interface Outcome {}
+
+  /**
+   * @param unclean whether another replica may have committed records that the leader lacks
+   */
+  public record Elected(int leader, boolean unclean) implements Outcome {}
+
+  /**
+   * @param awaited the brokers whose reports are missing, or whose logs contradict the best log
+   */
+  public record Waiting(WaitReason reason, List<Integer> awaited) implements Outcome {}
+
+  /** How long the partition has waited. */
+  public enum Waited {
+    NOT_YET,
+    BRIEFLY,
+    LONG
+  }
+
+  private final PartitionImage state;
+  private final int minIsr;
+  private final boolean tiered;
+  private final IntPredicate registered;
+  private final SortedMap<Integer, ReportedLog> reports;
+  private final Set<Integer> givenUp;
+  private final NavigableMap<Integer, InspectedLog> candidates = new TreeMap<>();
+
+  /**
+   * @param reports of active brokers
+   * @param givenUp the brokers that an operator goes on without
+   */
+  public LogElection(
+      PartitionImage state,
+      int minIsr,
+      boolean tiered,
+      IntPredicate registered,
+      SortedMap<Integer, ReportedLog> reports,
+      Set<Integer> givenUp) {
+    this.state = state;
+    this.minIsr = Math.min(minIsr, state.replicationFactor());
+    this.tiered = tiered;
+    this.registered = registered;
+    this.givenUp = givenUp;
+    this.reports = new TreeMap<>(reports);
+    this.reports.keySet().removeAll(givenUp);
+    boolean anyContinues =
+        this.reports.values().stream().anyMatch(each -> each.readable() && each.continuesBucket());
+    this.reports.forEach(
+        (id, report) -> {
+          if (report.readable() && (report.continuesBucket() || !anyContinues)) {
+            candidates.put(id, report.log());
+          }
+        });
+  }
+
+  /**
+   * @param running whether a broker is about to report
+   * @param allowsUnclean whether the best reported log wins in place of a wait
+   */
+  public Outcome decide(IntPredicate running, Waited waited, boolean allowsUnclean) {
+    List<Integer> due = replicas(id -> running.test(id) && !reports.containsKey(id));
+    if (!due.isEmpty() && (waited == Waited.NOT_YET || candidates.isEmpty())) {
+      return new Waiting(WaitReason.REPORTS_DUE, due);
+    }
+    if (candidates.isEmpty()) {
+      return new Waiting(WaitReason.NO_LOG, replicas(id -> true));
+    }
+    LogChoice choice = choose(continuations());
+    Outcome outcome;
+    if (isContradicted(choice)) {
+      LogChoice best = choose(candidates);
+      outcome =
+          new Waiting(
+              WaitReason.DIVERGED,
+              replicas(
+                  id ->
+                      candidates.containsKey(id) && !candidates.get(id).isPrefixOf(best.chosen())));
+      choice = best;
+    } else {
+      outcome = electIfSafe(choice, waited);
+    }
+    return allowsUnclean && outcome instanceof Waiting
+        ? new Elected(leaderOf(choice), true)
+        : outcome;
+  }
+
+  private Outcome electIfSafe(LogChoice choice, Waited waited) {
+    List<Integer> missing = replicas(id -> isMissing(id, choice.chosen()));
+    List<Integer> missingListed = missing.stream().filter(state::hadAllRecords).toList();
+    boolean hasListed = candidates.keySet().stream().anyMatch(state::hadAllRecords);
+    boolean isOrdered = state.replicas().stream().anyMatch(givenUp::contains);
+    // A new disk confirms nothing.
+    boolean hasSecondLog =
+        reports.values().stream()
+                .filter(
+                    each ->
+                        each.readable()
+                            && (each.log().endOffset() > 0 || choice.chosen().endOffset() == 0))
+                .count()
+            > 1;
+    if (hasIntactLog() && (hasSecondLog || minIsr == 1)) {
+      return hasSecondLog || missingListed.isEmpty() || waited != Waited.NOT_YET
+          ? new Elected(leaderOf(choice), isOrdered)
+          : new Waiting(WaitReason.CRASH, missingListed);
+    }
+    if (missing.isEmpty()) {
+      return new Elected(
+          leaderOf(choice), isOrdered || !hasListed || reports.size() < state.replicas().size());
+    }
+    if (!hasListed || !missingListed.isEmpty()) {
+      return new Waiting(WaitReason.LAST_COPY, hasListed ? missingListed : missing);
+    }
+    return isOrdered || waited == Waited.LONG
+        ? new Elected(leaderOf(choice), true)
+        : new Waiting(WaitReason.CRASH, missing);
+  }
+
+  private boolean isMissing(int id, InspectedLog chosen) {
+    ReportedLog report = reports.get(id);
+    return report == null
+        ? registered.test(id) || state.hadAllRecords(id)
+        : report.mayHideRecords(chosen);
+  }
+
+  private boolean hasIntactLog() {
+    return state.intactReplicas().stream().anyMatch(candidates::containsKey);
+  }
+
+  /** The best listed log with the logs that continue it; all logs if none is listed. */
+  private SortedMap<Integer, InspectedLog> continuations() {
+    SortedMap<Integer, InspectedLog> logs = new TreeMap<>(candidates);
+    List<InspectedLog> listed =
+        candidates.keySet().stream().filter(state::hadAllRecords).map(candidates::get).toList();
+    listed.stream()
+        .max(
+            Comparator.comparingInt(InspectedLog::lastEpoch)
+                .thenComparingLong(InspectedLog::endOffset))
+        .ifPresent(best -> logs.values().removeIf(log -> !best.isPrefixOf(log)));
+    return logs;
+  }
+
+  private LogChoice choose(SortedMap<Integer, InspectedLog> logs) {
+    // Any replica may have lost a branch, so the number of a branch's copies proves nothing.
+    return LogChoice.of(logs, new LogChoice.Context(state, minIsr, state.replicas().size()));
+  }
+
+  /** Whether another log may have committed records that differ from the chosen log's. */
+  private boolean isContradicted(LogChoice choice) {
+    InspectedLog chosen = choice.chosen();
+    for (Map.Entry<Integer, InspectedLog> each : candidates.entrySet()) {
+      InspectedLog log = each.getValue();
+      long fork = log.commonEndOffset(chosen);
+      // An unclean election has given that branch up, or compaction has removed its last epoch from
+      // the chosen log.
+      boolean isSuperseded =
+          log.lastEpoch() < chosen.lastEpoch()
+              && (chosen.highWatermark() > fork
+                  || (log.lastEpoch() < state.uncleanLeaderEpoch()
+                      && state.uncleanLeaderEpoch() <= chosen.lastEpoch()));
+      boolean mayBeCommitted =
+          log.highWatermark() > fork
+              || (choice.diverged().contains(each.getKey()) && !hasIntactLog());
+      if (mayBeCommitted && !isSuperseded) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Among equal logs, a tiered log with an earlier start may have the last copy of lost objects.
+   */
+  private int leaderOf(LogChoice choice) {
+    return Collections.min(
+        replicas(choice.complete()::contains),
+        Comparator.comparingLong((Integer id) -> tiered ? candidates.get(id).startOffset() : 0)
+            .thenComparing(id -> !state.intactReplicas().contains(id))
+            .thenComparing(id -> !state.hadAllRecords(id)));
+  }
+
+  /** In the order of the assignment. */
+  private List<Integer> replicas(IntPredicate wanted) {
+    return state.replicas().stream()
+        .filter(id -> !givenUp.contains(id) && wanted.test(id))
+        .toList();
+  }
+}

@@ -1,0 +1,81 @@
+package io.gofka.metadata.election;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The latest report of each replica of the partitions without a leader. A report holds for one
+ * leader epoch and one process of its broker: no log changes without a leader or a restart.
+ *
+ * <p>Confined to one thread; {@code nowMs} is monotonic.
+ */
+public final class LogReports {
+  private record Report(UUID incarnationId, ReportedLog log) {}
+
+  private record Round(int leaderEpoch, long sinceMs, Map<Integer, Report> byBroker) {}
+
+  private final Map<TopicIdPartition, Round> rounds = new HashMap<>();
+
+  /**
+   * @param leaderEpoch the partition's current epoch
+   */
+  public void add(BrokerImage broker, int leaderEpoch, ReportedLog report, long nowMs) {
+    TopicIdPartition partition = report.log().partition();
+    Round round =
+        round(partition, leaderEpoch)
+            .orElseGet(() -> new Round(leaderEpoch, nowMs, new HashMap<>()));
+    round.byBroker().put(broker.id(), new Report(broker.incarnationId(), report));
+    rounds.put(partition, round);
+  }
+
+  /** The reports of active brokers, by broker id. */
+  public SortedMap<Integer, ReportedLog> of(
+      ClusterImage image, TopicIdPartition partition, PartitionImage state) {
+    Map<Integer, Report> all =
+        round(partition, state.leaderEpoch()).map(Round::byBroker).orElse(Map.of());
+    SortedMap<Integer, ReportedLog> valid = new TreeMap<>();
+    for (int id : state.replicas()) {
+      Report report = all.get(id);
+      if (report != null
+          && image.isActive(id)
+          && image.brokers().get(id).incarnationId().equals(report.incarnationId())) {
+        valid.put(id, report.log());
+      }
+    }
+    return valid;
+  }
+
+  /** The time since the first report. */
+  public long waitedMs(TopicIdPartition partition, int leaderEpoch, long nowMs) {
+    return round(partition, leaderEpoch).map(round -> nowMs - round.sinceMs()).orElse(0L);
+  }
+
+  /** Forgets the partitions that have a leader, or are deleted. */
+  public void retainLeaderless(ClusterImage image) {
+    rounds
+        .keySet()
+        .removeIf(
+            id ->
+                image
+                    .topic(id.topicId())
+                    .filter(topic -> !topic.partitions().get(id.partition()).hasLeader())
+                    .isEmpty());
+  }
+
+  public void clear() {
+    rounds.clear();
+  }
+
+  private Optional<Round> round(TopicIdPartition partition, int leaderEpoch) {
+    return Optional.ofNullable(rounds.get(partition))
+        .filter(round -> round.leaderEpoch() == leaderEpoch);
+  }
+}

@@ -27,6 +27,7 @@
  *       where a log is truncated.
  *   <li>{@code replication}: a shard's part in that.
  *   <li>{@code report}: how a starting broker finds out what its replicas have lost.
+ *   <li>{@code aside}: records that a replica has given up, and that may be the last copy.
  *   <li>{@code tier}: tiered storage, the part of a log that is in a bucket.
  * </ul>
  *

@@ -1,5 +1,6 @@
 package io.gofka.log.aside;
 
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.log.disk.LogCorruptException;
@@ -12,8 +13,6 @@ import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.SegmentSummary;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
-import io.gofka.protocol.record.RecordBatch;
-import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +22,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Describes a log that is not open, and may be damaged, without changing its files. */
-final class FolderSurvey {
+public final class FolderSurvey {
   private static final Pattern PARTITION = Pattern.compile("(.+)-(\\d{1,9})");
+
+  private static final List<String> SIDE_FILES =
+      List.of(
+          LogFiles.INDEX,
+          LogFiles.PRODUCERS,
+          LogFiles.PARTITION_METADATA,
+          LogFiles.LEADER_EPOCHS,
+          LogFiles.LOG_START,
+          LogFiles.SYNCED_OFFSET,
+          LogFiles.CLEANER_OFFSET,
+          LogFiles.CLEANER_REMOVALS,
+          LogFiles.MOVES);
 
   private final Disk disk;
   private final String folder;
@@ -37,11 +48,11 @@ final class FolderSurvey {
   }
 
   /**
-   * Blocks on the disk.
+   * A note with the leader epoch of the last readable batch. Blocks on the disk.
    *
    * @param original {@code topic-N}; the partition is -1 if a long name has lost its number
    */
-  static SetAsideNote of(Disk disk, String folder, String original) throws IOException {
+  public static SetAsideNote of(Disk disk, String folder, String original) throws IOException {
     UUID id = LogDirectory.topicIdOf(disk, folder, original).orElse(Uuids.ZERO);
     return new FolderSurvey(disk, folder, partitionOf(id, original)).note();
   }
@@ -51,6 +62,18 @@ final class FolderSurvey {
     return name.matches()
         ? new TopicIdPartition(id, name.group(1), Integer.parseInt(name.group(2)))
         : new TopicIdPartition(id, original, -1);
+  }
+
+  /** False also if the folder has a file that is not known to be a log's. Blocks on the disk. */
+  public static boolean hasNoRecords(Disk disk, String folder) throws IOException {
+    for (String name : disk.list(folder)) {
+      if (SIDE_FILES.stream().noneMatch(name::endsWith)
+          && (LogFiles.offset(name, LogFiles.SEGMENT).isEmpty()
+              || disk.size(LogFiles.in(folder, name)) > 0)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private SetAsideNote note() throws IOException {
@@ -65,14 +88,18 @@ final class FolderSurvey {
       }
     }
     long start = storedStart();
-    long end = start;
-    int firstEpoch = LeaderEpochs.NONE;
+    var end = new OffsetAndEpoch(start, LeaderEpochs.NONE);
     if (!baseOffsets.isEmpty()) {
       start = Math.max(start, baseOffsets.get(0));
-      end = Math.max(start, endOffset(baseOffsets.get(baseOffsets.size() - 1)));
-      firstEpoch = firstEpoch(baseOffsets.get(0));
+      end = end(baseOffsets.get(baseOffsets.size() - 1));
     }
-    return new SetAsideNote(partition, start, end, firstEpoch, SetAsideReason.UNKNOWN, writtenMs);
+    return new SetAsideNote(
+        partition,
+        start,
+        Math.max(start, end.offset()),
+        end.leaderEpoch(),
+        SetAsideReason.UNKNOWN,
+        writtenMs);
   }
 
   private long storedStart() throws IOException {
@@ -83,17 +110,8 @@ final class FolderSurvey {
     }
   }
 
-  private int firstEpoch(long baseOffset) throws IOException {
-    return disk.readStart(LogFiles.segment(folder, baseOffset), RecordBatch.HEADER_BYTES)
-        .filter(header -> header.length == RecordBatch.HEADER_BYTES)
-        .map(header -> new RecordBatch(Unpooled.wrappedBuffer(header), 0))
-        .filter(batch -> batch.magic() == RecordBatch.MAGIC)
-        .map(RecordBatch::partitionLeaderEpoch)
-        .orElse(LeaderEpochs.NONE);
-  }
-
   /** Reads only what the segment's index doesn't cover. */
-  private long endOffset(long baseOffset) throws IOException {
+  private OffsetAndEpoch end(long baseOffset) throws IOException {
     try (DiskFile file = disk.open(LogFiles.segment(folder, baseOffset))) {
       int size = (int) Math.min(file.size(), Integer.MAX_VALUE);
       SegmentSummary indexed =
@@ -102,13 +120,15 @@ final class FolderSurvey {
               .filter(summary -> summary.sizeBytes() <= size)
               .orElse(SegmentSummary.empty(baseOffset));
       long end = indexed.endOffset();
+      int epoch = indexed.lastEpoch();
       try (var scanner =
           new BatchScanner(file, indexed.sizeBytes(), size, end, BatchScanner.SCAN_CHUNK_BYTES)) {
         while (scanner.next()) {
           end = scanner.header().nextOffset();
+          epoch = scanner.header().partitionLeaderEpoch();
         }
       }
-      return end;
+      return new OffsetAndEpoch(end, epoch);
     }
   }
 }

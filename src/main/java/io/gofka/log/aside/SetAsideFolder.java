@@ -35,7 +35,7 @@ public record SetAsideFolder(
     /** May have the last copy of committed records: raises an alert, until a person deletes it. */
     KEPT(LogDirectory.STRAY_SUFFIX),
     /** A precaution without an alert, which the broker deletes. */
-    EXPIRING("-aside");
+    EXPIRING(LogDirectory.ASIDE_SUFFIX);
 
     private final String suffix;
 
@@ -116,7 +116,7 @@ public record SetAsideFolder(
     return new SetAsideFolder(name, Kind.of(name).orElseThrow(), note, List.of(), 0);
   }
 
-  /** Wall clock. The folder goes earlier if it is not needed, or the disk is short of room. */
+  /** Wall clock. The folder may go earlier. A whole log stays while its replica is out of sync. */
   public OptionalLong expiresAtMs() {
     return kind == Kind.KEPT
         ? OptionalLong.empty()

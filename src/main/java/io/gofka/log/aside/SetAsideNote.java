@@ -2,7 +2,10 @@ package io.gofka.log.aside;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
+import io.gofka.platform.disk.Disk;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,14 +18,14 @@ import java.util.Optional;
  * @param partition its topic id is {@link Uuids#ZERO} if the log has lost that id
  * @param startOffset records below it were deleted; the first segment may still have them
  * @param endOffset the offset after the last record
- * @param firstEpoch leader epoch of the first batch, -1 if it is unknown
+ * @param leaderEpoch an unclean election after this epoch may have lost the records; -1 if unknown
  * @param timestampMs when the records were set aside; without a stored note, their last write
  */
 public record SetAsideNote(
     TopicIdPartition partition,
     long startOffset,
     long endOffset,
-    int firstEpoch,
+    int leaderEpoch,
     SetAsideReason reason,
     long timestampMs) {
   /** The note's name in its folder. */
@@ -31,7 +34,16 @@ public record SetAsideNote(
   static final int MAX_BYTES = 4096;
 
   public SetAsideNote with(SetAsideReason why, long whenMs) {
-    return new SetAsideNote(partition, startOffset, endOffset, firstEpoch, why, whenMs);
+    return new SetAsideNote(partition, startOffset, endOffset, leaderEpoch, why, whenMs);
+  }
+
+  /** For a whole log, before its folder is renamed. Blocks on the disk. */
+  public void tryWrite(Disk disk, String folder) {
+    try {
+      disk.write(LogFiles.in(folder, FILE), encode());
+    } catch (IOException full) {
+      // The log's own files tell everything but the reason.
+    }
   }
 
   public byte[] encode() {
@@ -43,7 +55,7 @@ public record SetAsideNote(
             "partition: " + partition.partition(),
             "start_offset: " + startOffset,
             "end_offset: " + endOffset,
-            "first_epoch: " + firstEpoch,
+            "leader_epoch: " + leaderEpoch,
             "reason: " + reason.name(),
             "timestamp_ms: " + timestampMs,
             "");
@@ -67,7 +79,7 @@ public record SetAsideNote(
                   Integer.parseInt(values.get("partition"))),
               Long.parseLong(values.get("start_offset")),
               Long.parseLong(values.get("end_offset")),
-              Integer.parseInt(values.get("first_epoch")),
+              Integer.parseInt(values.get("leader_epoch")),
               Arrays.stream(SetAsideReason.values())
                   .filter(reason -> reason.name().equals(values.get("reason")))
                   .findFirst()

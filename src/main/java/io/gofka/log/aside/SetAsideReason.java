@@ -1,17 +1,22 @@
 package io.gofka.log.aside;
 
+import io.gofka.log.aside.SetAsideFolder.Kind;
+
 /** Why records were set aside. Notes store the constants' names. */
 public enum SetAsideReason {
   UNREADABLE("Some of the folder's files can't be read. Check the disk and their permissions."),
   DIVERGED("The leader doesn't have these records. They were not known to be committed."),
+  COPIED_AGAIN("The replica could not continue this log, and has begun a new log."),
+  DAMAGED("This log is damaged, and the replica copies the leader's log again."),
+  REMOVED("A reassignment has removed this replica while it was out of sync."),
   COMMITTED("These records begin below the high watermark, and the leader doesn't have them."),
   UNCLEAN_ELECTION("A leader was elected that may lack these records. They may be committed."),
-  COPIED_AGAIN("The replica could not continue this log, and copies the leader's log again."),
   LOST_OBJECTS("The bucket may have lost objects with these records."),
-  DAMAGED("This log is damaged, and the replica copies the leader's log again."),
-  REASSIGNED("The partition no longer has a replica on this broker."),
-  TOPIC_DELETED("The topic was deleted while this broker was away."),
+  REASSIGNED(
+      "The replica was reassigned while this broker was away, or the metadata is older than this log."),
   UNKNOWN_TOPIC("The cluster's metadata has no such partition, and may be older than this log."),
+  NO_TOPIC_ID("The log has no topic id. A power failure before its first sync can cause that."),
+  UNFINISHED_MOVE("This is the unfinished copy of a log whose original is gone."),
   UNKNOWN("The folder has no note. A disaster recovery or an earlier release may have left it.");
 
   private final String sentence;
@@ -23,5 +28,13 @@ public enum SetAsideReason {
   /** For an operator. */
   public String sentence() {
     return sentence;
+  }
+
+  /** The kind of a new folder. */
+  public Kind kind() {
+    return switch (this) {
+      case DIVERGED, COPIED_AGAIN, DAMAGED, REMOVED -> Kind.EXPIRING;
+      default -> Kind.KEPT;
+    };
   }
 }

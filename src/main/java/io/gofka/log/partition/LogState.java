@@ -20,6 +20,7 @@ import java.util.Set;
  *       directory, but could not be opened afterwards;
  *   <li>each of these → OFFLINE until the next start: the log is damaged, see {@link
  *       LogCorruptException}, or its state is uncertain after an unexpected exception;
+ *   <li>OFFLINE → UNOPENED: a log that was too damaged to open is set aside, and copied again;
  *   <li>each → GONE: the partition no longer belongs to this shard.
  * </ul>
  *
@@ -45,7 +46,7 @@ public enum LogState {
       case SERVING -> Set.of(WRITES_REFUSED, UNOPENED, OFFLINE, GONE).contains(next);
       case WRITES_REFUSED -> Set.of(SERVING, FULL, UNOPENED, OFFLINE, GONE).contains(next);
       case FULL -> Set.of(SERVING, WRITES_REFUSED, UNOPENED, OFFLINE, GONE).contains(next);
-      case OFFLINE -> next == GONE;
+      case OFFLINE -> next == UNOPENED || next == GONE;
       case GONE -> false;
     };
   }

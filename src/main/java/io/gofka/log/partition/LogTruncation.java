@@ -52,17 +52,29 @@ final class LogTruncation {
    * @param offset not before the log's start
    */
   void truncateTo(long offset) throws IOException {
+    truncateAt(find(offset));
+  }
+
+  /** Changes nothing. */
+  LogCut find(long offset) throws IOException {
     int containing = baseOffsets.size() - 1;
     while (containing > 0 && baseOffsets.get(containing) >= offset) {
       containing--; // Also when a segment begins at the offset: an earlier batch may extend to it.
     }
     long baseOffset = baseOffsets.get(containing);
+    try (DiskFile file = disk.open(LogFiles.segment(folder, baseOffset))) {
+      return find(file, baseOffset, offset);
+    }
+  }
+
+  void truncateAt(LogCut cut) throws IOException {
+    long baseOffset = cut.baseOffset();
+    int containing = baseOffsets.indexOf(baseOffset);
     DiskFile file = disk.open(LogFiles.segment(folder, baseOffset));
     try {
-      Cut cut = find(file, baseOffset, offset);
       begin();
       long covered = coveredEnd(baseOffset);
-      boolean changed = cut.position() < file.size() || covered > offset;
+      boolean changed = cut.position() < file.size() || covered > cut.wantedOffset();
       forgetFrom(cut.offset(), baseOffset, changed);
       deleteLastFirst(baseOffsets.subList(containing + 1, baseOffsets.size()));
       file.truncate(cut.position());
@@ -90,21 +102,18 @@ final class LogTruncation {
     }
   }
 
-  /** Where the log will end. */
-  private record Cut(int position, long offset) {}
-
-  private Cut find(DiskFile file, long baseOffset, long offset) throws IOException {
+  private LogCut find(DiskFile file, long baseOffset, long offset) throws IOException {
     int size = (int) Math.min(file.size(), Integer.MAX_VALUE);
     try (BatchScanner scanner =
         new BatchScanner(file, 0, size, baseOffset, BatchScanner.SCAN_CHUNK_BYTES)) {
       long end = baseOffset;
       while (scanner.next()) {
         if (scanner.header().lastOffset() >= offset) {
-          return new Cut(scanner.position(), end); // Before a gap, if there is one.
+          return new LogCut(offset, baseOffset, scanner.position(), end);
         }
         end = scanner.header().nextOffset();
       }
-      return new Cut(scanner.nextPosition(), end);
+      return new LogCut(offset, baseOffset, scanner.nextPosition(), end);
     }
   }
 

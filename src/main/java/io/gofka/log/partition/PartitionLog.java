@@ -563,6 +563,17 @@ public final class PartitionLog {
     return reopened(timestampMs);
   }
 
+  /** The first half of {@link #truncateTo} for an offset within the log; changes nothing. */
+  public LogCut findCut(long offset) throws IOException {
+    return new LogTruncation(disk, folder, partition).find(offset);
+  }
+
+  /** The second half. */
+  public PartitionLog truncateAt(LogCut cut, long timestampMs) throws IOException {
+    new LogTruncation(disk, folder, partition).truncateAt(cut);
+    return reopened(timestampMs);
+  }
+
   /**
    * Removes all records; the log then begins at {@code offset}. Otherwise as {@link #truncateTo}.
    */
@@ -586,10 +597,14 @@ public final class PartitionLog {
   }
 
   /** Keeps the files under another folder name. A full truncation must follow, on this worker. */
-  public void setAside(String strayFolder) throws IOException {
-    disk.rename(folder, strayFolder);
+  public void setAside(String name) throws IOException {
+    long moves = MoveCount.read(disk, folder, Optional.of(partition));
+    disk.rename(folder, name);
     disk.syncFolder(Disk.ROOT);
     makeFolder();
+    if (moves != 0) { // An old copy in another log directory must not win at the next start.
+      MoveCount.write(disk, folder, partition, MoveCount.next(moves));
+    }
   }
 
   private PartitionLog reopened(long timestampMs) throws IOException {

@@ -28,9 +28,11 @@ public final class FollowedPartition {
   /** Make the whole log durable. */
   record Sync() implements Step {}
 
-  record TruncateTo(long offset) implements Step {}
+  record TruncateTo(long offset, boolean belowHighWatermark) implements Step {}
 
   record TruncateFullyAndStartAt(long offset) implements Step {}
+
+  record ReplicateAgain() implements Step {}
 
   record Adopt(TierPointer pointer) implements Step {}
 

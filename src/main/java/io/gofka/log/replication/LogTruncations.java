@@ -1,17 +1,25 @@
 package io.gofka.log.replication;
 
+import io.gofka.log.aside.SetAsideNote;
+import io.gofka.log.aside.SetAsideReason;
+import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.disk.DiskTask;
+import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.LogShard;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.log.shard.TailSaving;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Truncates logs: appends and compaction are held back, earlier disk tasks finish, a worker
- * truncates the log, and the resulting log replaces the old one.
+ * truncates the log, and the resulting log replaces the old one. Records that may be the last copy
+ * are first set aside, durably: the end of a log as a copy, a whole log by renaming its folder.
  */
 public final class LogTruncations {
   private final LogShard shard;
@@ -25,82 +33,180 @@ public final class LogTruncations {
   /** The truncation itself; a worker runs it while nothing else uses the log. */
   public interface Truncation {
     PartitionLog apply(PartitionLog log, long timestampMs) throws IOException;
-
-    /**
-     * On the shard's thread, when appends are held: issues disk tasks that must come before. The
-     * default is for a truncation that removes all records.
-     */
-    default void prepare(PartitionLog log) {
-      log.prepareFullTruncation();
-    }
   }
 
-  /** Removes the records from {@code offset} on; otherwise as {@link #truncate}. */
+  /** Removes the records from {@code offset} on; otherwise as {@link #truncateFully}. */
   public void truncateTo(
       ShardPartition partition, BooleanSupplier wanted, long offset, Consumer<Boolean> done) {
-    truncate(partition, wanted, new To(offset), done);
-  }
-
-  private record To(long offset) implements Truncation {
-    @Override
-    public void prepare(PartitionLog log) {
-      log.prepareTruncationTo(offset);
-    }
-
-    @Override
-    public PartitionLog apply(PartitionLog log, long timestampMs) throws IOException {
-      return log.truncateTo(offset, timestampMs);
-    }
+    Consumer<Boolean> ended = begin(partition, done);
+    hold(partition, wanted, ended, () -> cut(partition, wanted, offset, ended));
   }
 
   /**
-   * @param wanted asked after all earlier disk tasks: this broker may have become the leader
-   *     meanwhile, and then records that a former leader didn't have must stay
+   * Removes all records.
+   *
+   * @param wanted asked when the log is free: this broker may have become the leader meanwhile, and
+   *     then records that a former leader didn't have must stay
+   * @param reason asked then too; if it is empty, the records are deleted
    * @param done called with whether the log was truncated; if not, the partition may be out of
    *     service
    */
-  public void truncate(
+  public void truncateFully(
       ShardPartition partition,
       BooleanSupplier wanted,
+      Supplier<Optional<SetAsideReason>> reason,
       Truncation truncation,
       Consumer<Boolean> done) {
+    Consumer<Boolean> ended = begin(partition, done);
+    hold(partition, wanted, ended, () -> empty(partition, reason.get(), truncation, ended));
+  }
+
+  /** Returns what ends the truncation. */
+  private Consumer<Boolean> begin(ShardPartition partition, Consumer<Boolean> done) {
     partition.truncationBegins();
     shard.moves().interrupt(partition);
-    Consumer<Boolean> ended =
-        isTruncated -> {
-          partition.truncationEnds();
-          done.accept(isTruncated);
-          shard.moves().proceed();
-        };
-    shard
-        .cleanings()
-        .afterCleaning(partition.id(), () -> hold(partition, wanted, truncation, ended));
+    return isTruncated -> {
+      partition.truncationEnds();
+      done.accept(isTruncated);
+      shard.moves().proceed();
+    };
   }
 
   private void hold(
-      ShardPartition partition,
-      BooleanSupplier wanted,
-      Truncation truncation,
-      Consumer<Boolean> done) {
+      ShardPartition partition, BooleanSupplier wanted, Consumer<Boolean> done, Runnable held) {
+    shard
+        .cleanings()
+        .afterCleaning(partition.id(), () -> holdAppends(partition, wanted, done, held));
+  }
+
+  private void holdAppends(
+      ShardPartition partition, BooleanSupplier wanted, Consumer<Boolean> done, Runnable held) {
     if (!wanted.getAsBoolean() || !partition.state().isWhole() || shard.isStopping()) {
       done.accept(false);
+    } else if (partition.appends().isWriting()) {
+      partition.appends().whenNotWriting(() -> holdAppends(partition, wanted, done, held));
+    } else {
+      partition.appends().beginWriting();
+      held.run();
+    }
+  }
+
+  private void cut(
+      ShardPartition partition, BooleanSupplier wanted, long offset, Consumer<Boolean> done) {
+    PartitionLog log = partition.log();
+    long first = Math.max(offset, log.logStartOffset());
+    Optional<SetAsideReason> reason =
+        first < log.logEndOffset()
+            ? SetAsideRules.forTail(
+                partition.image(), shard.brokerId(), first, log.epochAt(first), log.highWatermark())
+            : Optional.empty();
+    // A log that is cut at a start above 0 keeps the state of the producers before that start.
+    if (reason.isPresent() && (offset == 0 || offset < log.logStartOffset())) {
+      empty(partition, reason, (old, atMs) -> old.truncateFullyAndStartAt(offset, atMs), done);
       return;
     }
-    if (partition.appends().isWriting()) {
-      partition.appends().whenNotWriting(() -> hold(partition, wanted, truncation, done));
+    log.prepareTruncationTo(offset);
+    afterDiskTasks(
+        partition,
+        done,
+        reason.isPresent()
+            ? () -> saveAndCut(partition, wanted, offset, reason.get(), done)
+            : () -> apply(partition, (old, atMs) -> old.truncateTo(offset, atMs), done));
+  }
+
+  private void saveAndCut(
+      ShardPartition partition,
+      BooleanSupplier wanted,
+      long offset,
+      SetAsideReason reason,
+      Consumer<Boolean> done) {
+    PartitionLog log = partition.log();
+    shard
+        .work()
+        .inOrder(
+            () -> log.findCut(offset),
+            cut -> {
+              Consumer<Boolean> saved =
+                  mayCut -> {
+                    if (mayCut) {
+                      apply(partition, (old, atMs) -> old.truncateAt(cut, atMs), done);
+                    } else {
+                      goOn(partition, done, false);
+                    }
+                  };
+              SetAsideNote note = note(partition, cut.offset(), reason);
+              new TailSaving(shard, partition, cut, note, wanted, saved).start();
+            },
+            failure -> fail(partition, failure, done));
+  }
+
+  private void empty(
+      ShardPartition partition,
+      Optional<SetAsideReason> reason,
+      Truncation truncation,
+      Consumer<Boolean> done) {
+    PartitionLog log = partition.log();
+    log.prepareFullTruncation();
+    if (reason.isEmpty() || log.batchesEndOffset() == log.logStartOffset()) {
+      afterDiskTasks(partition, done, () -> apply(partition, truncation, done));
       return;
     }
-    partition.appends().beginWriting();
-    truncation.prepare(partition.log());
+    try {
+      log.syncBefore(log.logEndOffset());
+    } catch (IOException failure) {
+      fail(partition, failure, done);
+      return;
+    }
+    SetAsideNote note = note(partition, log.logStartOffset(), reason.get());
+    afterDiskTasks(partition, done, () -> moveAndApply(partition, note, truncation, done));
+  }
+
+  private void moveAndApply(
+      ShardPartition partition, SetAsideNote note, Truncation truncation, Consumer<Boolean> done) {
+    LogDirectory directory = partition.directory();
+    String name = note.reason().kind().nameFor(partition.log().folder(), shard.newUniqueId());
+    apply(
+        partition,
+        (log, timestampMs) -> {
+          note.tryWrite(directory.disk(), log.folder());
+          log.setAside(name);
+          return truncation.apply(log, timestampMs);
+        },
+        done);
+    shard.setAside().onSetAside(directory, name, note);
+  }
+
+  private SetAsideNote note(ShardPartition partition, long offset, SetAsideReason reason) {
+    PartitionLog log = partition.log();
+    return new SetAsideNote(
+        partition.id(),
+        Math.max(offset, log.logStartOffset()),
+        log.logEndOffset(),
+        partition.leaderEpoch(),
+        reason,
+        loop.timestampMs());
+  }
+
+  /** Runs {@code next} after all earlier disk tasks, and holds back later tasks. */
+  private void afterDiskTasks(ShardPartition partition, Consumer<Boolean> done, Runnable next) {
     shard.work().runDiskTasks(partition);
     shard
         .work()
         .doInOrder(
             partition,
-            () -> {}, // After all earlier disk tasks.
-            () -> apply(partition, truncation, done),
+            () -> {},
+            () -> {
+              partition.held(true);
+              next.run();
+            },
             // In a later turn, when the partition refuses writes.
             () -> loop.soon(() -> goOn(partition, done, false)));
+  }
+
+  /** The disk has failed before the log was changed. */
+  private void fail(ShardPartition partition, Throwable failure, Consumer<Boolean> done) {
+    shard.failures().onFailure(partition, failure);
+    goOn(partition, done, false);
   }
 
   private void goOn(ShardPartition partition, Consumer<Boolean> done, boolean isTruncated) {
@@ -108,6 +214,7 @@ public final class LogTruncations {
     partition.appends().endWriting();
     if (partition.isOpen()) {
       shard.work().runDiskTasks(partition);
+      shard.work().goOn(partition);
     }
     done.accept(isTruncated);
     shard.appends().proceed(partition);
@@ -115,7 +222,6 @@ public final class LogTruncations {
 
   private void apply(ShardPartition partition, Truncation truncation, Consumer<Boolean> done) {
     PartitionLog log = partition.log();
-    partition.held(true);
     shard
         .work()
         .inOrder(

@@ -3,10 +3,11 @@ package io.gofka.log.replication;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.WarningInterval;
+import io.gofka.log.aside.SetAsideReason;
+import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
-import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.MarkerSearch;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState;
@@ -30,8 +31,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Makes logs of tiered partitions continue the bucket. A log that <em>adopts</em> loses its records
- * and begins at the bucket's end, with the producer state stored there.
+ * Makes logs of tiered partitions continue the bucket. A log that <em>adopts</em> sets its records
+ * aside and begins at the bucket's end, with the producer state stored there.
  *
  * <p>A follower's rules are in {@link io.gofka.log.replica.FollowerReplica}. A new leader adopts
  * before it serves, if its log ends earlier or has another history. Its image has the final
@@ -83,7 +84,7 @@ final class ShardAdoptions {
   /**
    * A follower adopts.
    *
-   * @param wanted see {@link LogTruncations#truncate}
+   * @param wanted see {@link LogTruncations#truncateFully}
    * @param ended called in any case; the log shows the result
    */
   void adopt(
@@ -196,10 +197,11 @@ final class ShardAdoptions {
       Optional<String> loss,
       BooleanSupplier wanted,
       Consumer<Boolean> done) {
-    truncations.truncate(
+    truncations.truncateFully(
         partition,
         // Tiered storage may have been switched off meanwhile, and on again with another folder.
         () -> wanted.getAsBoolean() && committed(partition).nextOffset() >= offset,
+        () -> Optional.of(loss.isPresent() ? SetAsideReason.LOST_OBJECTS : reasonToKeep(partition)),
         (log, timestampMs) -> {
           LOG.info(
               "{}: the log with offsets {} to {} is emptied, and continues the bucket at {}",
@@ -207,18 +209,26 @@ final class ShardAdoptions {
               log.logStartOffset(),
               log.logEndOffset(),
               offset);
-          if (loss.isPresent()) {
-            String stray = LogDirectory.stray(log.folder(), shard.newUniqueId());
-            LOG.warn(
-                "{} may have the last copy of records, and is kept as {}. {}",
-                log.folder(),
-                stray,
-                loss.get());
-            log.setAside(stray);
-          }
+          loss.ifPresent(why -> LOG.warn("{}: {}", partition.id(), why));
           return log.truncateFullyAndStartAt(offset, last.map(PieceMeta::producers), timestampMs);
         },
         done);
+  }
+
+  /**
+   * The bucket has objects for the log's offsets, but perhaps with the records of another leader.
+   */
+  private static SetAsideReason reasonToKeep(ShardPartition partition) {
+    PartitionLog log = partition.log();
+    TierPointer pointer = committed(partition);
+    int lastEpoch = partition.replicaLog().lastRecordEpoch();
+    if (lastEpoch == pointer.lastEpoch() && log.logEndOffset() <= pointer.endOffset()) {
+      return SetAsideReason.COPIED_AGAIN;
+    }
+    return log.highWatermark() > pointer.nextOffset()
+        ? SetAsideReason.COMMITTED
+        : SetAsideRules.forUncompared(partition.image(), lastEpoch)
+            .orElse(SetAsideReason.COPIED_AGAIN);
   }
 
   private static TierPointer committed(ShardPartition partition) {

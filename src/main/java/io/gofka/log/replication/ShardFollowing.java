@@ -2,6 +2,8 @@ package io.gofka.log.replication;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.Loggers;
+import io.gofka.log.aside.SetAsideReason;
+import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.FollowerReplica;
@@ -11,6 +13,7 @@ import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ToLeader;
 import io.gofka.log.replication.FollowedPartition.Adopt;
 import io.gofka.log.replication.FollowedPartition.Append;
+import io.gofka.log.replication.FollowedPartition.ReplicateAgain;
 import io.gofka.log.replication.FollowedPartition.Step;
 import io.gofka.log.replication.FollowedPartition.Sync;
 import io.gofka.log.replication.FollowedPartition.TruncateFullyAndStartAt;
@@ -31,6 +34,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
@@ -212,8 +217,7 @@ final class ShardFollowing {
       } else if (effect instanceof FollowerReplica.Sync) {
         followed.steps().add(new Sync());
       } else if (effect instanceof FollowerReplica.TruncateTo cut) {
-        tell(partition, followed, cut);
-        followed.steps().add(new TruncateTo(cut.offset()));
+        followed.steps().add(new TruncateTo(cut.offset(), cut.belowHighWatermark()));
       } else if (effect instanceof FollowerReplica.TruncateFullyAndStartAt start) {
         LOG.info(
             "{}: the leader's log begins at {}, after the end of this one at {}: it is copied anew"
@@ -230,11 +234,12 @@ final class ShardFollowing {
       } else if (effect instanceof FollowerReplica.ReplicateAgain) {
         LOG.warn(
             "{}: the log is deleted and copied again from leader {}: it ends at {}, and compaction"
-                + " has removed records without which the two would differ in some keys",
+                + " has removed records without which the two would differ in some keys."
+                + " The old log is set aside until the replica is in sync",
             partition.id(),
             followed.leaderId(),
             partition.log().logEndOffset());
-        followed.steps().add(new TruncateFullyAndStartAt(0));
+        followed.steps().add(new ReplicateAgain());
       } else if (effect instanceof FollowerReplica.HighWatermarkAdvanced advanced) {
         shard.onCommitted(partition, advanced.highWatermark());
       } else if (effect instanceof FollowerReplica.LogStartAdvanced advanced) {
@@ -257,14 +262,12 @@ final class ShardFollowing {
     proceed(partition, followed);
   }
 
-  private static void tell(
-      ShardPartition partition, FollowedPartition followed, FollowerReplica.TruncateTo cut) {
-    PartitionLog log = partition.log();
+  private static void tell(PartitionLog log, FollowedPartition followed, TruncateTo cut) {
     if (cut.belowHighWatermark()) {
       LOG.error(
           "{}: records from {} on are lost, though they were committed up to {}: the leader {} of"
-              + " epoch {} was elected without them",
-          partition.id(),
+              + " epoch {} was elected without them. `gofka set-aside` shows this broker's copy",
+          log.partition(),
           cut.offset(),
           log.highWatermark(),
           followed.leaderId(),
@@ -273,7 +276,7 @@ final class ShardFollowing {
       LOG.info(
           "{}: truncated uncommitted records from {} to {}, leader {} of epoch {} doesn't have"
               + " it",
-          partition.id(),
+          log.partition(),
           cut.offset(),
           log.logEndOffset(),
           followed.leaderId(),
@@ -356,25 +359,59 @@ final class ShardFollowing {
       } else if (next instanceof Sync) {
         sync(partition, followed);
       } else if (next instanceof TruncateTo cut) {
-        truncations.truncateTo(
-            partition,
-            () -> partition.isFollowedAs(followed),
-            cut.offset(),
-            done -> ended(partition, followed, Ended.TRUNCATED));
+        truncate(partition, followed, cut);
       } else if (next instanceof Adopt adopt) {
         adoptions.adopt(
             partition,
             adopt.pointer(),
-            () -> partition.isFollowedAs(followed),
+            wanted(partition, followed),
             () -> ended(partition, followed, Ended.TRUNCATED));
       } else if (next instanceof TruncateFullyAndStartAt start) {
-        truncations.truncate(
+        // The leader has deleted these offsets, but perhaps with other records.
+        startAt(
             partition,
-            () -> partition.isFollowedAs(followed),
-            (log, timestampMs) -> log.truncateFullyAndStartAt(start.offset(), timestampMs),
-            done -> ended(partition, followed, Ended.TRUNCATED));
+            followed,
+            start.offset(),
+            () ->
+                SetAsideRules.forUncompared(
+                    partition.image(), partition.replicaLog().lastRecordEpoch()));
+      } else if (next instanceof ReplicateAgain) {
+        startAt(partition, followed, 0, () -> Optional.of(SetAsideReason.COPIED_AGAIN));
       }
     }
+  }
+
+  /** The role doesn't change while a truncation holds the log, but the image does. */
+  private static BooleanSupplier wanted(ShardPartition partition, FollowedPartition followed) {
+    return () ->
+        isCurrent(partition, followed) && partition.leaderEpoch() == followed.leaderEpoch();
+  }
+
+  private void truncate(ShardPartition partition, FollowedPartition followed, TruncateTo cut) {
+    PartitionLog before = partition.log();
+    truncations.truncateTo(
+        partition,
+        wanted(partition, followed),
+        cut.offset(),
+        done -> {
+          if (done) {
+            tell(before, followed, cut);
+          }
+          ended(partition, followed, Ended.TRUNCATED);
+        });
+  }
+
+  private void startAt(
+      ShardPartition partition,
+      FollowedPartition followed,
+      long offset,
+      Supplier<Optional<SetAsideReason>> reason) {
+    truncations.truncateFully(
+        partition,
+        wanted(partition, followed),
+        reason,
+        (log, timestampMs) -> log.truncateFullyAndStartAt(offset, timestampMs),
+        done -> ended(partition, followed, Ended.TRUNCATED));
   }
 
   /**
@@ -395,9 +432,10 @@ final class ShardFollowing {
       return;
     }
     long baseOffset = first.baseOffset();
-    truncations.truncate(
+    truncations.truncateFully(
         partition,
-        () -> partition.isFollowedAs(followed),
+        wanted(partition, followed),
+        Optional::empty,
         (empty, timestampMs) -> empty.truncateFullyAndStartAt(baseOffset, timestampMs),
         done -> {
           if (done && isCurrent(partition, followed)) {

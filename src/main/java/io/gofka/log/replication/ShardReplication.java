@@ -176,6 +176,11 @@ public final class ShardReplication {
     otherBrokers = false;
   }
 
+  /** Whether the current image is at least as new as this process. */
+  public boolean isRegistered() {
+    return isKnown(image);
+  }
+
   /** Whether an image contains the registration of this process. */
   private boolean isKnown(ClusterImage candidate) {
     return candidate.metadataOffset() >= settings.brokerEpoch();
@@ -217,6 +222,9 @@ public final class ShardReplication {
   }
 
   private void assume(ShardPartition partition) {
+    if (partition.state() == LogState.OFFLINE && !shard.isStopping() && isRegistered()) {
+      shard.setAside().maybeCopyAgain(partition);
+    }
     if (!partition.isOpen() || shard.isStopping() || !isKnown(image)) {
       resign(partition);
     } else if (partition.image().leader() == brokerId) {

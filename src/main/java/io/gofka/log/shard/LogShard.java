@@ -68,6 +68,7 @@ public final class LogShard {
   private final RecordDeletion deletion;
   private final ShardCleaning cleanings;
   private final ShardOpening opening;
+  private final ShardSetAside setAside;
   private final ShardMoves moves;
   private final ShardTidying tidying;
   private final ShardMemory memory;
@@ -118,6 +119,7 @@ public final class LogShard {
     this.deletion = new RecordDeletion(this, loop);
     this.cleanings = new ShardCleaning(this, loop);
     this.opening = new ShardOpening(this, loop, this.directories);
+    this.setAside = new ShardSetAside(this, loop);
     this.moves = new ShardMoves(this, loop, this.directories);
     this.tidying = new ShardTidying(this, loop);
     this.memory = new ShardMemory(this, loop);
@@ -230,6 +232,10 @@ public final class LogShard {
     return opening;
   }
 
+  public ShardSetAside setAside() {
+    return setAside;
+  }
+
   public ShardMoves moves() {
     return moves;
   }
@@ -265,6 +271,7 @@ public final class LogShard {
             runFiles.start(
                 () -> {
                   announceDirectories();
+                  setAside.expiry().start();
                   started.run();
                 },
                 failure),
@@ -478,13 +485,15 @@ public final class LogShard {
     if (partition == null) {
       return;
     }
+    boolean isSpare = setAside.isSpare(partition);
+    setAside.forget(partition);
     moves.cancel(partition);
     partition.leave();
     replication.resign(partition);
     appends.proceed(partition);
     reads.wake(partition);
     work.abandon(partition);
-    cleanings.afterCleaning(id, () -> opening.remove(partition));
+    cleanings.afterCleaning(id, () -> opening.remove(partition, isSpare));
   }
 
   /** Regular maintenance of all logs. */
@@ -525,6 +534,10 @@ public final class LogShard {
 
   public ClusterImage image() {
     return image;
+  }
+
+  LogConfig configOf(String topic) {
+    return configs.apply(image, topic);
   }
 
   public Collection<ShardPartition> partitions() {

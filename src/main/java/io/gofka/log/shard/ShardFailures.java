@@ -119,6 +119,7 @@ public final class ShardFailures {
       onBug(partition, failure);
     } else if (failure instanceof LogCorruptException) {
       takeOffline(partition, failure.getMessage(), Optional.empty());
+      shard.setAside().onDamaged(partition);
     } else if (partition.state() == LogState.OPENING) {
       becomeUnopened(partition, failure);
     }
@@ -151,7 +152,7 @@ public final class ShardFailures {
       takeOffline(partition, failure.getMessage(), Optional.empty());
       return;
     }
-    if (!partition.state().canBecome(LogState.UNOPENED)) {
+    if (partition.isGone() || partition.isDown()) {
       return; // The partition is deleted, or offline already.
     }
     partition.openLog().ifPresent(PartitionLog::closeFiles);

@@ -1,6 +1,10 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.Loggers;
+import io.gofka.log.aside.FolderSurvey;
+import io.gofka.log.aside.SetAsideNote;
+import io.gofka.log.aside.SetAsideReason;
+import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.shard.ShardDirectories.Place;
 import io.gofka.platform.bus.Loop;
@@ -12,8 +16,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
-import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -42,6 +47,10 @@ final class ShardFolders {
   private final Map<String, Throwable> stuck = new HashMap<>();
   private final Map<String, FolderRenames> renames = new HashMap<>();
   private final List<OldCopy> oldCopies = new ArrayList<>();
+  // Filled by the worker.
+  private final Queue<Renamed> unneeded = new ConcurrentLinkedQueue<>();
+
+  private record Renamed(LogDirectory directory, String folder) {}
 
   /** A folder to be removed while its partition is served from another directory. */
   private record OldCopy(String directory, String folder) {}
@@ -100,11 +109,16 @@ final class ShardFolders {
         full -> removals.deleteAfter(full ? 1 : delayMs, directory, deleted));
   }
 
-  /** Renames the folder of a removed replica, and never deletes it. */
-  void keep(LogDirectory directory, String folder, String why) {
-    String stray = LogDirectory.stray(folder, shard.newUniqueId());
-    LOG.warn("{} may have the last copy of records, and is kept as {}. {}", folder, stray, why);
-    rename(directory, folder, stray, full -> {});
+  /** Keeps the folder of a removed replica whose records the bucket may lack. */
+  void keep(ShardPartition partition, String why) {
+    LOG.warn("{}: {}", partition.id(), why);
+    shard
+        .setAside()
+        .keep(
+            partition,
+            LogDirectory.folderOf(partition.id()),
+            partition.directory(),
+            SetAsideReason.LOST_OBJECTS);
   }
 
   /** Whether a new partition waits for this folder name. */
@@ -115,8 +129,7 @@ final class ShardFolders {
   /**
    * @param done called with whether the disk is full
    */
-  private void rename(
-      LogDirectory directory, String folder, String renamed, Consumer<Boolean> done) {
+  void rename(LogDirectory directory, String folder, String renamed, Consumer<Boolean> done) {
     renames
         .computeIfAbsent(
             directory.name(), name -> new FolderRenames(shard.work(), directory.disk()))
@@ -233,7 +246,7 @@ final class ShardFolders {
   void setAside(List<Place> strays) {
     for (Place stray : strays) {
       try {
-        setAside(stray.directory(), stray.folder().name(), stray.folder().topicId());
+        setAside(stray.directory(), stray.folder().name());
       } catch (IOException failure) {
         LOG.warn(
             "Failed to rename {} in {}, which belongs to no partition",
@@ -244,15 +257,38 @@ final class ShardFolders {
     }
   }
 
-  /** On the worker thread. */
-  void setAside(LogDirectory directory, String folder, Optional<UUID> owner) throws IOException {
+  /** On the worker thread: frees the name of a folder that belongs to no replica of this broker. */
+  void setAside(LogDirectory directory, String folder) throws IOException {
+    Disk disk = directory.disk();
+    if (directory.topicIdOf(folder).filter(shard.image()::wasDeleted).isPresent()
+        || FolderSurvey.hasNoRecords(disk, folder)) {
+      String deleted = LogDirectory.deleted(folder, shard.newUniqueId());
+      LOG.info(
+          "{} in {} is deleted: its topic was deleted, or it has no records",
+          folder,
+          directory.name());
+      disk.rename(folder, deleted);
+      unneeded.add(new Renamed(directory, deleted));
+      return;
+    }
     String stray = LogDirectory.stray(folder, shard.newUniqueId());
-    LOG.warn(
-        "{} in {} belongs to no partition of this broker (topic id {}) and is renamed to {}",
-        folder,
-        directory.name(),
-        owner.map(Object::toString).orElse("unknown"),
-        stray);
-    directory.disk().rename(folder, stray);
+    try {
+      SetAsideNote found = FolderSurvey.of(disk, folder, folder);
+      SetAsideNote note =
+          found.with(
+              SetAsideRules.forUnassigned(shard.image(), found.partition()), loop.timestampMs());
+      note.tryWrite(disk, folder);
+      ShardSetAside.log(directory, stray, note);
+    } catch (IOException unreadable) {
+      ShardSetAside.logUnreadable(directory, stray, unreadable);
+    }
+    disk.rename(folder, stray);
+  }
+
+  /** Deletes the folders that the start has found to be of no use. */
+  void deleteUnneeded() {
+    for (Renamed next = unneeded.poll(); next != null; next = unneeded.poll()) {
+      remove(next.directory(), next.folder(), 1); // The first rename is not durable.
+    }
   }
 }

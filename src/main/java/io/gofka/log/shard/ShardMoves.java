@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.message.MoveLogs;
 import io.gofka.log.message.MoveLogs.Move;
 import io.gofka.log.message.MoveLogs.Moved;
@@ -141,6 +142,10 @@ public final class ShardMoves {
                 .flatMap(shard::partition);
         if (moved.isPresent() && moved.get().state() != LogState.SERVING) {
           continue; // Left to the next start.
+        }
+        if (moved.isPresent() && !moved.get().log().isOnDisk()) {
+          shard.setAside().keep(moved.get(), future.name(), target, SetAsideReason.UNFINISHED_MOVE);
+          continue;
         }
         moved
             .filter(partition -> !partition.isIn(target) && !moves.containsKey(partition))

@@ -132,6 +132,7 @@ final class ShardOpening {
               outcomes.stream().filter(each -> each.log().isPresent()).count(),
               loop.nowMs() - beganMs);
           removeLeftovers();
+          folders.deleteUnneeded();
           shard.moves().resume();
           started.run();
         },
@@ -193,8 +194,11 @@ final class ShardOpening {
       return LogRecovery.openIdentified(
           directory.disk(), folder, id, partition.config(), loop.timestampMs(), jitter(id), memory);
     }
+    if (directory.disk().list(folder).isEmpty()) {
+      return newLog(partition); // The disk may have failed just after the old log was set aside.
+    }
     if (PartitionMetadata.mayBeOfAnotherTopic(directory.disk(), folder, id)) {
-      folders.setAside(directory, folder, directory.topicIdOf(folder));
+      folders.setAside(directory, folder);
       return newLog(partition);
     }
     return LogRecovery.open(
@@ -280,6 +284,11 @@ final class ShardOpening {
             failure -> shard.failures().onOpeningFailed(partition, failure));
   }
 
+  /** Gives a new log to a partition whose folder is gone. */
+  void openEmpty(ShardPartition partition) {
+    opened(partition, newLog(partition));
+  }
+
   /** Changes the log directory of a partition without records. */
   void createIn(ShardPartition partition, LogDirectory directory) {
     directories.removed(partition.directory());
@@ -311,8 +320,8 @@ final class ShardOpening {
             });
   }
 
-  /** The partition no longer belongs to this broker: deletes its files. */
-  void remove(ShardPartition partition) {
+  /** The partition no longer belongs to this broker: deletes its files, or sets them aside. */
+  void remove(ShardPartition partition, boolean isSpare) {
     if (folders.stopWaiting(partition)) {
       return; // It has never had any files.
     }
@@ -329,16 +338,23 @@ final class ShardOpening {
     } else {
       LogDirectory directory = partition.directory();
       // The write in progress may be creating the folder.
-      partition.appends().whenNotWriting(() -> removeUnlessLastCopy(partition, directory, log));
+      partition
+          .appends()
+          .whenNotWriting(() -> removeUnlessLastCopy(partition, directory, log, isSpare));
     }
   }
 
   /** The new replicas of a tiered partition have not copied the uploaded records. */
   private void removeUnlessLastCopy(
-      ShardPartition partition, LogDirectory directory, Optional<PartitionLog> log) {
+      ShardPartition partition,
+      LogDirectory directory,
+      Optional<PartitionLog> log,
+      boolean isSpare) {
     String folder = LogDirectory.folderOf(partition.id());
     Runnable remove =
-        () -> folders.remove(directory, folder, partition.config().fileDeleteDelayMs());
+        isSpare
+            ? () -> folders.remove(directory, folder, partition.config().fileDeleteDelayMs())
+            : () -> shard.setAside().keepRemoved(partition);
     Optional<LastCopyCheck> check =
         shard
             .image()
@@ -355,15 +371,15 @@ final class ShardOpening {
             check.get(),
             loss ->
                 unlessStopping(
-                    () ->
-                        loss.ifPresentOrElse(why -> folders.keep(directory, folder, why), remove)),
+                    () -> loss.ifPresentOrElse(why -> folders.keep(partition, why), remove)),
             failure ->
                 unlessStopping(
                     () -> {
                       if (folders.isWanted(folder)) {
-                        folders.keep(directory, folder, failure.getMessage());
+                        folders.keep(partition, failure.getMessage());
                       } else {
-                        Runnable retry = () -> removeUnlessLastCopy(partition, directory, log);
+                        Runnable retry =
+                            () -> removeUnlessLastCopy(partition, directory, log, isSpare);
                         loop.after(ShardFolders.RENAME_RETRY_MS, () -> unlessStopping(retry));
                       }
                     }));

@@ -169,7 +169,7 @@ public final class ShardPartition {
   }
 
   /** The log directory. */
-  LogDirectory directory() {
+  public LogDirectory directory() {
     return directory.orElseThrow(() -> new IllegalStateException(id + " is in no directory"));
   }
 
@@ -299,6 +299,14 @@ public final class ShardPartition {
   /** Present while this broker copies the partition from its leader. */
   public Optional<FollowedPartition> followed() {
     return followed;
+  }
+
+  /** Whether the log is known to have no committed record that the leader lacks. */
+  boolean agreesWithLeader() {
+    return image.isr().contains(brokerId)
+        || followed
+            .filter(role -> role.leaderEpoch() == leaderEpoch() && role.replica().isFollowing())
+            .isPresent();
   }
 
   /** Whether that is still the current role. */

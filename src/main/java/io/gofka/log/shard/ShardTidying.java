@@ -1,6 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.Loggers;
+import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
@@ -33,6 +34,7 @@ final class ShardTidying {
 
   /** The directory accepts no records: those that are in the bucket make room. */
   void onFull(LogDirectory directory) {
+    shard.setAside().expiry().onShortOfRoom(directory);
     shard.partitions().stream()
         .filter(each -> each.isIn(directory) && isTiered(each))
         .forEach(this::tidy);
@@ -58,6 +60,9 @@ final class ShardTidying {
       tidy(partition); // Another write has started meanwhile.
       return;
     }
+    if (isTiered(partition) && mayHaveLostBranch(partition)) {
+      return; // The bucket may have other records at these offsets.
+    }
     if (partition.state() == LogState.WRITES_REFUSED) {
       makeRoom(partition, timestampMs);
       warnOfHold(partition);
@@ -82,6 +87,12 @@ final class ShardTidying {
     } catch (IOException failure) {
       shard.failures().onFailure(partition, failure);
     }
+  }
+
+  private static boolean mayHaveLostBranch(ShardPartition partition) {
+    return !partition.agreesWithLeader()
+        && SetAsideRules.mayHaveLostSince(
+            partition.image(), partition.replicaLog().lastRecordEpoch());
   }
 
   private static void warnOfHold(ShardPartition partition) {

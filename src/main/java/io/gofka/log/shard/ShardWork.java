@@ -96,7 +96,8 @@ public final class ShardWork {
     goOn(partition);
   }
 
-  private void goOn(ShardPartition partition) {
+  /** Runs the queued disk tasks, unless they have to wait. */
+  public void goOn(ShardPartition partition) {
     if (partition.state().isWhole() && !partition.isHeld() && !partition.diskTasks().isRunning()) {
       run(
           partition,

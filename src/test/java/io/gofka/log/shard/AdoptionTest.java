@@ -121,6 +121,49 @@ class AdoptionTest {
   }
 
   @Test
+  void branchFromBeforeAnUncleanElectionIsKeptThoughTheBucketHasItsOffsets() throws IOException {
+    tiered.cluster.configure(
+        TieredShards.TOPIC,
+        Map.of(
+            "internal.segment.bytes",
+            "100",
+            "remote.storage.enable",
+            "true",
+            "local.retention.bytes",
+            "1"));
+    tiered.appendPlain(3);
+    tiered.elect(2);
+    tiered.cluster.change(
+        TieredShards.TOPIC, DivergingShards.next(tiered.state(), List.of(1, 2), List.of(2), 1));
+    tiered.appendPlain(6);
+    tiered.upload(5);
+    assertEquals(List.of(0L, 3L), tiered.local(1));
+    tiered.connect();
+
+    assertEquals(List.of(5L, 6L), tiered.local(1));
+    assertEquals(
+        List.of("KEPT UNCLEAN_ELECTION 0-3"),
+        DivergingShards.setAside(tiered.cluster.broker(1).disk()));
+  }
+
+  @Test
+  void oldLogOfAReplicaThatAdoptsStaysUntilTheReplicaIsInSync() throws IOException {
+    tiered.connect();
+    tiered.appendPlain(2);
+    tiered.cluster.cut(1, 2);
+    tiered.elect(1);
+    tiered.appendPlain(4);
+    tiered.upload(4);
+    tiered.log(1).deleteBefore(4);
+    tiered.connect();
+    var disk = tiered.cluster.broker(2).disk();
+    assertEquals(List.of("EXPIRING COPIED_AGAIN 0-2"), DivergingShards.setAside(disk));
+
+    tiered.cluster.advance(SetAsideExpiry.CHECK_INTERVAL_MS);
+    assertEquals(List.of(), DivergingShards.setAside(disk));
+  }
+
+  @Test
   void waitingReplicaCopiesEverythingWhenTieredStorageIsSwitchedOff() throws IOException {
     uploadFourOfSix();
     tiered.isBucketDown = true;

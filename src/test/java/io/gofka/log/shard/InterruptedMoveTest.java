@@ -137,7 +137,11 @@ class InterruptedMoveTest extends TwoDirectories {
     assertEquals(values, values());
     host.advance(ShardFolders.REMOVAL_RETRY_MS);
     host.runAll();
-    assertEquals(List.of(), memoryA.files(LogFiles.SEGMENT));
+    assertEquals(
+        List.of(),
+        memoryA.files(LogFiles.SEGMENT).stream()
+            .filter(file -> !file.contains("-stray/"))
+            .toList());
     assertEquals(
         List.of(), memoryB.files("").stream().filter(each -> each.contains("-future")).toList());
   }
@@ -146,12 +150,7 @@ class InterruptedMoveTest extends TwoDirectories {
   void afterTheEndOfTheLogWasCut() throws IOException {
     List<String> values = beginSlowMove();
     List<Boolean> cut = new ArrayList<>();
-    new LogTruncations(shard, host)
-        .truncate(
-            fixture.partition(ID),
-            () -> true,
-            (log, timestampMs) -> log.truncateTo(10, timestampMs),
-            cut::add);
+    new LogTruncations(shard, host).truncateTo(fixture.partition(ID), () -> true, 10, cut::add);
     host.runAll();
     assertEquals(List.of(true), cut);
     finishFast();

@@ -31,6 +31,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.image.Images;
+import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -82,6 +83,7 @@ public final class ReplicatedShards {
     private final Deque<ToFollower> outbox = new ArrayDeque<>();
     private final Deque<Runnable> toLeaders = new ArrayDeque<>();
     private final Set<Integer> streams = new HashSet<>();
+    private Disk access = disk;
     private LogShard shard;
     private int sentWatermarks;
 
@@ -90,7 +92,7 @@ public final class ReplicatedShards {
     }
 
     private void start() throws IOException {
-      Disk used = id % 2 == 0 ? StrictDisks.asOnWindows(disk) : disk;
+      Disk used = id % 2 == 0 ? StrictDisks.asOnWindows(access) : access;
       shard =
           new LogShard(
               id,
@@ -117,6 +119,11 @@ public final class ReplicatedShards {
 
     public ManualShardHost host() {
       return host;
+    }
+
+    /** From the next start on, the shard reaches the disk through this wrapper. */
+    void use(Disk wrapper) {
+      access = wrapper;
     }
 
     MemoryDisk disk() {
@@ -380,9 +387,16 @@ public final class ReplicatedShards {
         new PartitionImage(
             state.replicas(),
             change.isr().stream().map(IsrChange.InSync::brokerId).toList(),
+            List.of(),
+            List.of(),
             state.leader(),
             state.leaderEpoch(),
-            state.partitionEpoch() + 1));
+            state.partitionEpoch() + 1,
+            List.of(),
+            List.of(),
+            LeaderRecoveryState.RECOVERED,
+            List.of(),
+            state.uncleanLeaderEpoch()));
     return ErrorCode.NONE;
   }
 

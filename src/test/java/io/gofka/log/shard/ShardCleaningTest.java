@@ -139,11 +139,7 @@ class ShardCleaningTest {
     ShardPartition cut = fixture.partition(partition);
     boolean[] done = new boolean[2];
     new LogTruncations(shard, host)
-        .truncate(
-            cut,
-            () -> true,
-            (log, timestampMs) -> log.truncateTo(5, timestampMs),
-            isTruncated -> done[0] = isTruncated);
+        .truncateTo(cut, () -> true, 5, isTruncated -> done[0] = isTruncated);
     while (!done[0]) {
       assertFalse(clean(partition));
       assertTrue(shard.cleanings().dirtiest().isEmpty());

@@ -81,6 +81,11 @@ public final class ShardFixture {
     return image;
   }
 
+  /** Only the next start sees this image. */
+  void unseen(ClusterImage next) {
+    image = next;
+  }
+
   // ---- start and stop
 
   /** It is the first of so many from its next start on, with a share of the partitions. */

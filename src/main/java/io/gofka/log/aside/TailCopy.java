@@ -1,0 +1,118 @@
+package io.gofka.log.aside;
+
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.partition.LogCut;
+import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.segment.LogSlice;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.UUID;
+
+/**
+ * Copies the end of a log into a {@link SetAsideFolder}, byte for byte. For a worker, while the log
+ * doesn't change. An unfinished copy is named like a deleted folder, so a start removes it.
+ */
+public final class TailCopy {
+  /** The disk tasks of other partitions run between two steps. */
+  private static final int STEP_BYTES = 8 << 20;
+
+  private static final int WRITE_BYTES = 1 << 20;
+
+  private final Disk disk;
+  private final LogCut cut;
+  private final SetAsideNote note;
+  private final String folder;
+  private final String unfinished;
+  private final String name;
+  private final Deque<Part> parts = new ArrayDeque<>();
+  private int copiedBytes;
+
+  private record Part(String source, int position, int length, String target) {}
+
+  public TailCopy(Disk disk, LogCut cut, SetAsideNote note, UUID unique) {
+    this.disk = disk;
+    this.cut = cut;
+    this.note = note;
+    this.folder = LogDirectory.folderOf(note.partition());
+    this.unfinished = LogDirectory.deleted(folder, unique);
+    this.name = note.reason().kind().nameFor(folder, unique);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** The folder to delete if the copy is given up. */
+  public String unfinished() {
+    return unfinished;
+  }
+
+  /** False, without any change, if the disk has no room for the copy. */
+  public boolean begin() throws IOException {
+    for (String file : disk.list(folder)) {
+      long baseOffset = LogFiles.offset(file, LogFiles.SEGMENT).orElse(-1);
+      if (baseOffset == cut.baseOffset()) {
+        add(file, cut.position(), cut.offset());
+      } else if (baseOffset > cut.baseOffset()) {
+        add(file, 0, baseOffset);
+      }
+    }
+    if (disk.refusesWrites(WRITE_BYTES + parts.stream().mapToLong(Part::length).sum())) {
+      return false;
+    }
+    disk.createFolder(unfinished);
+    return true;
+  }
+
+  private void add(String file, int position, long baseOffset) throws IOException {
+    String source = LogFiles.in(folder, file);
+    int length = Math.toIntExact(disk.size(source) - position);
+    if (length > 0) {
+      parts.add(new Part(source, position, length, LogFiles.segment(unfinished, baseOffset)));
+    }
+  }
+
+  /** True when the folder is complete and durable. */
+  public boolean step() throws IOException {
+    if (!parts.isEmpty()) {
+      copySome(parts.element());
+    }
+    if (!parts.isEmpty()) {
+      return false;
+    }
+    // This also syncs the names of the segments.
+    disk.replace(LogFiles.in(unfinished, SetAsideNote.FILE), note.encode());
+    disk.rename(unfinished, name);
+    disk.syncFolder(Disk.ROOT);
+    return true;
+  }
+
+  private void copySome(Part part) throws IOException {
+    int end = copiedBytes + Math.min(STEP_BYTES, part.length() - copiedBytes);
+    try (DiskFile from = disk.open(part.source());
+        DiskFile to = disk.open(part.target())) {
+      while (copiedBytes < end) {
+        int length = Math.min(WRITE_BYTES, end - copiedBytes);
+        ByteBuf bytes =
+            LogSlice.read(
+                from, part.position() + copiedBytes, length, PooledByteBufAllocator.DEFAULT);
+        try {
+          to.write(bytes, 0, length, copiedBytes);
+        } finally {
+          bytes.release();
+        }
+        copiedBytes += length;
+      }
+      to.sync();
+    }
+    if (copiedBytes == part.length()) {
+      parts.remove();
+      copiedBytes = 0;
+    }
+  }
+}

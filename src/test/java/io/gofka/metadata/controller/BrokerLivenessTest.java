@@ -19,9 +19,11 @@ import io.gofka.metadata.controller.BrokerLiveness.ProbeWanted;
 import io.gofka.metadata.controller.BrokerLiveness.StateWanted;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.TopicRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -107,6 +109,39 @@ class BrokerLivenessTest {
         .anyMatch(
             effect ->
                 effect instanceof StateWanted wanted && wanted.brokerId() == id && wanted.fenced());
+  }
+
+  private void threeBrokersInSync() {
+    brokers(3, 1, 2, 3);
+    image =
+        Images.apply(
+            image,
+            new TopicRecord().topicId(Images.id("t")).name("t"),
+            ToRecord.partition(
+                Images.id("t"),
+                0,
+                new PartitionImage(List.of(1, 2, 3), List.of(1, 2, 3), 1, 0, 0)));
+    liveness.onActive(image, 0);
+  }
+
+  @Test
+  void restartedBrokersAreFencedTogetherWithASilentBroker() {
+    threeBrokersInSync();
+    assertEquals(List.of(), liveness.onReplaced(image, broker(1), 10));
+    assertEquals(List.of(), liveness.onReplaced(image, broker(3), 20));
+    assertFalse(fences(liveness.onTick(image, GRACE_MS - 1), 1));
+    List<Effect> effects = liveness.onTick(image, GRACE_MS);
+    assertTrue(fences(effects, 1) && fences(effects, 2) && fences(effects, 3));
+  }
+
+  @Test
+  void deadBrokerIsFencedAsSoonAsOneSuccessorIsHeard() {
+    threeBrokersInSync();
+    assertEquals(List.of(), liveness.onReplaced(image, broker(1), 10));
+    heartbeat(3, false, 11);
+    List<Effect> effects = liveness.maybeEndPostponement(image, 11);
+    assertTrue(fences(effects, 1));
+    assertFalse(fences(effects, 2));
   }
 
   @Test

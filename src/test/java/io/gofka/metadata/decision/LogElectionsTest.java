@@ -1,0 +1,395 @@
+package io.gofka.metadata.decision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gofka.common.Uuids;
+import io.gofka.common.WaitReason;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.command.RegisterBroker;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.record.Images;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.ElectByLogsRequest;
+import io.gofka.protocol.message.ElectLeadersRequest;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.ReportReplicasCommand;
+import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLogReport;
+import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLoss;
+import io.gofka.protocol.message.ReportReplicasCommand.ReportedEpoch;
+import io.gofka.protocol.message.TopicRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** One partition on the brokers 1, 2 and 3, through registrations, fencings and reports. */
+class LogElectionsTest {
+  private static final long BRIEF_MS = 30_000;
+  private static final long LONG_MS = 300_000;
+  private static final UUID TOPIC = Images.id("orders");
+
+  private enum Found {
+    WHOLE,
+    DOUBTFUL,
+    LOST
+  }
+
+  private final MetadataDecisions decisions =
+      new MetadataDecisions(BrokerConfig.DEFAULTS, new SplittableRandom(1), Uuids::random);
+  private final Map<Integer, UUID> disks = new HashMap<>();
+  private ClusterImage image = Images.cluster();
+  private long nowMs;
+
+  private void cluster(int minIsr) {
+    apply(FeatureDecisions.firstLevels());
+    start(Found.WHOLE, 1, 2, 3);
+    apply(
+        List.of(
+            new TopicRecord().topicId(TOPIC).name("orders"),
+            ToRecord.partition(
+                TOPIC, 0, new PartitionImage(List.of(1, 2, 3), List.of(1, 2, 3), 1, 7, 0))));
+    set("min.insync.replicas", String.valueOf(minIsr));
+  }
+
+  @Test
+  void intactReplicasLeadWhileTheLastLeaderIsAway() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.WHOLE, 2, 3);
+    report(2, log(5));
+    assertWaits(WaitReason.REPORTS_DUE, 3);
+    report(3, log(5, 5));
+    assertLeads(3, false);
+    assertEquals(LeaderRecoveryState.RECOVERING, state().leaderRecoveryState());
+    assertEquals(List.of(List.of(1), List.of(2)), List.of(state().elr(), state().intactReplicas()));
+  }
+
+  @Test
+  void powerFailureWaitsForEachReplicaThatWasInSync() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.DOUBTFUL, 1, 2);
+    report(1, log(5));
+    nowMs += LONG_MS;
+    report(2, log(5));
+    assertWaits(WaitReason.LAST_COPY, 3);
+    start(Found.DOUBTFUL, 3);
+    report(3, log(5, 5));
+    assertLeads(3, false);
+  }
+
+  @Test
+  void powerFailureWaitsOnlySoLongForAReplicaThatWasOutOfSync() {
+    cluster(2);
+    fence(3);
+    fence(1, 2);
+    start(Found.DOUBTFUL, 1, 2);
+    report(1, log(5));
+    nowMs += LONG_MS - 1;
+    report(2, log(5, 5));
+    assertWaits(WaitReason.CRASH, 3);
+    nowMs++;
+    report(1, log(5));
+    assertLeads(2, true);
+  }
+
+  @Test
+  void doubtOutlivesTheNextRestart() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.DOUBTFUL, 1, 2);
+    start(Found.WHOLE, 1, 2);
+    report(1, log(5));
+    report(2, log(5));
+    assertWaits(WaitReason.LAST_COPY, 3);
+  }
+
+  @Test
+  void soleInSyncReplicaIsAwaitedAndLosesIfItReturnsEmpty() {
+    loseSoleInSyncReplica();
+    assertWaits(WaitReason.LAST_COPY, 1);
+    disks.remove(1);
+    start(Found.WHOLE, 1);
+    report(1, log());
+    assertLeads(3, true);
+  }
+
+  @Test
+  void unregisteredReplicaIsStillAwaited() {
+    loseSoleInSyncReplica();
+    apply(
+        List.of(new BrokerRemovalRecord().brokerId(1).brokerEpoch(image.brokers().get(1).epoch())));
+    assertWaits(WaitReason.LAST_COPY, 1);
+  }
+
+  @Test
+  void operatorGoesOnWithoutTheAwaitedBroker() {
+    loseSoleInSyncReplica();
+    var request = new ElectByLogsRequest().withoutBrokers(List.of(1));
+    assertEquals(
+        1,
+        run(decisions.logElections().elect(request.validateOnly(true), moment())).electedCount());
+    assertFalse(state().hasLeader());
+    run(decisions.logElections().elect(request.validateOnly(false), moment()));
+    assertLeads(3, true);
+    assertFalse(state().hadAllRecords(1));
+  }
+
+  @Test
+  void uncleanElectionBySettingTakesTheBestLog() {
+    loseSoleInSyncReplica();
+    set("unclean.leader.election.enable", "true");
+    report(2, log(5));
+    assertLeads(3, true);
+  }
+
+  @Test
+  void uncleanElectionOnRequestTakesTheBestLog() {
+    loseSoleInSyncReplica();
+    run(
+        decisions.steps(
+            Commands.ELECT_LEADERS,
+            new ElectLeadersRequest().electionType((byte) 1).topicPartitions(null)));
+    assertLeads(3, true);
+  }
+
+  @Test
+  void unreadableLogIsAwaitedUnlessAnotherLogHasItsLastRecord() {
+    loseSoleInSyncReplica();
+    start(Found.DOUBTFUL, 1);
+    report(1, log().readable(false).endOffset(-1));
+    assertWaits(WaitReason.LAST_COPY, 1);
+    report(1, log(5, 5, 5).readable(false));
+    assertWaits(WaitReason.LAST_COPY, 1);
+    report(1, log(5, 5).readable(false));
+    assertLeads(3, true);
+  }
+
+  @Test
+  void laterEpochOfAnUnlistedReplicaLoses() { // Raft §5.4.2
+    cluster(2);
+    fence(3);
+    fence(1, 2);
+    start(Found.WHOLE, 1, 3);
+    report(1, log(5, 5, 5));
+    report(3, log(5, 6));
+    assertLeads(1, false);
+  }
+
+  @Test
+  void highWatermarkOfAnotherBranchStopsTheElection() {
+    cluster(2);
+    fence(3);
+    fence(1, 2);
+    start(Found.WHOLE, 1, 3);
+    report(1, log(5, 5, 5));
+    report(3, log(5, 6).highWatermark(2));
+    assertWaits(WaitReason.DIVERGED, 1);
+  }
+
+  @Test
+  void longerLogBeatsASnapshotThatLooksIntact() {
+    cluster(2);
+    fence(3);
+    fence(1, 2);
+    start(Found.WHOLE, 1);
+    report(1, log(5));
+    assertWaits(WaitReason.LAST_COPY, 2);
+    start(Found.WHOLE, 3);
+    report(3, log(5, 5));
+    assertEquals(3, state().leader());
+  }
+
+  @Test
+  void emptyDiskIsNoSecondLog() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.WHOLE, 1);
+    start(Found.LOST, 2);
+    report(1, log(5));
+    report(2, log());
+    assertWaits(WaitReason.LAST_COPY, 3);
+  }
+
+  @Test
+  void singleIntactLogWaitsBrieflyWithMinIsr1() {
+    cluster(1);
+    fence(1, 2, 3);
+    start(Found.WHOLE, 2);
+    report(2, log(5));
+    assertWaits(WaitReason.CRASH, 1, 3);
+    nowMs += BRIEF_MS;
+    report(2, log(5));
+    assertLeads(2, false);
+  }
+
+  @Test
+  void logThatContradictsTheBucketLoses() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.WHOLE, 1, 2);
+    report(1, log(5, 6, 6).continuesBucket(false));
+    report(2, log(5, 5));
+    assertLeads(2, false);
+  }
+
+  @Test
+  void reportOfAnEarlierProcessIsVoid() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.WHOLE, 1, 2);
+    report(1, log(5, 5));
+    start(Found.LOST, 1);
+    report(2, log(5));
+    assertWaits(WaitReason.REPORTS_DUE, 1);
+  }
+
+  @Test
+  void delayedLossOfTheStartIsIgnored() {
+    cluster(2);
+    send(1, new ReportReplicasCommand().losses(List.of(loss(Found.LOST))));
+    assertEquals(List.of(1, 2, 3), state().isr());
+  }
+
+  @Test
+  void withoutElrTheLastIsrIsComparedToo() {
+    cluster(2);
+    apply(
+        List.of(
+            new FeatureLevelRecord().feature(Features.ELIGIBLE_LEADER_REPLICAS).level((short) 0)));
+    fence(1, 2, 3);
+    start(Found.LOST, 1);
+    report(1, log());
+    assertWaits(WaitReason.LAST_COPY, 2, 3);
+    start(Found.WHOLE, 2, 3);
+    report(2, log(5));
+    report(3, log(5, 5));
+    assertLeads(3, false);
+    assertEquals(List.of(), state().lastKnownElr());
+  }
+
+  private void loseSoleInSyncReplica() {
+    cluster(1);
+    fence(2, 3);
+    fence(1);
+    start(Found.WHOLE, 2, 3);
+    report(2, log(5));
+    nowMs += LONG_MS;
+    report(3, log(5, 5));
+  }
+
+  /** A log with one record for each leader epoch that is given. */
+  private static ReplicaLogReport log(int... epochs) {
+    return new ReplicaLogReport()
+        .readable(true)
+        .continuesBucket(true)
+        .endOffset(epochs.length)
+        .epochs(
+            IntStream.range(0, epochs.length)
+                .filter(i -> i == 0 || epochs[i] != epochs[i - 1])
+                .mapToObj(i -> new ReportedEpoch().leaderEpoch(epochs[i]).startOffset(i))
+                .toList());
+  }
+
+  private static ReplicaLoss loss(Found found) {
+    return new ReplicaLoss().topicId(TOPIC).partitionEpoch(-1).lost(found == Found.LOST);
+  }
+
+  /** After an unclean stop. */
+  private void start(Found found, int... ids) {
+    for (int id : ids) {
+      UUID disk = disks.computeIfAbsent(id, broker -> new UUID(2, image.metadataOffset()));
+      run(
+          decisions.register(
+              new RegisterBroker(
+                  "n" + id,
+                  OptionalInt.of(id),
+                  Optional.of(new UUID(1, image.metadataOffset())),
+                  List.of(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  List.of(disk),
+                  OptionalLong.empty(),
+                  Features.supported())));
+      if (found != Found.WHOLE) {
+        send(id, new ReportReplicasCommand().losses(List.of(loss(found))));
+      }
+      apply(List.of(ToRecord.brokerChange(image.brokers().get(id), false, false)));
+    }
+  }
+
+  private void fence(int... ids) {
+    apply(
+        IntStream.of(ids)
+            .<MetadataRecord>mapToObj(
+                id -> ToRecord.brokerChange(image.brokers().get(id), true, false))
+            .toList());
+  }
+
+  private void set(String key, String value) {
+    apply(List.of(ToRecord.config(ConfigResource.topic("orders"), key, Optional.of(value))));
+  }
+
+  private void report(int id, ReplicaLogReport log) {
+    send(
+        id,
+        new ReportReplicasCommand()
+            .logs(List.of(log.topicId(TOPIC).leaderEpoch(state().leaderEpoch()))));
+  }
+
+  private void send(int id, ReportReplicasCommand command) {
+    command.brokerId(id).incarnationId(image.brokers().get(id).incarnationId());
+    apply(decisions.logElections().onReport(image, command, moment()).records());
+  }
+
+  private LogElections.Moment moment() {
+    return new LogElections.Moment(nowMs, id -> true, BRIEF_MS, LONG_MS);
+  }
+
+  private <R> R run(Steps<R> steps) {
+    while (true) {
+      Steps.Step<R> step = steps.next(image, image.metadataOffset() + 1);
+      apply(step.records());
+      if (step.last()) {
+        return step.reply();
+      }
+    }
+  }
+
+  private void apply(List<MetadataRecord> records) {
+    image = Images.apply(image, records.toArray(MetadataRecord[]::new));
+    image = Images.apply(image, decisions.sweep().next(image).toArray(MetadataRecord[]::new));
+  }
+
+  private PartitionImage state() {
+    return image.topic(TOPIC).orElseThrow().partitions().get(0);
+  }
+
+  private void assertLeads(int id, boolean unclean) {
+    assertEquals(id, state().leader());
+    assertEquals(unclean ? state().leaderEpoch() : -1, state().uncleanLeaderEpoch());
+  }
+
+  private void assertWaits(WaitReason reason, Integer... awaited) {
+    assertFalse(state().hasLeader(), state().toString());
+    var waiting =
+        run(decisions.logElections().elect(new ElectByLogsRequest().validateOnly(true), moment()))
+            .partitions()
+            .get(0);
+    assertEquals(Optional.of(reason), WaitReason.of(waiting.reason()));
+    assertEquals(List.of(awaited), waiting.awaitedBrokers());
+  }
+}

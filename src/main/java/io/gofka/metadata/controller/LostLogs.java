@@ -5,7 +5,6 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -61,13 +60,12 @@ public record LostLogs(
     return Optional.of(new LostLogs(former.id(), former.nodeId(), missing, known, emptied));
   }
 
-  /** Whether no other broker than this one can become the partition's leader. */
+  /** Whether only this broker had all committed records. */
   private static boolean restsOn(PartitionImage partition, int brokerId) {
-    List<Integer> leaders = new ArrayList<>(partition.isr());
-    leaders.addAll(partition.elr());
-    return leaders.isEmpty()
-        ? partition.lastKnownElr().contains(brokerId)
-        : Collections.frequency(leaders, brokerId) == leaders.size();
+    return partition.replicas().stream()
+        .filter(partition::hadAllRecords)
+        .toList()
+        .equals(List.of(brokerId));
   }
 
   /** Whether records may be lost for good. */
@@ -96,10 +94,10 @@ public record LostLogs(
     }
     return String.format(
         Locale.ROOT,
-        "%s. %s without another complete replica %s now empty%s: %s",
+        "%s. %s without another complete replica %s lost what only this broker had%s: %s",
         who,
         emptied.size() == 1 ? "1 partition" : emptied.size() + " partitions",
-        emptied.size() == 1 ? "is" : "are",
+        emptied.size() == 1 ? "has" : "have",
         all ? "" : " if stored there",
         names());
   }

@@ -177,7 +177,7 @@ class ClusterMemoryTest {
         List.of(
             "one was created with one partition.",
             "Broker 1 (gofka-1) has restarted without its data. 1 partition without another"
-                + " complete replica is now empty: one-0."),
+                + " complete replica has lost what only this broker had: one-0."),
         told());
     assertEquals(Level.WARN, memory.events().get(1).level());
     assertEquals(ClusterEvent.Type.DATA_LOST, memory.events().get(1).type());

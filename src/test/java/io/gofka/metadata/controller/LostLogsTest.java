@@ -57,7 +57,7 @@ class LostLogsTest {
     LostLogs lost = lost(image, NEW).orElseThrow();
     assertEquals(
         "Broker 2 (n2) has restarted without its data. 2 partitions without another complete"
-            + " replica are now empty: alone-0, alone-1",
+            + " replica have lost what only this broker had: alone-0, alone-1",
         lost.toString());
     assertEquals(Level.WARN, lost.level());
   }
@@ -68,7 +68,9 @@ class LostLogsTest {
     image = withState(image, 0, new PartitionImage(List.of(2, 1, 3), List.of(2), 2, 1, 1));
     LostLogs lost = lost(image, NEW).orElseThrow();
     assertTrue(
-        lost.toString().endsWith(" 1 partition without another complete replica is now empty: t-0"),
+        lost.toString()
+            .endsWith(
+                " 1 partition without another complete replica has lost what only this broker had: t-0"),
         lost::toString);
   }
 

@@ -14,8 +14,8 @@
  * follows. The rules of replication are in {@code io.gofka.log.replica}; {@code ShardLeading} and
  * {@code ShardFollowing} carry them out, {@code ShardPush} sends the leader's records to the
  * followers, {@code FollowerAppends} appends them to a follower's log, and {@code LogTruncations}
- * removes records that the leader doesn't have. Records of a partition with a single replica are
- * committed when they are written, without any of this.
+ * sets aside and removes records that the leader doesn't have. Records of a partition with a single
+ * replica are committed when they are written, without any of this.
  *
  * <ul>
  *   <li>{@code message}: the requests to shards.
@@ -80,10 +80,11 @@
  * are read separately, for read_committed reads only; {@code AbortedRebuild} can rebuild them.
  *
  * <p>A folder {@code *.<id>-delete} belongs to a deleted partition and is removed at the start. A
- * folder {@code *.<id>-stray} belongs to no partition that this broker knows, and is never changed.
- * A folder {@code *.<id>-future} is the unfinished copy of a partition that was moving to this log
- * directory: the next start begins the move again. {@code directory-moves} in a partition's folder
- * counts its completed moves: a decimal with a stamp.
+ * folder {@code *.<id>-stray} or {@code *.<id>-aside} has records that are set aside, and their
+ * note {@code set-aside}: see {@link io.gofka.log.aside.SetAsideFolder}. A folder {@code
+ * *.<id>-future} is the unfinished copy of a partition that was moving to this log directory: the
+ * next start begins the move again. {@code directory-moves} in a partition's folder counts its
+ * completed moves: a decimal with a stamp.
  *
  * <h2>Recovery after a crash</h2>
  *
@@ -97,9 +98,10 @@
  *
  * <p>Data that was durable according to the indexes, producer snapshots, leader epochs or the
  * synced offset is never truncated. When it is missing or damaged, the partition goes offline with
- * a {@link io.gofka.log.disk.LogCorruptException}, and its files stay unchanged. The stamp reveals
- * when a small file belongs to another partition or segment. Indexes, snapshots and epochs can be
- * rebuilt from the segments.
+ * a {@link io.gofka.log.disk.LogCorruptException}, and its files stay unchanged; {@code
+ * ShardSetAside} renames their folder once another replica leads. The stamp reveals when a small
+ * file belongs to another partition or segment. Indexes, snapshots and epochs can be rebuilt from
+ * the segments.
  *
  * <h2>How compaction replaces segments</h2>
  *

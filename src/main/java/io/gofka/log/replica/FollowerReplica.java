@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
  *
  * <ul>
  *   <li>The log is truncated only by leader epochs, never to the high watermark (KIP-101, KIP-279),
- *       and only after an answer of the leader in the current session. It is deleted as a whole
+ *       and only after an answer of the leader in the current session. It is given up as a whole
  *       when the leader finds that compaction has made the two logs incompatible.
  *   <li>The leader's high watermark is used only after the leader has confirmed that this log is a
  *       prefix of its own, and only up to this log's end (KAFKA-14704).
@@ -86,13 +86,13 @@ public final class FollowerReplica {
   public record TruncateFullyAndStartAt(long offset) implements Effect {}
 
   /**
-   * Delete the whole log and let it begin at the pointer's next offset, with the bucket's producer
-   * state. Then call {@link #onTruncated}, also when the bucket has failed.
+   * Set the whole log aside and let it begin at the pointer's next offset, with the bucket's
+   * producer state. Then call {@link #onTruncated}, also when the bucket has failed.
    */
   public record Adopt(TierPointer pointer) implements Effect {}
 
   /**
-   * Delete the whole log, because with the leader's further records it might not give the same
+   * Set the whole log aside, because with the leader's further records it might not give the same
    * value for each key as the leader's log; then call {@link #onTruncated}.
    */
   public record ReplicateAgain() implements Effect {}

@@ -81,10 +81,10 @@ class TieredCopiesIT {
       upload(staging, List.of("written", "expired"), List.of("staging"), 301);
       upload(original, List.of("written", "expired"), RECORDS.subList(300, 400), 400);
       original.stop();
-      long round = lastRound();
+      long round = lastRound(bucket);
       Await.slowlyUntil(
           () -> "the copy has run for two delete delays",
-          () -> lastRound() > round + ROUNDS_OF_TWO_DELAYS);
+          () -> lastRound(bucket) > round + ROUNDS_OF_TWO_DELAYS);
       assertEquals("staging", read(staging, "written", 301).get(300));
       staging.stop();
 
@@ -126,7 +126,7 @@ class TieredCopiesIT {
       assertEquals(RECORDS, read(mended, "old", 400));
       assertEquals(
           List.of(),
-          keys().filter(key -> key.startsWith("typo/") && !key.contains("/check-")).toList());
+          keys(bucket).filter(key -> key.startsWith("typo/") && !key.contains("/check-")).toList());
     }
   }
 
@@ -153,12 +153,12 @@ class TieredCopiesIT {
       restart(first, before);
       upload(first, topics, RECORDS.subList(200, 300), 300);
       assertEquals(RECORDS.subList(0, 300), read(first, "a", 300));
-      assertEquals(0, lastRound());
+      assertEquals(0, lastRound(bucket));
 
       restart(first, GofkaProcess.jar());
       restart(cluster.node(3), GofkaProcess.jar());
       upload(first, topics, RECORDS.subList(300, 400), 400);
-      assertTrue(lastRound() > 0);
+      assertTrue(lastRound(bucket) > 0);
       assertPrints(first, 0, "tiered claim", "There is nothing to claim");
       topics.forEach(topic -> assertEquals(RECORDS, read(first, topic, 400), topic));
     }
@@ -219,13 +219,13 @@ class TieredCopiesIT {
         });
   }
 
-  private Stream<String> keys() {
+  private static Stream<String> keys(Bucket bucket) {
     return bucket.list("", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
         .map(Bucket.Entry::key);
   }
 
-  private long lastRound() {
-    return keys()
+  static long lastRound(Bucket bucket) {
+    return keys(bucket)
         .flatMap(key -> MarkObject.parse(key).stream())
         .mapToLong(Mark::round)
         .max()

@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
       InspectNode.class,
       PlanRecovery.class,
       RecoverNode.class,
+      EndHold.class,
       HelpCommand.class
     },
     footer = {
@@ -21,7 +22,8 @@ import picocli.CommandLine.Command;
       "  gofka metadata export cluster.export",
       "  gofka metadata inspect node1.inspection --config node1.yaml",
       "  gofka metadata plan node1.inspection node2.inspection --out cluster.plan",
-      "  gofka metadata recover cluster.plan --config node1.yaml"
+      "  gofka metadata recover cluster.plan --config node1.yaml",
+      "  gofka metadata end-hold"
     })
 public final class MetadataCommand {
   public static final String SUMMARY = "Export the metadata, and recover from lost controllers.";

@@ -7,7 +7,7 @@ import io.gofka.metadata.recovery.RecoveryException;
 import io.gofka.metadata.recovery.RecoveryFiles;
 import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.metadata.recovery.RecoveryPlanner;
-import io.gofka.metadata.recovery.TierRecovery;
+import io.gofka.node.recovery.RecoverySearch;
 import io.gofka.platform.config.RemoteConfig;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     name = "plan",
     description =
         "Step 2 of a recovery, once: plan the new quorum, and show what may be lost. Changes no node."
-            + " With tiered topics, it needs a broker's --config to read the bucket.",
+            + " With tiered storage, it needs a broker's --config to read the bucket.",
     abbreviateSynopsis = true)
 final class PlanRecovery extends OfflineStep {
   @Parameters(
@@ -49,10 +49,12 @@ final class PlanRecovery extends OfflineStep {
       description = "Nodes that are gone for good, by their server.node_id, such as gofka-4.")
   private List<String> lost = List.of();
 
-  /** Null until a tiered topic needs it. */
-  private LazyBucket bucket;
-
-  private LatestUploads uploads;
+  @Option(
+      names = "--history",
+      paramLabel = "ID",
+      description =
+          "Whose uploads count, if a copy of the cluster has used the bucket. The command lists the choices when it needs one.")
+  private String history;
 
   @Override
   void run() {
@@ -66,15 +68,14 @@ final class PlanRecovery extends OfflineStep {
         nodes.add(RecoveryFiles.inspection(file.toString(), content));
       }
     }
+    Optional<LazyBucket> bucket = bucket();
     RecoveryPlan plan;
     try {
       plan =
           new RecoveryPlanner(nodes, exports, Set.copyOf(lost), new SecureRandom())
-              .plan(this::latestUploads);
+              .plan(bucket.map(it -> RecoverySearch.in(it, Optional.ofNullable(history))));
     } finally {
-      if (bucket != null) {
-        bucket.close();
-      }
+      bucket.ifPresent(LazyBucket::close);
     }
     requireLostNodesStopped(plan);
     PrivateFiles.write(out, RecoveryFiles.encode(plan));
@@ -85,17 +86,12 @@ final class PlanRecovery extends OfflineStep {
         PlanReport.json(plan).put("file", out.toString()));
   }
 
-  private TierRecovery.Found latestUploads(String topicFolder, int partition) {
-    if (bucket == null) {
-      RemoteConfig remote =
-          RemoteConfig.of(config().kafka())
-              .orElseThrow(
-                  () ->
-                      new RecoveryException(
-                          "The cluster has tiered topics, whose last uploads are only known to the bucket. Add --config with a broker's configuration."));
-      bucket = LazyBucket.of(remote, System.getenv());
-      uploads = new LatestUploads(bucket);
+  private Optional<LazyBucket> bucket() {
+    Optional<RemoteConfig> remote = RemoteConfig.of(config().kafka());
+    if (remote.isEmpty() && history != null) {
+      throw new RecoveryException(
+          "--history needs the bucket. Add --config with a broker's configuration.");
     }
-    return uploads.latest(topicFolder, partition);
+    return remote.map(it -> LazyBucket.of(it, System.getenv()));
   }
 }

@@ -5,7 +5,6 @@ import io.gofka.metadata.recovery.RecoveryFiles;
 import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.recovery.FileNodeRecovery;
-import io.gofka.platform.config.BrokerLogKeys;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,11 +49,8 @@ final class RecoverNode extends OfflineStep {
         Node %s is recovered; its former metadata is kept in %s.
         Recover the other nodes, then start all of them. Check topics, settings, users and ACLs.
         Then end the hold on retention, compaction and mirrors:
-          gofka configs unset broker all %s"""
-            .formatted(
-                node,
-                config.server().dataDir().resolve(FileNodeRecovery.keptFolder(plan)),
-                BrokerLogKeys.GOFKA_RECOVERY_HOLD.name()),
+          gofka metadata end-hold"""
+            .formatted(node, config.server().dataDir().resolve(FileNodeRecovery.keptFolder(plan))),
         json.put("done", true));
   }
 }

@@ -34,7 +34,7 @@ public final class TieredCommand implements Callable<Integer> {
   /**
    * @param topic null for all
    */
-  static Call<DescribeTiersResponse> describing(String topic) {
+  public static Call<DescribeTiersResponse> describing(String topic) {
     var request = new DescribeTiersRequest().topic(topic);
     return Call.of(request, CHECK_MS);
   }

@@ -7,6 +7,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -15,7 +16,6 @@ import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.TieredTopicRecord;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,7 +73,7 @@ final class TierSettings {
     String folder;
     do {
       int random = (int) randomIds.get().getLeastSignificantBits();
-      folder = image.clusterId() + "/" + name + "-" + HexFormat.of().toHexDigits(random);
+      folder = TieredTopicImage.folderOf(image.clusterId(), name, random);
     } while (image.tiers().deletedFolders().containsKey(folder));
     records.add(new TieredTopicRecord().topicId(id).folder(folder));
     return records;

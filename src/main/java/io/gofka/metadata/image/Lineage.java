@@ -37,4 +37,23 @@ public record Lineage(PSortedMap<Long, Long> lastRounds) {
     }
     return new Lineage(next);
   }
+
+  /** The marks that both have issued. */
+  public Lineage commonWith(Lineage other) {
+    Lineage common = EMPTY;
+    for (var run : lastRounds.entrySet()) {
+      Long round = other.lastRounds.get(run.getKey());
+      if (round != null) {
+        common = common.with(new Mark(Math.min(round, run.getValue()), run.getKey()));
+      }
+    }
+    return common;
+  }
+
+  /** Without the runs that went on after the round. */
+  public Lineage endingBy(long round) {
+    return new Lineage(
+        lastRounds.minusAll(
+            lastRounds.keySet().stream().filter(run -> lastRounds.get(run) > round).toList()));
+  }
 }

@@ -1,5 +1,6 @@
 package io.gofka.metadata.image;
 
+import java.util.HexFormat;
 import java.util.List;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -18,6 +19,15 @@ public record TieredTopicImage(
     PSortedMap<Integer, ManifestHistory> histories) {
   public TieredTopicImage(String folder) {
     this(folder, TreePMap.empty(), TreePMap.empty());
+  }
+
+  public static String folderOf(String clusterId, String topic, int random) {
+    return clusterId + "/" + topic + "-" + HexFormat.of().toHexDigits(random);
+  }
+
+  /** The name of the topic for which a folder was made. */
+  public static String topicOf(String folder) {
+    return folder.substring(folder.lastIndexOf('/') + 1).replaceFirst("-[0-9a-f]{8}$", "");
   }
 
   public ManifestHistory history(int partition) {

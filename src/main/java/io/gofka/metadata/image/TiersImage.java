@@ -52,7 +52,7 @@ public record TiersImage(
   /** The other topics' folders that tiered topics use, and that deleted topics would use again. */
   public SortedSet<String> borrowedFolders() {
     SortedSet<String> folders = new TreeSet<>();
-    restored().forEach(id -> topic(id).ifPresent(topic -> folders.addAll(topic.borrowedFolders())));
+    topics.values().forEach(topic -> folders.addAll(topic.borrowedFolders()));
     deletedFolders.values().forEach(deleted -> folders.addAll(deleted.borrowedFolders()));
     return folders;
   }

@@ -24,6 +24,18 @@ public enum Finding {
   GROWN_TOPICS(
       "Topics that get more partitions. The last partitions are missing if they had no records"),
   CHANGED_REPLICAS("Partitions that get the replicas which the logs show. Their moves are ended"),
+  SET_ASIDE(
+      "Records in -stray folders, which the recovery leaves there. `gofka set-aside` prints them afterwards"),
+  CHANGED_FOLDERS(
+      "Topics that were tiered or restored later. They get these folders in the bucket, and the settings that are stored there"),
+  BUCKET_NOT_READ(
+      "MAY LACK RECORDS THAT ARE IN THE BUCKET, if they were tiered later. Plan again with a broker's --config"),
+  WITHOUT_FOLDER(
+      "MAY LACK EARLIER RECORDS, if they were tiered: no folder in the bucket clearly fits their logs"),
+  SPARED_FOLDERS(
+      "Folders in the bucket that no topic gets. They are never deleted: use `gofka tiered restore FOLDER --as NAME`, or delete them yourself"),
+  BORROWED_FOLDERS(
+      "Folders whose other uploads may have missing records. Their topics read them, and delete nothing there"),
   BUCKET_NOTES("Tiered partitions that may lack records in the bucket"),
   BUCKET_PAUSED("Deletions are paused until `gofka tiered claim`, in the bucket"),
   MIRRORS_PAUSED(

@@ -1,6 +1,7 @@
 package io.gofka.metadata.recovery;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.raft.Recovery;
 import java.security.MessageDigest;
@@ -41,7 +42,23 @@ public record Inspection(
     List<UUID> logDirs,
     List<InspectedLog> logs,
     List<String> unusableFolders,
-    SortedMap<String, String> settings) {
+    SortedMap<String, String> settings,
+    Details details) {
+
+  /**
+   * The part that an inspection of release 0.3.0 lacks.
+   *
+   * @param hasBucket whether tiered storage is configured
+   * @param firstBatches of the logs that have records
+   * @param strayFolders for people
+   */
+  public record Details(
+      boolean hasBucket, List<FirstBatch> firstBatches, List<String> strayFolders) {
+    public static final Details NONE = new Details(false, List.of(), List.of());
+  }
+
+  /** The batch with a log's first offset. */
+  public record FirstBatch(TopicIdPartition partition, long offset, long crc) {}
 
   public Inspection {
     recoveries = List.copyOf(recoveries);
@@ -51,10 +68,11 @@ public record Inspection(
     settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
   }
 
-  /** Changes with anything that a plan relies on. */
+  /** Changes with the metadata, the logs and the settings. Release 0.3.0 gets the same digest. */
   public String digest() {
     try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(RecoveryFiles.encode(this));
+      byte[] hash =
+          MessageDigest.getInstance("SHA-256").digest(RecoveryFiles.encodeWithoutDetails(this));
       return HexFormat.of().formatHex(hash);
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException(impossible);

@@ -67,6 +67,15 @@ public final class RecoveryFiles {
   }
 
   public static byte[] encode(Inspection inspection) {
+    return encode(
+        Kind.INSPECTION,
+        out -> {
+          out.write(inspection);
+          out.write(inspection.details());
+        });
+  }
+
+  static byte[] encodeWithoutDetails(Inspection inspection) {
     return encode(Kind.INSPECTION, out -> out.write(inspection));
   }
 
@@ -155,20 +164,39 @@ public final class RecoveryFiles {
         readAll(this::readId),
         readAll(this::readLog),
         readAll(this::readText),
-        readMap(this::readText));
+        readMap(this::readText),
+        bytes.isReadable() ? readDetails() : Inspection.Details.NONE);
+  }
+
+  private void write(Inspection.Details details) {
+    bytes.writeBoolean(details.hasBucket());
+    writeAll(
+        details.firstBatches(),
+        batch -> {
+          write(batch.partition());
+          bytes.writeLong(batch.offset()).writeLong(batch.crc());
+        });
+    writeAll(details.strayFolders(), this::write);
+  }
+
+  private Inspection.Details readDetails() {
+    return new Inspection.Details(
+        bytes.readBoolean(),
+        readAll(
+            () -> new Inspection.FirstBatch(readPartition(), bytes.readLong(), bytes.readLong())),
+        readAll(this::readText));
   }
 
   private void write(InspectedLog log) {
-    write(log.partition().topicId());
-    write(log.partition().topic());
-    bytes.writeInt(log.partition().partition()).writeLong(log.createdMs());
+    write(log.partition());
+    bytes.writeLong(log.createdMs());
     bytes.writeLong(log.startOffset()).writeLong(log.endOffset()).writeLong(log.highWatermark());
     writeAll(log.epochs(), start -> bytes.writeLong(start.offset()).writeInt(start.leaderEpoch()));
   }
 
   private InspectedLog readLog() {
     return new InspectedLog(
-        new TopicIdPartition(readId(), readText(), bytes.readInt()),
+        readPartition(),
         bytes.readLong(),
         bytes.readLong(),
         bytes.readLong(),
@@ -217,6 +245,16 @@ public final class RecoveryFiles {
 
   private ClusterImage readImage() {
     return MetadataSnapshot.decode(bytes.readLong(), readBytes());
+  }
+
+  private void write(TopicIdPartition partition) {
+    write(partition.topicId());
+    write(partition.topic());
+    bytes.writeInt(partition.partition());
+  }
+
+  private TopicIdPartition readPartition() {
+    return new TopicIdPartition(readId(), readText(), bytes.readInt());
   }
 
   private void write(HostPort address) {

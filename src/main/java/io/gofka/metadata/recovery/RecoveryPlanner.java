@@ -7,6 +7,7 @@ import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.NodeIds;
 import io.gofka.metadata.decision.ProducerIdBlocks;
 import io.gofka.metadata.election.InspectedLog;
+import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -82,22 +83,28 @@ public final class RecoveryPlanner {
   }
 
   /**
+   * @param bucket empty if the operator has configured none
    * @throws RecoveryException when the inputs don't fit together, or are incomplete
    */
-  public RecoveryPlan plan(TierRecovery.Uploads uploads) {
+  public RecoveryPlan plan(Optional<Uploads.Search> bucket) {
     checkNodes();
     Source source = newestSource();
     checkCluster(source);
     ClusterImage image = source.metadata().image();
     SortedMap<String, HostPort> lostAddresses = checkLost(image);
-    Recovery recovery = nextRecovery();
+    Optional<Uploads> uploads = bucket.map(search -> search.find(evidence(source)));
+    Recovery recovery = nextRecovery(uploads.map(Uploads::highestEpoch).orElse(0));
     long offset = recovery.metadataOffset();
 
     image = withNodeIds(image, offset);
     Survivors survivors = Survivors.of(image, nodes, findings);
-    var topics = new TopicRecovery(image, survivors, recovery.leaderEpoch(), findings);
+    Map<UUID, Uploads.Folder> folders = uploads.map(Uploads::byTopic).orElseGet(TreeMap::new);
+    var topics = new TopicRecovery(image, survivors, recovery.leaderEpoch(), folders, findings);
     image = ImageUpdate.apply(image, offset, topics.records()).image();
-    List<MetadataRecord> records = TierRecovery.records(image, uploads, topics, findings);
+    var evidence = new Uploads.Evidence(source.metadata().image(), image, topics::logsOf);
+    var tiers = new TierRecovery(evidence, random, findings);
+    List<MetadataRecord> records =
+        uploads.map(tiers::with).orElseGet(() -> tiers.withoutUploads(hasBucket(source)));
     records.addAll(brokerRecords(image, survivors));
     records.addAll(clusterRecords(recovery));
     image = ImageUpdate.apply(image, offset, records).image();
@@ -125,6 +132,22 @@ public final class RecoveryPlanner {
         steps,
         lostAddresses,
         findings.all());
+  }
+
+  /** A draft of the topics. The uploads may then add partitions, and raise the leader epochs. */
+  private Uploads.Evidence evidence(Source source) {
+    ClusterImage image = withNodeIds(source.metadata().image(), source.offset());
+    var ignored = new Findings();
+    var topics =
+        new TopicRecovery(
+            image, Survivors.of(image, nodes, ignored), Integer.MAX_VALUE, Map.of(), ignored);
+    return new Uploads.Evidence(
+        image, ImageUpdate.apply(image, source.offset(), topics.records()).image(), topics::logsOf);
+  }
+
+  private boolean hasBucket(Source source) {
+    return BrokerBucket.locationCount(source.metadata().image()) > 0
+        || nodes.stream().anyMatch(node -> node.details().hasBucket());
   }
 
   private void checkNodes() {
@@ -248,9 +271,9 @@ public final class RecoveryPlanner {
     return addresses;
   }
 
-  private Recovery nextRecovery() {
+  private Recovery nextRecovery(int highestUploadedEpoch) {
     List<Recovery> earlier = new ArrayList<>();
-    long epoch = 0;
+    long epoch = highestUploadedEpoch;
     long producerId = 0;
     long offset = 0;
     long term = 0;

@@ -75,6 +75,9 @@ record Survivors(
       }
       node.unusableFolders()
           .forEach(folder -> findings.add(Finding.UNUSABLE_LOGS, folder + " on " + node.nodeId()));
+      node.details()
+          .strayFolders()
+          .forEach(folder -> findings.add(Finding.SET_ASIDE, folder + " on " + node.nodeId()));
       for (InspectedLog log : node.logs()) {
         TopicIdPartition partition = log.partition();
         topics

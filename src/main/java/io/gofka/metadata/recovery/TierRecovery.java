@@ -1,89 +1,217 @@
 package io.gofka.metadata.recovery;
 
-import io.gofka.common.TopicIdPartition;
-import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.ManifestHistory;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
+import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.TierRecords;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.metadata.recovery.Uploads.Evidence;
+import io.gofka.metadata.recovery.Uploads.Folder;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfigs;
+import io.gofka.protocol.message.BucketMarkRecord;
+import io.gofka.protocol.message.DeletedFolderRecord;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.TieredTopicRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
- * Brings the pointers of tiered partitions up to date. Brokers may have removed records from their
- * disks that only a later manifest lists.
+ * Gives topics the folders and pointers that the bucket shows. Brokers may have removed records
+ * from their disks that only a later manifest lists. Used once.
+ *
+ * <p>A cluster deletes only in the folders that its metadata names. So the new metadata forgets
+ * each folder that may have records which no topic reads.
  */
-public final class TierRecovery {
-  /** Reads the bucket. */
-  @FunctionalInterface
-  public interface Uploads {
-    /** The last uploads of a partition. Blocks. */
-    Found latest(String topicFolder, int partition);
+final class TierRecovery {
+  private final Evidence evidence;
+  private final ClusterImage image;
+  private final TiersImage tiers;
+  private final RandomGenerator random;
+  private final Findings findings;
+  private final List<MetadataRecord> records = new ArrayList<>();
+
+  TierRecovery(Evidence evidence, RandomGenerator random, Findings findings) {
+    this.evidence = evidence;
+    this.image = evidence.image();
+    this.tiers = image.tiers();
+    this.random = random;
+    this.findings = findings;
   }
 
   /**
-   * @param pointer {@link TierPointer#EMPTY} without uploads
-   * @param notes sentences about what is missing or in doubt
+   * For a plan that can't read the bucket.
+   *
+   * @param hasBucket whether the brokers may have uploaded since the metadata was written
    */
-  public record Found(TierPointer pointer, List<String> notes) {}
+  List<MetadataRecord> withoutUploads(boolean hasBucket) {
+    if (!tiers.topics().isEmpty()) {
+      throw new RecoveryException(
+          "The cluster has tiered topics, whose last uploads are only known to the bucket. Add --config with a broker's configuration.");
+    }
+    tiers
+        .deletedFolders()
+        .forEach(
+            (folder, deleted) -> {
+              if (!deleted.isEmptying()) {
+                spare(folder);
+              }
+            });
+    if (hasBucket) {
+      image
+          .topicsByName()
+          .values()
+          .forEach(topic -> nameLateStarts(topic, Finding.BUCKET_NOT_READ));
+    }
+    maybePause(false);
+    return records;
+  }
 
-  private TierRecovery() {}
-
-  /**
-   * @param image with the recovered topics
-   */
-  static List<MetadataRecord> records(
-      ClusterImage image, Uploads uploads, TopicRecovery topics, Findings findings) {
-    List<MetadataRecord> records = new ArrayList<>();
-    BucketOwnership ownership = image.tiers().ownership();
-    DeleteDelay delay = DeleteDelay.of(image);
-    for (var entry : image.tiers().topics().entrySet()) {
-      TopicImage topic = image.topic(entry.getKey()).orElseThrow();
-      TieredTopicImage tiered = entry.getValue();
-      for (int i = 0; i < topic.partitions().size(); i++) {
-        TopicIdPartition partition = topic.partition(i);
-        Optional<InspectedLog> log = topics.chosenLog(partition);
-        Found found = uploads.latest(tiered.folder(), i);
-        found.notes().forEach(note -> findings.add(Finding.BUCKET_NOTES, partition + ": " + note));
-        TierPointer pointer = tiered.pointer(i);
-        if (follows(found.pointer(), pointer)
-            && log.stream().allMatch(it -> fits(found.pointer(), it))) {
-          pointer = found.pointer().withStartAtLeast(pointer.startOffset());
-          ManifestHistory history =
-              tiered.history(i).withCommit(pointer.manifest(), ownership, delay);
-          records.add(TierRecords.pointer(topic.id(), i, pointer, history));
-        }
-        long localStart = log.map(InspectedLog::startOffset).orElse(0L);
-        if (localStart > pointer.nextOffset()) {
-          findings.add(
-              Finding.BUCKET_NOTES,
-              partition + ": Offsets before " + localStart + " can't be read.");
-        }
+  List<MetadataRecord> with(Uploads uploads) {
+    // A folder may go to another topic, so all topics give up their folders first.
+    tiers.topics().keySet().forEach(id -> records.add(new TieredTopicRecord().topicId(id)));
+    Set<String> namesOfFolders =
+        uploads.otherFolders().stream().map(TieredTopicImage::topicOf).collect(Collectors.toSet());
+    for (TopicImage topic : image.topicsByName().values()) {
+      Folder folder = uploads.byTopic().get(topic.id());
+      if (folder != null) {
+        attach(topic, folder);
+      } else if (tiers.topic(topic.id()).isPresent()) {
+        set(topic, TopicConfigs.REMOTE_STORAGE_ENABLE.name(), Optional.empty());
+        findings.add(Finding.CHANGED_FOLDERS, topic.name() + ": none");
+      } else if (isNew(topic) || namesOfFolders.contains(topic.name())) {
+        nameLateStarts(topic, Finding.WITHOUT_FOLDER);
       }
     }
-    if (ownership.lastMark().isPresent() || image.tiers().usesBucket()) {
-      // The lost controllers may have committed uploads, or taken back a deleted folder.
+    uploads.otherFolders().forEach(this::spare);
+    // Without these marks, a later restore or recovery would take the uploads for a copy's.
+    uploads
+        .lineage()
+        .lastRounds()
+        .forEach((run, round) -> records.add(new BucketMarkRecord().round(round).run(run)));
+    maybePause(!uploads.byTopic().isEmpty());
+    return records;
+  }
+
+  private boolean isNew(TopicImage topic) {
+    return evidence.source().topic(topic.id()).isEmpty();
+  }
+
+  private long localStartOffset(TopicImage topic, int index) {
+    return evidence.logs().apply(topic.partition(index)).startOffset();
+  }
+
+  private void attach(TopicImage topic, Folder folder) {
+    if (tiers.topic(topic.id()).filter(known -> known.folder().equals(folder.name())).isEmpty()) {
+      findings.add(Finding.CHANGED_FOLDERS, topic.name() + ": " + folder.name());
+      takeSettings(topic, folder);
+    }
+    // The uploads that are left out may fill the gap. So the topic only borrows such a folder.
+    boolean borrows = false;
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      Uploads.Partition found = folder.partition(i);
+      List<String> notes = new ArrayList<>(found.notes());
+      if (localStartOffset(topic, i) > found.pointer().nextOffset()) {
+        notes.add("Offsets before " + localStartOffset(topic, i) + " can't be read.");
+        borrows |= found.hasOtherUploads();
+      }
+      for (String note : notes) {
+        findings.add(Finding.BUCKET_NOTES, topic.partition(i) + ": " + note);
+      }
+    }
+    String own = folder.name();
+    if (borrows) {
+      own = TieredTopicImage.folderOf(image.clusterId(), topic.name(), random.nextInt());
+      findings.add(Finding.BORROWED_FOLDERS, folder.name());
+      forget(folder.name());
+    }
+    records.add(new TieredTopicRecord().topicId(topic.id()).folder(own));
+    addPointers(topic, folder, own);
+  }
+
+  /** The wait before deletions begins again with the claim, so earlier commits don't matter. */
+  private void addPointers(TopicImage topic, Folder folder, String ownFolder) {
+    DeleteDelay delay = DeleteDelay.of(image);
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      TierPointer pointer = folder.partition(i).pointer();
+      Set<String> borrowed = new TreeSet<>(folder.partition(i).borrowedFolders());
+      borrowed.add(folder.name());
+      borrowed.remove(ownFolder);
+      ManifestHistory history =
+          pointer.hasManifest()
+              ? ManifestHistory.EMPTY
+                  .withBorrowedFolders(List.copyOf(borrowed))
+                  .withCommit(pointer.manifest(), tiers.ownership(), delay)
+              : ManifestHistory.EMPTY;
+      if (!pointer.equals(TierPointer.EMPTY)) {
+        records.add(TierRecords.pointer(topic.id(), i, pointer, history));
+      }
+    }
+  }
+
+  /** The manifests are newer than the metadata. A new topic keeps its unlimited retention. */
+  private void takeSettings(TopicImage topic, Folder folder) {
+    Map<String, String> known = image.overrides(ConfigResource.topic(topic.name()));
+    Map<String, String> settings = new TreeMap<>(folder.settings().orElse(known));
+    if (isNew(topic)) {
+      settings.putAll(known);
+    }
+    settings.put(TopicConfigs.REMOTE_STORAGE_ENABLE.name(), "true");
+    // The outdated default of the brokers may be compact, too.
+    settings.compute(
+        TopicConfigs.CLEANUP_POLICY.name(),
+        (key, policy) -> policy == null || policy.contains("compact") ? "delete" : policy);
+    Set<String> keys = new TreeSet<>(known.keySet());
+    keys.addAll(settings.keySet());
+    // The recovery ends all moves.
+    keys.remove(TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS.name());
+    keys.remove(TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());
+    keys.forEach(key -> set(topic, key, Optional.ofNullable(settings.get(key))));
+  }
+
+  private void set(TopicImage topic, String key, Optional<String> value) {
+    records.add(ToRecord.config(ConfigResource.topic(topic.name()), key, value));
+  }
+
+  private void nameLateStarts(TopicImage topic, Finding finding) {
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      if (localStartOffset(topic, i) > 0 && !TopicImage.isInternal(topic.name())) {
+        findings.add(
+            finding, topic.partition(i) + " begins at offset " + localStartOffset(topic, i));
+      }
+    }
+  }
+
+  /** Even a deleted topic's folder may have been restored, to replicas that are lost. */
+  private void spare(String folder) {
+    findings.add(Finding.SPARED_FOLDERS, folder);
+    forget(folder);
+  }
+
+  private void forget(String folder) {
+    records.add(new DeletedFolderRecord().folder(folder).emptied(true));
+  }
+
+  private void maybePause(boolean hasUploads) {
+    BucketOwnership ownership = tiers.ownership();
+    if (hasUploads || ownership.lastMark().isPresent() || tiers.usesBucket()) {
+      // The operator checks the topics first, and can still recover with another history.
       records.add(TierRecords.ownership(ownership.paused("before a recovery")));
       findings.add(
           Finding.BUCKET_PAUSED,
           ownership.location().isEmpty() ? "folder " + image.clusterId() : ownership.location());
     }
-    return records;
-  }
-
-  private static boolean follows(TierPointer found, TierPointer known) {
-    return found.generation() > known.generation() && found.endOffset() >= known.endOffset();
-  }
-
-  /** A leader gives up a log whose history differs from the pointer's. */
-  private static boolean fits(TierPointer pointer, InspectedLog log) {
-    int epoch = log.epochAt(pointer.endOffset() - 1);
-    return epoch < 0 || epoch == pointer.lastEpoch();
   }
 }

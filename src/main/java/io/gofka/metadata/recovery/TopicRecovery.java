@@ -10,6 +10,7 @@ import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.metadata.recovery.Inspection.FirstBatch;
 import io.gofka.metadata.recovery.Survivors.TopicLogs;
 import io.gofka.platform.config.BrokerClusterKeys;
 import io.gofka.platform.config.BrokerConfig;
@@ -33,6 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,12 +54,25 @@ final class TopicRecovery {
   /** The broker of each partition that has a single replica, by the name of its folder. */
   private final Map<String, Integer> onlyReplicas = new HashMap<>();
 
-  private final Map<TopicIdPartition, InspectedLog> chosenLogs = new HashMap<>();
+  private final Map<UUID, Uploads.Folder> folders;
+  private final Map<TopicIdPartition, List<FirstBatch>> firstBatches;
+  private final Map<TopicIdPartition, SurvivingLogs> survivingLogs = new HashMap<>();
 
   /**
    * @param leaderEpoch above every leader epoch and partition epoch that may have been given out
+   * @param folders by topic id; they also know partitions and replicas that have no log
    */
-  TopicRecovery(ClusterImage image, Survivors survivors, int leaderEpoch, Findings findings) {
+  TopicRecovery(
+      ClusterImage image,
+      Survivors survivors,
+      int leaderEpoch,
+      Map<UUID, Uploads.Folder> folders,
+      Findings findings) {
+    this.folders = folders;
+    this.firstBatches =
+        survivors.brokers().values().stream()
+            .flatMap(broker -> broker.details().firstBatches().stream())
+            .collect(Collectors.groupingBy(FirstBatch::partition));
     this.image = image;
     this.survivors = survivors;
     this.leaderEpoch = leaderEpoch;
@@ -92,9 +107,16 @@ final class TopicRecovery {
     return strayFolders.getOrDefault(brokerId, List.of());
   }
 
-  /** The log of a partition's next leader; empty if no replica has a log. */
-  Optional<InspectedLog> chosenLog(TopicIdPartition partition) {
-    return Optional.ofNullable(chosenLogs.get(partition));
+  /** Only after {@link #records}. */
+  SurvivingLogs logsOf(TopicIdPartition partition) {
+    return survivingLogs.getOrDefault(
+        partition,
+        new SurvivingLogs(Optional.empty(), 0, List.of(), !survivors.incomplete().isEmpty()));
+  }
+
+  private int partitionCount(TopicLogs logs) {
+    Uploads.Folder folder = folders.get(logs.id());
+    return Math.max(logs.partitionCount(), folder == null ? 0 : folder.partitions().size());
   }
 
   private void recover(String name) {
@@ -137,16 +159,17 @@ final class TopicRecovery {
       }
       records.add(ToRecord.partitionChange(topic.id(), i, next));
     }
-    if (logs.partitionCount() > topic.partitions().size()) {
-      findings.add(Finding.GROWN_TOPICS, topic.name() + " (" + logs.partitionCount() + ")");
+    int count = partitionCount(logs);
+    if (count > topic.partitions().size()) {
+      findings.add(Finding.GROWN_TOPICS, topic.name() + " (" + count + ")");
       int factor = topic.partitions().get(0).replicationFactor();
-      addPartitions(topic, logs.partitionCount(), factor, logs, minIsr);
+      addPartitions(topic, count, factor, logs, minIsr);
     }
   }
 
   private void adopt(String name, TopicLogs logs) {
     Map<String, String> settings = new TreeMap<>();
-    int count = logs.partitionCount();
+    int count = partitionCount(logs);
     int usualFactor = config.get(BrokerClusterKeys.DEFAULT_REPLICATION_FACTOR);
     if (TopicImage.isInternal(name) || name.equals(TopicImage.SCHEMAS)) {
       // Keys are mapped to partitions by their number, so partitions without records count, too.
@@ -161,6 +184,9 @@ final class TopicRecovery {
       settings.put(TopicConfigs.CLEANUP_POLICY.name(), "delete");
       settings.put(TopicConfigs.RETENTION_MS.name(), "-1");
       settings.put(TopicConfigs.RETENTION_BYTES.name(), "-1");
+      if (folders.containsKey(logs.id())) {
+        usualFactor = Math.max(usualFactor, folders.get(logs.id()).replicationFactor());
+      }
       findings.add(Finding.UNKNOWN_TOPICS, name + " (" + count + ")");
     }
     records.add(new TopicRecord().topicId(logs.id()).name(name));
@@ -208,6 +234,10 @@ final class TopicRecovery {
     Set<Integer> possible = new TreeSet<>(survivors.incomplete());
     possible.addAll(state.replicas());
     possible.removeIf(id -> logs.containsKey(id) || !survivors.mayHaveLost(id, partition));
+    List<Integer> electable = Stream.concat(state.isr().stream(), state.elr().stream()).toList();
+    boolean isAtRisk =
+        possible.size() >= minIsr || (!electable.isEmpty() && possible.containsAll(electable));
+    Optional<InspectedLog> chosen = Optional.empty();
     List<Integer> complete;
     if (logs.isEmpty()) {
       complete = replicas.stream().filter(id -> survivors.brokers().containsKey(id)).toList();
@@ -216,15 +246,19 @@ final class TopicRecovery {
           LogChoice.of(
               survivors.candidates(logs), new LogChoice.Context(state, minIsr, possible.size()));
       complete = choice.complete();
-      chosenLogs.put(partition, choice.chosen());
+      chosen = Optional.of(choice.chosen());
       choice.diverged().forEach(id -> setAside(id, partition));
     }
+    long highestStart = logs.values().stream().mapToLong(InspectedLog::startOffset).max().orElse(0);
+    survivingLogs.put(
+        partition,
+        new SurvivingLogs(
+            chosen, highestStart, firstBatches.getOrDefault(partition, List.of()), isAtRisk));
     if (complete.isEmpty()) {
       findings.add(Finding.WITHOUT_REPLICAS, partition);
       return leaderless(replicas, replicas.size() == 1 ? replicas : List.of());
     }
-    List<Integer> electable = Stream.concat(state.isr().stream(), state.elr().stream()).toList();
-    if (possible.size() >= minIsr || (!electable.isEmpty() && possible.containsAll(electable))) {
+    if (isAtRisk) {
       findings.add(
           hasAllLogs(logs.keySet(), state) ? Finding.AT_RISK_IF_MOVED : Finding.RECORDS_AT_RISK,
           partition);

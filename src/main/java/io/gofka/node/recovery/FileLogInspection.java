@@ -1,7 +1,9 @@
 package io.gofka.node.recovery;
 
+import io.gofka.common.Counts;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.log.aside.SetAsideFolder;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogConfig;
@@ -10,28 +12,39 @@ import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.WatermarkCheckpoint;
+import io.gofka.log.segment.BatchScanner;
+import io.gofka.log.segment.Segment;
 import io.gofka.metadata.election.InspectedLog;
+import io.gofka.metadata.recovery.Inspection.FirstBatch;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * The logs of a stopped broker, for a recovery of the metadata. Each log is opened as at a start,
  * and synced: the plan relies on its records.
  *
  * @param unusableFolders damaged, or without a topic id
+ * @param strayFolders with their offsets, for people
  */
-record FileLogInspection(List<InspectedLog> logs, List<String> unusableFolders) {
+record FileLogInspection(
+    List<InspectedLog> logs,
+    List<String> unusableFolders,
+    List<FirstBatch> firstBatches,
+    List<String> strayFolders) {
   private static final LogConfig SYNCED =
       LogConfig.of(
           TopicConfig.of(
@@ -65,9 +78,10 @@ record FileLogInspection(List<InspectedLog> logs, List<String> unusableFolders) 
       }
     }
     List<InspectedLog> logs = new ArrayList<>();
+    List<FirstBatch> firstBatches = new ArrayList<>();
     for (Place place : places.values()) {
       try {
-        logs.add(inspect(place, timestampMs));
+        logs.add(inspect(place, timestampMs, firstBatches::add));
       } catch (LogCorruptException damaged) {
         unusable.add(place.folder().name());
       }
@@ -75,10 +89,24 @@ record FileLogInspection(List<InspectedLog> logs, List<String> unusableFolders) 
     for (Disk disk : directories) {
       disk.syncFolder(Disk.ROOT);
     }
-    return new FileLogInspection(logs, List.copyOf(unusable));
+    return new FileLogInspection(logs, List.copyOf(unusable), firstBatches, strays(directories));
   }
 
-  private static InspectedLog inspect(Place place, long timestampMs) throws IOException {
+  private static List<String> strays(List<Disk> directories) throws IOException {
+    List<String> strays = new ArrayList<>();
+    for (Disk disk : directories) {
+      for (SetAsideFolder folder : SetAsideFolder.list(disk)) {
+        long offsets = folder.note().endOffset() - folder.note().startOffset();
+        if (folder.kind() == SetAsideFolder.Kind.KEPT) {
+          strays.add(folder.name() + " (" + Counts.of(offsets, "offset") + ")");
+        }
+      }
+    }
+    return strays;
+  }
+
+  private static InspectedLog inspect(
+      Place place, long timestampMs, Consumer<FirstBatch> onFirstBatch) throws IOException {
     PartitionFolder folder = place.folder();
     var partition =
         new TopicIdPartition(folder.topicId().orElseThrow(), folder.topic(), folder.partition());
@@ -88,6 +116,7 @@ record FileLogInspection(List<InspectedLog> logs, List<String> unusableFolders) 
     try (DiskFile file = place.disk().open(idFile)) {
       file.sync();
       place.disk().syncFolder(folder.name());
+      firstBatch(place.disk(), log).ifPresent(onFirstBatch);
       long start = log.logStartOffset();
       long end = log.logEndOffset();
       return new InspectedLog(
@@ -100,5 +129,26 @@ record FileLogInspection(List<InspectedLog> logs, List<String> unusableFolders) 
     } finally {
       log.closeFiles();
     }
+  }
+
+  private static Optional<FirstBatch> firstBatch(Disk disk, PartitionLog log) throws IOException {
+    long start = log.logStartOffset();
+    for (Segment segment : log.segments()) {
+      if (segment.sizeBytes() == 0 || segment.endOffset() <= start) {
+        continue;
+      }
+      try (DiskFile file = disk.open(segment.path());
+          var scanner =
+              new BatchScanner(file, 0, segment.sizeBytes(), 0, BatchScanner.SCAN_CHUNK_BYTES)) {
+        while (scanner.next()) {
+          RecordBatch batch = scanner.header();
+          if (batch.nextOffset() > start) {
+            return Optional.of(
+                new FirstBatch(log.partition(), Math.max(start, batch.baseOffset()), batch.crc()));
+          }
+        }
+      }
+    }
+    return Optional.empty();
   }
 }

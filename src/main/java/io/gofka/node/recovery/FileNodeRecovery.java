@@ -42,6 +42,7 @@ import io.gofka.node.directory.FileDataDirectory;
 import io.gofka.node.directory.FileLogDirs;
 import io.gofka.node.recovery.FileRecoveryMarks.Mark;
 import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.Disks;
 import io.gofka.protocol.message.MetadataRecord;
@@ -158,7 +159,11 @@ public final class FileNodeRecovery implements AutoCloseable {
         logs.map(FileLogDirs::ids).orElse(List.of()),
         found.logs(),
         found.unusableFolders(),
-        settings);
+        settings,
+        new Inspection.Details(
+            server.isBroker() && RemoteConfig.of(config.kafka()).isPresent(),
+            found.firstBatches(),
+            found.strayFolders()));
   }
 
   private List<Disk> logDisks() throws IOException {

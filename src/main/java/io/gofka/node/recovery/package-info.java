@@ -3,5 +3,9 @@
  * io.gofka.metadata.recovery}. {@link io.gofka.node.recovery.FileNodeRecovery} inspects a stopped
  * node and carries out a plan. {@link io.gofka.node.recovery.FileRecoveryMarks} keeps a node from
  * starting in the wrong quorum.
+ *
+ * <p>{@link RecoverySearch} reads the bucket for a plan, and chooses the cluster's history. {@code
+ * RecoveredHistory} compares a history with the logs, and {@code FolderOwners} finds each topic's
+ * folder.
  */
 package io.gofka.node.recovery;

@@ -74,6 +74,16 @@ public final class TopicAdmin {
     return loop.uni(() -> Partial.of(skipped -> calls.ranges(all, true, skipped)));
   }
 
+  /** The first offset at or after a time, in each partition whose leader can read its records. */
+  public Uni<Partial<Map<TopicPartition, Long>>> offsetsAt(
+      List<TopicPartition> of, long timestampMs) {
+    return loop.uni(
+        () ->
+            Partial.of(
+                skipped ->
+                    calls.offsets(false).skipping(skipped).atWhereReadable(of, timestampMs)));
+  }
+
   /** Why the leaders of some of these partitions can't be asked; empty if all answer. */
   public Uni<List<Fault>> missingLeaders(List<TopicPartition> of) {
     return loop.uni(

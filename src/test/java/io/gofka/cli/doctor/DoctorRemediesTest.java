@@ -89,9 +89,9 @@ class DoctorRemediesTest {
     gofka("configs set broker all gofka.recovery.hold=true");
     Await.until("the warning", () -> Doctor.at(node.address()).problems().contains(warning));
 
-    String command = "configs unset broker all gofka.recovery.hold";
+    String command = "metadata end-hold";
     assertTrue(Doctor.at(node.address()).remedy("disks").contains("'gofka " + command + "'"));
-    gofka(command);
+    gofka(command + " --yes");
     Await.until("no warning", () -> !Doctor.at(node.address()).problems().contains(warning));
   }
 }

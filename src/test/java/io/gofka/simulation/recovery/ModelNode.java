@@ -40,6 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,15 @@ final class ModelNode {
     /** The leader epoch in which it was found to be a prefix of the leader's log. */
     int matchedInEpoch = -1;
 
+    Replica copy() {
+      Replica copy = new Replica();
+      copy.entries.addAll(entries);
+      copy.createdMs = createdMs;
+      copy.highWatermark = highWatermark;
+      copy.storedHighWatermark = storedHighWatermark;
+      return copy;
+    }
+
     @Override
     public String toString() {
       return "created "
@@ -95,6 +105,7 @@ final class ModelNode {
           Comparator.comparing(TopicIdPartition::topicId)
               .thenComparingInt(TopicIdPartition::partition));
   boolean isUp;
+  private final Map<TopicIdPartition, Replica> backup = new HashMap<>();
   private final Clock clock;
   private MemoryDisks disks;
 
@@ -147,6 +158,17 @@ final class ModelNode {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
+  }
+
+  void backUpLogs() {
+    backup.clear();
+    replicas.forEach((partition, replica) -> backup.put(partition, replica.copy()));
+  }
+
+  /** The log directory keeps its id, so no plan can tell. */
+  void rollBackLogs() {
+    replicas.clear();
+    replicas.putAll(backup);
   }
 
   void loseMetadata() throws IOException {

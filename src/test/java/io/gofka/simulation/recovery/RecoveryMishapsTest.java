@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Clock;
+import io.gofka.common.Counts;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.decision.Features;
@@ -15,6 +16,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.metadata.recovery.Finding;
 import io.gofka.metadata.recovery.Inspection;
 import io.gofka.metadata.recovery.MetadataExport;
 import io.gofka.metadata.recovery.RecoveryException;
@@ -31,6 +33,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -79,10 +82,7 @@ class RecoveryMishapsTest {
   private RecoveryPlan plan(List<Inspection> inspected, ClusterImage exported) {
     var export = new MetadataExport(exported, 0);
     return new RecoveryPlanner(inspected, Map.of("export", export), Set.of(), random)
-        .plan(
-            (folder, index) -> {
-              throw new AssertionError("no topic is tiered");
-            });
+        .plan(Optional.empty());
   }
 
   private static void carryOut(ModelNode node, RecoveryPlan plan) throws IOException {
@@ -184,6 +184,20 @@ class RecoveryMishapsTest {
     recoverFrom(imageWith(new BrokerRemovalRecord().brokerId(1).brokerEpoch(epoch)));
 
     assertOnlyTheBrokerWithItsLogIsElected();
+  }
+
+  @Test
+  void planNamesTheStrayFolders() throws IOException {
+    giveTheLogTo(1);
+    String stray = partition + "." + "0".repeat(32) + "-stray";
+    cluster.node(1).disk("logs").rename(partition.toString(), stray);
+
+    recoverFrom(cluster.image);
+
+    String offsets = Counts.of(cluster.acknowledged.get(partition).size(), "offset");
+    assertEquals(
+        List.of(stray + " (" + offsets + ") on n1"),
+        plan(inspections).findings().get(Finding.SET_ASIDE));
   }
 
   private List<String> foldersOfThePartition(int brokerId) throws IOException {
@@ -297,6 +311,7 @@ class RecoveryMishapsTest {
         node.logDirs(),
         List.of(log),
         unusableFolders,
-        node.settings());
+        node.settings(),
+        node.details());
   }
 }

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,14 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** One seed: a cluster runs, loses its quorum and is recovered, several times in a row. */
+/**
+ * One seed: a cluster runs, loses its quorum and is recovered, several times in a row. With the
+ * quorum, it may lose disks or folders, or get some or all logs from a backup.
+ *
+ * <p>Disks fail only in a disaster: with a quorum, that is a matter of elections, which the
+ * simulations of replication cover. Lost disks are replaced, because a node that stays away has no
+ * logs either. Tiered topics are recovered in {@code CopiesSimulationTest}.
+ */
 final class RecoverySimulation implements Clock {
   private static final int DISASTERS = 3;
   private static final String UNCLEAN = "unclean.leader.election.enable";
@@ -50,6 +58,10 @@ final class RecoverySimulation implements Clock {
   private long timestampMs = 1_700_000_000_000L;
   private Optional<Snapshot> snapshot = Optional.empty();
   private byte[] export;
+  private Map<TopicIdPartition, List<Entry>> acknowledgedAtBackup;
+
+  /** The brokers that have lost records in the last disaster, but have kept their directories. */
+  private final Set<ModelNode> shortened = new HashSet<>();
 
   /** The logs of each partition after the last disaster. */
   private final Map<TopicIdPartition, List<List<Entry>>> survivingLogs = new HashMap<>();
@@ -110,7 +122,12 @@ final class RecoverySimulation implements Clock {
   private void operate() throws IOException {
     int steps = random.nextInt(50, 500);
     int exportAt = export == null || random.nextBoolean() ? random.nextInt(steps) : -1;
+    int backupAt = random.nextInt(steps);
     for (int step = 0; step < steps; step++) {
+      if (step == backupAt) {
+        nodes.forEach(ModelNode::backUpLogs);
+        acknowledgedAtBackup = new HashMap<>(cluster.acknowledged);
+      }
       timestampMs += 1_000;
       if (step == exportAt) {
         boolean allowsUnclean = random.nextInt(4) == 0;
@@ -127,6 +144,7 @@ final class RecoverySimulation implements Clock {
 
   /** Two or three controllers lose their metadata. Returns the nodes that lose everything. */
   private Set<ModelNode> strike() throws IOException {
+    shortenLogs();
     for (TopicIdPartition partition : cluster.partitions()) {
       var text = new StringBuilder(partition.topicId() + " " + cluster.state(partition));
       for (ModelNode node : nodes) {
@@ -176,6 +194,32 @@ final class RecoverySimulation implements Clock {
     return emptied;
   }
 
+  private void shortenLogs() {
+    shortened.clear();
+    List<ModelNode> brokers = nodes.stream().filter(ModelNode::isBroker).toList();
+    ModelNode broker = brokers.get(random.nextInt(brokers.size()));
+    switch (random.nextInt(8)) {
+      case 0 -> {
+        reach("backup", 1);
+        brokers.forEach(ModelNode::rollBackLogs);
+        shortened.addAll(brokers);
+        cluster.acknowledged.clear();
+        cluster.acknowledged.putAll(acknowledgedAtBackup);
+      }
+      case 1 -> {
+        reach("rolled back", 1);
+        broker.rollBackLogs();
+        shortened.add(broker);
+      }
+      case 2 -> {
+        reach("lost folders", 1);
+        broker.replicas.keySet().removeIf(partition -> random.nextBoolean());
+        shortened.add(broker);
+      }
+      default -> {}
+    }
+  }
+
   private void recover(Set<ModelNode> emptied) throws IOException {
     List<Inspection> inspections = new ArrayList<>();
     for (ModelNode node : nodes) {
@@ -191,17 +235,12 @@ final class RecoverySimulation implements Clock {
             Set.of(),
             random);
     RecoveryPlan plan =
-        RecoveryFiles.plan(
-            "plan",
-            RecoveryFiles.encode(
-                planner.plan(
-                    (folder, partition) -> {
-                      throw new AssertionError("no topic is tiered");
-                    })));
+        RecoveryFiles.plan("plan", RecoveryFiles.encode(planner.plan(Optional.empty())));
     plan.findings().forEach((finding, subjects) -> reach(finding, subjects.size()));
     reach("from " + plan.source().split(" ", -1)[1], 1);
 
     Map<TopicIdPartition, List<Entry>> promised = new HashMap<>(cluster.acknowledged);
+    // The user has deleted these topics.
     promised.keySet().removeIf(partition -> !cluster.exists(partition));
     Map<TopicIdPartition, List<List<Entry>>> strays = new HashMap<>();
     for (ModelNode node : nodes) {
@@ -303,8 +342,9 @@ final class RecoverySimulation implements Clock {
     } else if (strays.getOrDefault(partition, List.of()).stream()
         .anyMatch(log -> beginsWith(log, records))) {
       reach("only in a stray folder", 1);
+      // Without all logs, the number of replicas may speak for the other branch.
       assertTrue(
-          lostBrokers > 0,
+          lostBrokers > 0 || !shortened.isEmpty(),
           () ->
               "%s has %s in a stray folder only%n%s"
                   .formatted(partition, records, before.get(partition)));
@@ -321,10 +361,12 @@ final class RecoverySimulation implements Clock {
               .anyMatch(
                   risk ->
                       plan.findings().getOrDefault(risk, List.of()).contains(partition.toString()));
+      // A plan can't see a shortened log, nor a partition that is neither in the metadata nor on a
+      // disk.
       // With one lost broker, an unclean restart and a move have left one copy, which no plan
       // knows.
       assertTrue(
-          isAnnounced || lostBrokers < 2 || !cluster.exists(partition),
+          isAnnounced || !shortened.isEmpty() || lostBrokers < 2 || !cluster.exists(partition),
           "the plan doesn't announce the loss in " + partition);
     }
   }

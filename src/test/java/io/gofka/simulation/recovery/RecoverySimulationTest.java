@@ -31,6 +31,10 @@ class RecoverySimulationTest {
           List.of(
               "records",
               "killed",
+              "backup",
+              "rolled back",
+              "lost folders",
+              "SET_ASIDE",
               "from log",
               "from copy",
               "from export",

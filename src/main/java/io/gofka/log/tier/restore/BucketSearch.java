@@ -52,6 +52,13 @@ public record BucketSearch(Bucket bucket) {
     return found;
   }
 
+  /** The folders of one cluster's topics. */
+  public List<String> foldersOf(String clusterId) {
+    List<String> found = new ArrayList<>();
+    children(clusterId + "/", "", TOPIC, name -> found.add(clusterId + "/" + name));
+    return found;
+  }
+
   public List<Integer> partitions(String folder) {
     return children(folder + "/", "", PARTITION).stream().map(Integer::valueOf).sorted().toList();
   }
@@ -59,6 +66,11 @@ public record BucketSearch(Bucket bucket) {
   /** The history's last uploads that have no hole between them. */
   public FoundPartition partition(String topicFolder, int index, History history) {
     return new PartitionSearch(this, topicFolder, index).latest(history);
+  }
+
+  /** All of the history's uploads, also before a lost object. */
+  public FoundPartition wholePartition(String topicFolder, int index, History history) {
+    return new PartitionSearch(this, topicFolder, index).whole(history);
   }
 
   /** False for a folder into which somebody has copied topics' folders. */
@@ -121,7 +133,7 @@ public record BucketSearch(Bucket bucket) {
   }
 
   /** Empty if the object is missing. */
-  Optional<Bucket.Entry> entry(ObjectKey key) {
+  public Optional<Bucket.Entry> entry(ObjectKey key) {
     List<Bucket.Entry> found = new ArrayList<>();
     pages(
         key.toString(),
@@ -160,14 +172,18 @@ public record BucketSearch(Bucket bucket) {
 
   private List<String> children(String parent, String beginning, Pattern names) {
     List<String> found = new ArrayList<>();
+    children(parent, beginning, names, name -> add(found, name));
+    return found;
+  }
+
+  private void children(String parent, String beginning, Pattern names, Consumer<String> each) {
     pages(
         parent + beginning,
         page ->
             page.folders().stream()
                 .map(folder -> folder.substring(parent.length(), folder.length() - 1))
                 .filter(names.asMatchPredicate())
-                .forEach(name -> add(found, name)));
-    return found;
+                .forEach(each));
   }
 
   private static void add(List<String> found, String folder) {

@@ -4,10 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.message.RestoreTopicResponse.RestorableFolder;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -74,18 +71,6 @@ record FolderHistories(Map<History, FoundFolder> byHistory) {
 
   private String choice(History history) {
     RestorableFolder found = byHistory.get(history).described();
-    return String.format(
-        Locale.ROOT,
-        "--history %s (%,d records, last upload %s, last seen running %s)",
-        history.id(),
-        found.records(),
-        time(found.uploadedMs()),
-        time(history.markedMs()));
-  }
-
-  private static String time(long timestampMs) {
-    return timestampMs < 0
-        ? "unknown"
-        : Instant.ofEpochMilli(timestampMs).truncatedTo(ChronoUnit.SECONDS).toString();
+    return history.choice(found.records(), found.uploadedMs());
   }
 }

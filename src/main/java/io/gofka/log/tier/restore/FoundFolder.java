@@ -5,6 +5,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.format.Manifest.Topic;
 import io.gofka.log.tier.restore.FoundPartition.Pieces;
 import io.gofka.metadata.image.DeletedFolder;
+import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.RestoreTopicCommand;
@@ -140,7 +141,7 @@ public final class FoundFolder {
     }
     notes.add(
         "The topic's settings are lost with its manifests: it gets unlimited retention unless --config sets a limit, and it may have had more partitions.");
-    String name = folder.substring(folder.lastIndexOf('/') + 1).replaceFirst("-[0-9a-f]{8}$", "");
+    String name = TieredTopicImage.topicOf(folder);
     return Optional.of(new Topic(name, partitions.size(), USUAL_REPLICAS, UNLIMITED));
   }
 

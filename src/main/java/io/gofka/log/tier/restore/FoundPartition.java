@@ -33,7 +33,7 @@ public record FoundPartition(
    *     partitions
    * @param folders those of topics
    */
-  record Pieces(
+  public record Pieces(
       long sizeBytes,
       long laterBytes,
       long firstMs,
@@ -53,7 +53,7 @@ public record FoundPartition(
     }
   }
 
-  static FoundPartition none(int index) {
+  public static FoundPartition none(int index) {
     return new FoundPartition(
         index, Optional.empty(), 0, new RestoredPartition(), Pieces.NONE, List.of(), false, false);
   }
@@ -117,11 +117,22 @@ public record FoundPartition(
         index, topic, writtenMs, pointer, pieces, notes, isManifestLost, true);
   }
 
-  boolean hasUploads() {
+  public boolean hasUploads() {
     return !pointer.manifest().isEmpty();
   }
 
-  long records() {
+  public long records() {
     return Math.max(0, pointer.endOffset() - pointer.startOffset());
+  }
+
+  public TierPointer tierPointer() {
+    return hasUploads()
+        ? new TierPointer(
+            pointer.generation(),
+            pointer.manifest(),
+            pointer.startOffset(),
+            pointer.endOffset(),
+            pointer.lastEpoch())
+        : TierPointer.EMPTY;
   }
 }

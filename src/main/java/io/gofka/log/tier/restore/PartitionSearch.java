@@ -23,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Finds what one partition has in the bucket. Used once; blocks, as {@link BucketSearch} does. */
@@ -53,6 +54,7 @@ final class PartitionSearch {
   private final Map<ObjectKey, String> unreadable = new TreeMap<>(HIGHEST_FIRST);
   private final List<String> problems = new ArrayList<>();
   private boolean hasOtherHistory;
+  private Optional<Long> manifestStartOffset = Optional.empty();
 
   PartitionSearch(BucketSearch search, String topicFolder, int index) {
     this.search = search;
@@ -62,9 +64,31 @@ final class PartitionSearch {
 
   /** The history's last uploads that have no hole between them. */
   FoundPartition latest(History history) {
+    return find(history, this::lastRun);
+  }
+
+  /** For a cluster that goes on in this folder: leaving out records would delete them. */
+  FoundPartition whole(History history) {
+    FoundPartition found = find(history, this::allPieces);
+    if (found.isManifestLost()) {
+      found.pointer().startOffset(manifestStartOffset.orElseGet(() -> lowestOffset(found)));
+    }
+    return found;
+  }
+
+  private long lowestOffset(FoundPartition found) {
+    return new PieceChain(search.bucket(), folder)
+        .stored().stream()
+            .filter(StoredPiece::isWhole)
+            .mapToLong(stored -> stored.piece().baseOffset())
+            .reduce(found.pointer().startOffset(), Math::min);
+  }
+
+  private FoundPartition find(History history, Function<ReadManifest, FoundPartition> choice) {
     list();
     Optional<ReadManifest> newest = newestManifest(history);
-    FoundPartition listed = newest.map(this::lastRun).orElse(FoundPartition.none(index));
+    FoundPartition listed = newest.map(choice).orElse(FoundPartition.none(index));
+    manifestStartOffset = newest.map(it -> it.manifest().startOffset());
     FoundPartition found = listed;
     if (!uploads.isEmpty() && uploads.firstKey().generation() > listed.pointer().generation()) {
       problems.add("No manifest lists the later upload " + uploads.firstKey().as(Kind.LOG) + ".");
@@ -164,6 +188,28 @@ final class PartitionSearch {
           }
         });
     return Optional.ofNullable(newest);
+  }
+
+  private FoundPartition allPieces(ReadManifest read) {
+    Manifest manifest = read.manifest();
+    List<Piece> pieces = manifest.from(manifest.startOffset());
+    var pointer =
+        new TierPointer(
+            read.key().generation(),
+            read.key().toString(),
+            manifest.startOffset(),
+            manifest.endOffset(),
+            manifest.lastEpoch());
+    FoundPartition found =
+        FoundPartition.of(index, pointer, pieces)
+            .withTopic(Optional.of(manifest.topic()), read.writtenMs());
+    long lostOffsets = offsets(search.lost(pieces), manifest.startOffset());
+    return lostOffsets == 0
+        ? found
+        : found.withNote(
+            "The objects of "
+                + lostOffsets
+                + " offsets are lost. After the recovery, `gofka tiered verify` names them.");
   }
 
   /** If all pieces are lost, the partition is empty and keeps its end. */

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.common.HostPort;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.log.tier.format.PieceOrigin;
 import io.gofka.metadata.command.CommandLookup;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.MetadataDecisions;
@@ -16,14 +17,11 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.recovery.Inspection;
-import io.gofka.metadata.recovery.MetadataExport;
-import io.gofka.metadata.recovery.RecoveryPlanner;
-import io.gofka.metadata.recovery.TierRecovery;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.ClusterRecord;
@@ -42,7 +40,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -60,7 +57,7 @@ final class BucketCluster {
   static final long DELAY_MICROS = DELAY.ms() * World.MILLIS;
 
   /** What a folder's last committed manifest has. */
-  private record Content(ObjectKey manifest, List<Piece> pieces) {
+  record Content(ObjectKey manifest, List<Piece> pieces) {
     Stream<String> keys() {
       return Stream.concat(
               Stream.of(manifest), pieces.stream().flatMap(it -> Stream.of(it.key(), it.metaKey())))
@@ -70,6 +67,12 @@ final class BucketCluster {
 
   SharedBucket bucket;
   ClusterImage image;
+
+  /** How many uploaded records of a topic stay on the disks. */
+  int localRecords;
+
+  private TiersImage copiedTiers = TiersImage.EMPTY;
+  private final Map<UUID, ModelLog> logs = new HashMap<>();
   private final World world;
   private final MetadataDecisions decisions;
   private final Map<Integer, OwnerProcess> brokers = new TreeMap<>();
@@ -99,42 +102,33 @@ final class BucketCluster {
   BucketCluster copy() {
     BucketCluster copy = new BucketCluster(bucket, image);
     copy.byFolder.putAll(byFolder);
+    copy.logs.putAll(logs);
+    copy.copiedTiers = image.tiers();
+    copy.localRecords = localRecords;
     return copy;
   }
 
   /**
-   * Takes this cluster's metadata for an export, and recovers from it with brokers that have no
-   * logs. The plan takes no later upload. The brokers start with this release.
+   * The brokers start with this release and the metadata of a recovery. The operator deletes the
+   * topics without a folder to keep.
    */
-  void recover() {
-    List<Inspection> nodes = List.of(emptyNode(1), emptyNode(2));
-    var export = Map.of("export", new MetadataExport(image, 0));
-    image =
-        new RecoveryPlanner(nodes, export, Set.of(), world.random())
-            .plan((folder, partition) -> new TierRecovery.Found(TierPointer.EMPTY, List.of()))
-            .image();
+  void continueFrom(ClusterImage recovered, Map<String, Content> kept) {
+    stop();
+    image = recovered;
+    byFolder.clear();
+    byFolder.putAll(kept);
+    logs.clear();
     moveTo(bucket, "archive/");
     commit(
         ImageUpdate.apply(image, image.metadataOffset() + 1, decisions.sweep().next(image))
             .image());
-  }
-
-  private static Inspection emptyNode(int id) {
-    return new Inspection(
-        "n" + id,
-        OptionalInt.of(id),
-        true,
-        true,
-        new HostPort("127.0.0.1", id),
-        new UUID(2, id),
-        "",
-        List.of(),
-        0,
-        Optional.empty(),
-        List.of(),
-        List.of(),
-        List.of(),
-        new TreeMap<>());
+    for (TopicImage topic : image.topicsByName().values()) {
+      if (image.tiers().topic(topic.id()).filter(it -> hasUploads(it.folder())).isEmpty()) {
+        delete(topic.name());
+      } else {
+        logs.put(topic.id(), ModelLog.EMPTY.from(pointer(topic).nextOffset()));
+      }
+    }
   }
 
   void moveTo(SharedBucket next, String location) {
@@ -210,6 +204,8 @@ final class BucketCluster {
             .endOffset(pieces.get(pieces.size() - 1).endOffset());
     decide(new RestoreTopicCommand().name(topic).folder(folder).partitions(List.of(partition)));
     byFolder.put(folder(topic), content);
+    TopicImage restored = image.topic(topic).orElseThrow();
+    logs.put(restored.id(), ModelLog.EMPTY.from(pointer(restored).nextOffset()));
   }
 
   /**
@@ -233,14 +229,27 @@ final class BucketCluster {
     long end = pointer.endOffset() + 1;
     List<Piece> pieces =
         new ArrayList<>(hasUploads(folder) ? byFolder.get(folder).pieces() : List.of());
-    pieces.add(new Piece(key, end - 1, end, 1, 1, 0, 0));
-    pieces.subList(0, Math.max(0, pieces.size() - keptPieces)).clear();
+    long start = Math.max(pointer.startOffset(), end - keptPieces);
+    if (start > pointer.startOffset()) {
+      report(topic, new TierUpdate().startOffset(start).borrowedFolders(null));
+    }
+    pieces.removeIf(piece -> piece.endOffset() <= start);
+    ModelLog log = log(it).from(start);
+    if (log.endOffset() < end) {
+      log = log.with(state.leaderEpoch(), world.random().nextLong());
+    }
+    logs.put(it.id(), log);
+    ModelLog.Batch batch = log.from(end - 1).batches().get(0);
+    pieces.add(put(key, batch, pieces.stream().reduce((earlier, later) -> later)));
     var content = new Content(key.as(ObjectKey.Kind.MANIFEST), pieces);
     var manifest =
         new Manifest(
-            new Manifest.Topic(topic, 1, 2, Map.of()), end - pieces.size(), end, 0, pieces);
-    bucket.put(key.toString(), new byte[1]);
-    bucket.put(key.as(ObjectKey.Kind.META).toString(), new byte[1]);
+            stored(it),
+            start,
+            end,
+            batch.leaderEpoch(),
+            pieces,
+            image.tiers().ownership().lastMark());
     bucket.put(content.manifest().toString(), manifest.encode(content.manifest()));
     boolean isAllOwn = pieces.get(0).key().folder().equals(key.folder());
     report(
@@ -250,8 +259,36 @@ final class BucketCluster {
             .generation(key.generation())
             .startOffset(manifest.startOffset())
             .endOffset(end)
+            .lastEpoch(batch.leaderEpoch())
             .borrowedFolders(isAllOwn ? List.of() : null));
     byFolder.put(folder, content);
+    logs.put(it.id(), log.from(end - localRecords));
+  }
+
+  private Piece put(ObjectKey key, ModelLog.Batch batch, Optional<Piece> previous) {
+    PieceMeta unmarked = batch.meta();
+    PieceMeta meta =
+        image
+            .tiers()
+            .ownership()
+            .lastMark()
+            .map(
+                mark ->
+                    PieceOrigin.of(
+                        mark,
+                        unmarked.piece(key, batch.offset(), 0),
+                        batch.leaderEpoch(),
+                        previous))
+            .map(unmarked::with)
+            .orElse(unmarked);
+    Piece piece = meta.piece(key, batch.offset(), 0);
+    bucket.put(key.toString(), batch.bytes());
+    bucket.put(piece.metaKey().toString(), meta.encode(piece.metaKey()));
+    return piece;
+  }
+
+  static Manifest.Topic stored(TopicImage topic) {
+    return new Manifest.Topic(topic.name(), 1, 2, Map.of());
   }
 
   /** As the topic's leader. */
@@ -281,6 +318,26 @@ final class BucketCluster {
 
   OwnerShell owner(int brokerId) {
     return brokers.get(brokerId).owner;
+  }
+
+  ModelLog log(TopicImage topic) {
+    return logs.getOrDefault(topic.id(), ModelLog.EMPTY);
+  }
+
+  TierPointer pointer(TopicImage topic) {
+    return image.tiers().pointer(topic.partition(0)).orElseThrow();
+  }
+
+  Content content(String folder) {
+    return byFolder.get(folder);
+  }
+
+  boolean isUnchangedSinceTheCopying(TopicImage topic) {
+    return copiedTiers.topics().values().stream()
+        .anyMatch(
+            it ->
+                it.folder().equals(folder(topic.name()))
+                    && it.pointer(0).manifest().equals(pointer(topic).manifest()));
   }
 
   boolean isRunning() {

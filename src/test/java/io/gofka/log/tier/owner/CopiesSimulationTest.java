@@ -5,16 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
+import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TieredTopicImage;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.metadata.recovery.RecoveryException;
+import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.simulation.MutationProof;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,8 +30,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Clusters, their copies and a cluster that restores their topics share a {@link SharedBucket},
- * which fails the test when a needed object is deleted. No cluster is down for a whole delete
- * delay, unless it is given up.
+ * which fails the test when a needed object is deleted. Clusters are also restored from backups,
+ * and recovered from exports with or without their logs.
+ *
+ * <p>No stop, outage or backup is as long or old as the delete delay, unless the cluster is given
+ * up: the delay is all that the product promises.
  */
 @ExtendWith(QuietLogs.class)
 public class CopiesSimulationTest {
@@ -77,6 +87,9 @@ public class CopiesSimulationTest {
     private final boolean hasCopies;
     private final Map<BucketCluster, Long> stoppedAtMicros = new HashMap<>();
 
+    private final Map<BucketCluster, ClusterImage> exports = new HashMap<>();
+    private final Set<BucketCluster> recovered = new HashSet<>();
+
     Run(long seed) {
       world = new World(seed, Seeds.isReplay(), 5_000_000);
       bucket = new SharedBucket(world);
@@ -91,7 +104,9 @@ public class CopiesSimulationTest {
       while (world.nowMicros() < 12 * DELAY_MICROS) {
         pass(world.about(20 * World.SECONDS));
         BucketCluster cluster = any(clusters);
-        assertTrue(hasCopies || !cluster.hasConflict(), "a conflict without a copy");
+        assertTrue(
+            hasCopies || recovered.contains(cluster) || !cluster.hasConflict(),
+            "a conflict without a copy");
         if (cluster.isRunning()) {
           act(cluster);
         }
@@ -114,6 +129,8 @@ public class CopiesSimulationTest {
     private void use(BucketCluster cluster, String topic) {
       BucketCluster owner = any(clusters);
       if (cluster.image.topic(topic).isEmpty()) {
+        // A restore refuses the folders that its own cluster writes, and a copy writes the same
+        // folders.
         boolean canBorrow =
             isOriginal(owner)
                 && !isOriginal(cluster)
@@ -125,6 +142,7 @@ public class CopiesSimulationTest {
           cluster.create(topic);
         }
       } else if (world.chance(0.96)) {
+        cluster.localRecords = (int) world.between(0, 2);
         cluster.upload(topic, world.chance(0.1) ? 1 : 30);
       } else {
         String folder = cluster.folder(topic);
@@ -140,7 +158,7 @@ public class CopiesSimulationTest {
     }
 
     private void operate(BucketCluster cluster) {
-      switch ((int) world.between(0, 5)) {
+      switch ((int) world.between(0, 8)) {
         case 0 -> cluster.restart((int) world.between(1, 2));
         case 1 -> stopForAWhile(cluster);
         case 2 -> {
@@ -149,7 +167,12 @@ public class CopiesSimulationTest {
           }
         }
         case 3 -> {
-          if (clusters.stream().filter(it -> isOriginal(it) == isOriginal(cluster)).count() > 1) {
+          // One cluster of each id stays, so that there is something to judge.
+          if (clusters.stream()
+                  .filter(BucketCluster::isRunning)
+                  .filter(it -> isOriginal(it) == isOriginal(cluster))
+                  .count()
+              > 1) {
             cluster.abandon();
           }
         }
@@ -158,11 +181,86 @@ public class CopiesSimulationTest {
             cluster.claim();
           }
         }
+        case 5 -> exports.put(cluster, cluster.image);
+        case 6 -> maybeRecover(cluster);
+        case 7 -> {
+          if (hasCopies && world.chance(0.3)) {
+            restoreBackupLater(cluster);
+          }
+        }
         default -> {
           bucket.isDown = true;
           world.after(world.between(1, DELAY_MICROS / 10), () -> bucket.isDown = false);
         }
       }
+    }
+
+    private void restoreBackupLater(BucketCluster cluster) {
+      BucketCluster backup = cluster.copy();
+      exports.put(backup, exports.getOrDefault(cluster, cluster.image));
+      stoppedAtMicros.put(backup, world.nowMicros());
+      world.after(
+          world.between(1, DELAY_MICROS / 3),
+          () -> {
+            cluster.abandon();
+            backup.start();
+          });
+    }
+
+    /** A plan fails while the bucket fails, and changes nothing, so the operator waits for it. */
+    private void maybeRecover(BucketCluster cluster) {
+      if (!exports.containsKey(cluster) || bucket.isDown || !hasMarkOfItsOwn(cluster)) {
+        return;
+      }
+      double faultProbability = bucket.faultProbability;
+      bucket.faultProbability = 0;
+      awaitingManifest(cluster).forEach(topic -> cluster.upload(topic, 30));
+      if (awaitingManifest(cluster).isEmpty()) {
+        recover(cluster);
+      }
+      bucket.faultProbability = faultProbability;
+    }
+
+    /**
+     * Unlike the model, a leader soon puts a manifest of its own after a restore, and when it sees
+     * another cluster's uploads. Until then, nothing in the bucket tells whose folder or upload is
+     * whose.
+     */
+    private List<String> awaitingManifest(BucketCluster cluster) {
+      List<String> topics = new ArrayList<>();
+      for (TopicImage topic : cluster.image.topicsByName().values()) {
+        String folder = cluster.folder(topic.name());
+        String manifest = cluster.pointer(topic).manifest();
+        if ((!manifest.isEmpty() && !manifest.startsWith(folder))
+            || cluster.isUnchangedSinceTheCopying(topic)) {
+          topics.add(topic.name());
+        }
+      }
+      return topics;
+    }
+
+    private void recover(BucketCluster cluster) {
+      var recovery = new ModelRecovery(cluster, exports.get(cluster), world.chance(0.8));
+      RecoveryPlan plan;
+      try {
+        plan = recovery.plan();
+      } catch (RecoveryException question) {
+        world.trace(question.getMessage());
+        plan = recovery.answer(question);
+      }
+      world.trace("recovery, keeps logs: " + recovery.keepsLogs() + ", " + plan.findings());
+      recovery.judgeAndCarryOut(plan);
+      recovered.add(cluster);
+    }
+
+    /**
+     * Once a copy has removed the cluster's last mark, only logs that differ can reveal the copy.
+     * {@link RecoveryWithBucketTest} has these cases.
+     */
+    private boolean hasMarkOfItsOwn(BucketCluster cluster) {
+      return cluster.image.tiers().ownership().lastMark().stream()
+          .allMatch(
+              mark -> bucket.keys().contains(MarkObject.key(cluster.image.clusterId(), mark)));
     }
 
     private void stopForAWhile(BucketCluster cluster) {
@@ -174,7 +272,13 @@ public class CopiesSimulationTest {
             cluster.image,
             MetadataSnapshot.decode(
                 cluster.image.metadataOffset(), MetadataSnapshot.encode(cluster.image)));
-        world.after(world.between(1, DELAY_MICROS / 3), cluster::start);
+        world.after(
+            world.between(1, DELAY_MICROS / 3),
+            () -> {
+              if (clusters.contains(cluster)) {
+                cluster.start();
+              }
+            });
       }
     }
 

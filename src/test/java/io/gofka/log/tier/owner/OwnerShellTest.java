@@ -10,6 +10,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.message.ClaimBucket;
 import io.gofka.log.tier.format.MarkObject;
 import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Lineage;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.VersionRange;
@@ -183,7 +184,10 @@ class OwnerShellTest {
     passDelays(0.01);
     assertEquals(1, preview.result().marks().size());
     assertEquals(
-        List.of(new ClaimBucket.Unused(backup.folder("t"), 1, 1, 0)), preview.result().unused());
+        List.of(
+            new ClaimBucket.Unused(
+                backup.folder("t"), 1, new ModelLog.Batch(0, 0, 0).bytes().length, 0)),
+        preview.result().unused());
     backup.claim();
     passDelays(1);
     assertEquals(0, bucket.deletedObjects);
@@ -428,23 +432,23 @@ class OwnerShellTest {
           2, "archive/", Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2)));
     }
     original.create("t");
-    BucketCluster recovered = original.copy();
+    ClusterImage export = original.image;
     passDelays(0.01);
     IntStream.range(0, 3).forEach(i -> original.upload("t", 10));
     assertEquals(hasMarkedSince, original.image.tiers().ownership().lastMark().isPresent());
     original.stop();
 
-    recovered.recover();
+    var recovery = new ModelRecovery(original, export, false);
+    recovery.judgeAndCarryOut(recovery.plan());
     passDelays(0.01);
-    recovered.upload("t", 10);
+    original.upload("t", 10);
     passDelays(3);
 
     assertEquals(12, bucket.uploads().size());
-    assertTrue(recovered.owner(1).problem().contains("`gofka tiered claim`"));
-    original.abandon();
-    recovered.claim();
+    assertTrue(original.owner(1).problem().contains("`gofka tiered claim`"));
+    original.claim();
     passDelays(1.5);
-    assertFalse(recovered.hasConflict());
-    assertEquals(9, bucket.uploads().size(), "the lost cluster's first upload is replaced");
+    assertFalse(original.hasConflict());
+    assertEquals(9, bucket.uploads().size(), "three manifests are replaced");
   }
 }

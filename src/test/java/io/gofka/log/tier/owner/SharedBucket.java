@@ -1,8 +1,11 @@
 package io.gofka.log.tier.owner;
 
+import io.gofka.coordinator.schema.SchemaAddresses.Entry;
+import io.gofka.platform.bucket.Bucket.Depth;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.simulation.World;
+import io.gofka.streams.query.Page;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,11 +81,12 @@ final class SharedBucket extends MemoryBucket {
   public synchronized Page list(String prefix, Depth depth, String token) {
     reach();
     Optional.ofNullable(beforeListing.remove(prefix)).ifPresent(Runnable::run);
-    List<Entry> all = super.list(prefix, depth, token).objects();
+    Page whole = super.list(prefix, depth, token);
+    List<Entry> all = whole.objects();
     int size = 20;
     return all.size() > size
         ? new Page(all.subList(0, size), List.of(), all.get(size).key())
-        : new Page(all, List.of(), NO_TOKEN);
+        : whole;
   }
 
   /** Without marks and loans. */

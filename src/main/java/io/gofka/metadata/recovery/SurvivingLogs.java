@@ -1,0 +1,50 @@
+package io.gofka.metadata.recovery;
+
+import io.gofka.metadata.election.InspectedLog;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.recovery.Inspection.FirstBatch;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the disks have of one partition, for a comparison with its uploads.
+ *
+ * @param chosen the log of the next leader; empty if no replica has a log
+ * @param highestStartOffset of all replicas
+ * @param mayLackRecords whether committed records may be lost with other replicas
+ */
+public record SurvivingLogs(
+    Optional<InspectedLog> chosen,
+    long highestStartOffset,
+    List<FirstBatch> firstBatches,
+    boolean mayLackRecords) {
+
+  public long startOffset() {
+    return chosen.map(InspectedLog::startOffset).orElse(0L);
+  }
+
+  public long endOffset() {
+    return chosen.map(InspectedLog::endOffset).orElse(0L);
+  }
+
+  /** Whether the leader epochs show two histories. A leader would then give up its log. */
+  public boolean contradicts(TierPointer pointer) {
+    if (startOffset() == endOffset() || pointer.endOffset() == 0) {
+      return false;
+    }
+    InspectedLog log = chosen.orElseThrow();
+    long last = pointer.endOffset() - 1;
+    if (last >= endOffset()) {
+      return pointer.lastEpoch() >= 0 && log.lastEpoch() > pointer.lastEpoch();
+    }
+    return last < startOffset()
+        ? hasEpochBelow(pointer.lastEpoch())
+        : log.epochAt(last) != pointer.lastEpoch();
+  }
+
+  /** Whether the chosen log has a record of an earlier leader epoch. */
+  public boolean hasEpochBelow(int leaderEpoch) {
+    int first = chosen.map(log -> log.epochAt(log.startOffset())).orElse(-1);
+    return first >= 0 && first < leaderEpoch;
+  }
+}

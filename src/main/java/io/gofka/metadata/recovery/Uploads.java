@@ -1,0 +1,77 @@
+package io.gofka.metadata.recovery;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.Lineage;
+import io.gofka.metadata.image.TierPointer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * What a cluster had in its bucket when it lost its metadata.
+ *
+ * @param lineage the marks that the lost controllers have issued
+ * @param byTopic the folder of each tiered topic, by the topic's id
+ * @param otherFolders below the cluster's id; no topic gets them
+ */
+public record Uploads(
+    Lineage lineage, SortedMap<UUID, Folder> byTopic, SortedSet<String> otherFolders) {
+
+  /** Reads the bucket. */
+  @FunctionalInterface
+  public interface Search {
+    /**
+     * Blocks.
+     *
+     * @throws RecoveryException if the operator has to tell this cluster's uploads from a copy's
+     */
+    Uploads find(Evidence evidence);
+  }
+
+  /**
+   * @param source the metadata as it has survived
+   * @param image the same metadata with the topics that the logs show
+   */
+  public record Evidence(
+      ClusterImage source, ClusterImage image, Function<TopicIdPartition, SurvivingLogs> logs) {}
+
+  /**
+   * @param replicationFactor as in the newest manifest, 1 without a manifest
+   * @param settings as in the newest manifest
+   * @param partitions by index
+   */
+  public record Folder(
+      String name,
+      int replicationFactor,
+      Optional<Map<String, String>> settings,
+      List<Partition> partitions) {
+    public Partition partition(int index) {
+      return index < partitions.size() ? partitions.get(index) : Partition.EMPTY;
+    }
+  }
+
+  /**
+   * @param notes sentences about what is missing or in doubt
+   * @param hasOtherUploads whether the folder has later uploads that the pointer leaves out
+   */
+  public record Partition(
+      TierPointer pointer,
+      List<String> borrowedFolders,
+      List<String> notes,
+      boolean hasOtherUploads) {
+    static final Partition EMPTY = new Partition(TierPointer.EMPTY, List.of(), List.of(), false);
+  }
+
+  /** The highest leader epoch of all uploaded records, which may have left every disk. */
+  int highestEpoch() {
+    return byTopic.values().stream()
+        .flatMap(folder -> folder.partitions().stream())
+        .mapToInt(partition -> partition.pointer().lastEpoch())
+        .reduce(0, Math::max);
+  }
+}

@@ -1,0 +1,145 @@
+package io.gofka.node.recovery;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.restore.FoundPartition;
+import io.gofka.metadata.image.DeletedFolder;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TieredTopicImage;
+import io.gofka.metadata.image.TiersImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.recovery.Inspection.FirstBatch;
+import io.gofka.metadata.recovery.SurvivingLogs;
+import io.gofka.metadata.recovery.Uploads.Evidence;
+import io.gofka.platform.bucket.Bucket;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Finds each topic's folder for a recovery. Since the metadata was written, topics may have been
+ * created, tiered, deleted and restored. Manifests have a topic's name but not its id, so a topic
+ * gets another folder only if its logs continue that folder. Blocks.
+ */
+record FolderOwners(Bucket bucket, Evidence evidence) {
+
+  /**
+   * One history's uploads in a folder.
+   *
+   * @param partitions by index
+   */
+  record Content(String folder, SortedMap<Integer, FoundPartition> partitions) {
+    Optional<Manifest.Topic> topic() {
+      return partitions.values().stream()
+          .filter(it -> it.topic().isPresent())
+          .max(Comparator.comparingLong(FoundPartition::writtenMs))
+          .flatMap(FoundPartition::topic);
+    }
+
+    String topicName() {
+      return topic().map(Manifest.Topic::name).orElseGet(() -> TieredTopicImage.topicOf(folder));
+    }
+
+    List<FoundPartition> uploaded() {
+      return partitions.values().stream().filter(FoundPartition::hasUploads).toList();
+    }
+
+    int partitionCount() {
+      int stored = topic().map(Manifest.Topic::partitionCount).orElse(0);
+      return uploaded().stream().mapToInt(it -> it.index() + 1).reduce(stored, Math::max);
+    }
+
+    long sumOfEndOffsets() {
+      return uploaded().stream().mapToLong(it -> it.pointer().endOffset()).sum();
+    }
+  }
+
+  /**
+   * By topic id.
+   *
+   * @param contents by folder, with the folders of all tiered topics
+   */
+  Map<UUID, Content> assign(Map<String, Content> contents) {
+    Map<UUID, Content> assigned = new TreeMap<>();
+    Map<String, UUID> owners = new HashMap<>();
+    evidence
+        .image()
+        .tiers()
+        .topics()
+        .forEach(
+            (id, tiered) -> {
+              assigned.put(id, contents.get(tiered.folder()));
+              owners.put(tiered.folder(), id);
+            });
+    var byName = contents.values().stream().collect(Collectors.groupingBy(Content::topicName));
+    // New topics go first: they may have been restored from another topic's folder.
+    for (TopicImage topic :
+        evidence.image().topicsByName().values().stream()
+            .sorted(Comparator.comparing(it -> !isNew(it)))
+            .toList()) {
+      List<Content> candidates = new ArrayList<>(byName.getOrDefault(topic.name(), List.of()));
+      candidates.removeIf(
+          it -> !isNew(topic) && (owners.containsKey(it.folder()) || isFromBeforeTheMetadata(it)));
+      candidates.removeIf(it -> !continues(topic, it));
+      Optional.ofNullable(assigned.get(topic.id())).ifPresent(candidates::add);
+      long furthest = candidates.stream().mapToLong(Content::sumOfEndOffsets).max().orElse(0);
+      candidates.removeIf(it -> it.sumOfEndOffsets() < furthest);
+      if (candidates.size() == 1) {
+        Optional.ofNullable(owners.get(candidates.get(0).folder())).ifPresent(assigned::remove);
+        assigned.put(topic.id(), candidates.get(0));
+      }
+    }
+    return assigned;
+  }
+
+  private boolean isNew(TopicImage topic) {
+    return evidence.source().topic(topic.id()).isEmpty();
+  }
+
+  /** The logs also continue a folder whose tiered storage was disabled. */
+  private boolean isFromBeforeTheMetadata(Content content) {
+    TiersImage tiers = evidence.image().tiers();
+    return tiers.deletedFolders().containsKey(content.folder())
+        || content.uploaded().stream()
+            .map(found -> UploadedBatches.of(bucket, found).mark())
+            .allMatch(
+                mark -> mark.filter(it -> it.round() < tiers.ownership().lastRound()).isPresent());
+  }
+
+  /**
+   * An equal batch proves it. Without a common batch, the logs begin just where the uploads end.
+   */
+  private boolean continues(TopicImage topic, Content content) {
+    // A restored topic's leader epochs are above the deleted topic's.
+    DeletedFolder deleted = evidence.image().tiers().deletedFolders().get(content.folder());
+    int firstEpoch = deleted == null ? 0 : deleted.leaderEpoch() + 1;
+    boolean adjoins = false;
+    boolean differs = false;
+    for (FoundPartition found : content.uploaded()) {
+      SurvivingLogs logs =
+          evidence.logs().apply(new TopicIdPartition(topic.id(), topic.name(), found.index()));
+      var batches = UploadedBatches.of(bucket, found);
+      for (FirstBatch local : logs.firstBatches()) {
+        Optional<Long> crc = batches.crcAt(local.offset());
+        if (crc.equals(Optional.of(local.crc()))) {
+          return true;
+        }
+        differs |= crc.isPresent();
+      }
+      TierPointer pointer = found.tierPointer();
+      adjoins |= logs.startOffset() > 0 && logs.startOffset() == pointer.nextOffset();
+      differs |=
+          logs.contradicts(pointer)
+              || logs.hasEpochBelow(firstEpoch)
+              || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset());
+    }
+    return adjoins && !differs;
+  }
+}

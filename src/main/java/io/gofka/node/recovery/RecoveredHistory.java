@@ -1,0 +1,262 @@
+package io.gofka.node.recovery;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.restore.BucketSearch;
+import io.gofka.log.tier.restore.FoundPartition;
+import io.gofka.log.tier.restore.History;
+import io.gofka.metadata.image.DeletedFolder;
+import io.gofka.metadata.image.Lineage;
+import io.gofka.metadata.image.ManifestHistory;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TieredTopicImage;
+import io.gofka.metadata.image.TiersImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.recovery.SurvivingLogs;
+import io.gofka.metadata.recovery.Uploads;
+import io.gofka.metadata.recovery.Uploads.Evidence;
+import io.gofka.node.recovery.FolderOwners.Content;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What a recovery gets from one history, and how that fits the metadata and the logs. */
+final class RecoveredHistory {
+  /** The gravest first. Only the first proves a copy. */
+  enum Misfit {
+    OTHER_RECORDS("has other records than this cluster"),
+    /** The upload may also be left from a topic that was deleted and restored. */
+    OTHER_EPOCHS("has uploads of other leader epochs than its logs"),
+    RIVAL_UPLOADS("also has different uploads with this cluster's mark"),
+    /** Only committed records are uploaded, but a power failure can shorten all logs. */
+    BEYOND_THE_LOGS("has uploads beyond the end of its logs"),
+    DELETED_RECORDS("has deleted records that its logs still have"),
+    /** The records may also have been deleted before their upload. */
+    GAP("lacks records before the start of its logs");
+
+    private final String words;
+
+    Misfit(String words) {
+      this.words = words;
+    }
+  }
+
+  private final BucketSearch search;
+  private final Evidence evidence;
+  private final History history;
+  private final History ofMetadata;
+  private final SortedMap<String, Content> contents = new TreeMap<>();
+  private final SortedMap<UUID, Uploads.Folder> byTopic = new TreeMap<>();
+
+  /** Each with the first partition that shows it. */
+  private final Map<Misfit, TopicIdPartition> misfits = new EnumMap<>(Misfit.class);
+
+  /** Reads the bucket. */
+  RecoveredHistory(BucketSearch search, Evidence evidence, History history, Set<String> folders) {
+    this.search = search;
+    this.evidence = evidence;
+    this.history = history;
+    this.ofMetadata = History.knownTo(evidence.image().tiers());
+    for (String folder : folders) {
+      SortedMap<Integer, FoundPartition> found = new TreeMap<>();
+      search
+          .partitions(folder)
+          .forEach(index -> found.put(index, search.wholePartition(folder, index, history)));
+      contents.put(folder, new Content(folder, found));
+    }
+    new FolderOwners(search.bucket(), evidence)
+        .assign(contents)
+        .forEach(
+            (id, content) ->
+                byTopic.put(id, folder(evidence.image().topicsById().get(id), content)));
+  }
+
+  private Uploads.Folder folder(TopicImage topic, Content content) {
+    TieredTopicImage known = known(topic, content.folder());
+    int count = Math.max(topic.partitions().size(), content.partitionCount());
+    List<TopicIdPartition> ids =
+        IntStream.range(0, count)
+            .mapToObj(index -> new TopicIdPartition(topic.id(), topic.name(), index))
+            .toList();
+    boolean wasDeleted =
+        !known.pointers().isEmpty()
+            && ids.stream().allMatch(id -> evidence.logs().apply(id).chosen().isEmpty());
+    List<Uploads.Partition> partitions = new ArrayList<>();
+    for (TopicIdPartition id : ids) {
+      FoundPartition found =
+          content.partitions().getOrDefault(id.partition(), FoundPartition.none(id.partition()));
+      Uploads.Partition taken = partition(id, known, found);
+      partitions.add(taken);
+      if (!wasDeleted) {
+        compareRanges(id, known.pointer(id.partition()), taken.pointer());
+      }
+    }
+    return new Uploads.Folder(
+        content.folder(),
+        content.topic().map(Manifest.Topic::replicationFactor).orElse(1),
+        content.topic().map(Manifest.Topic::settings),
+        partitions);
+  }
+
+  /** What the metadata has of a folder. */
+  private TieredTopicImage known(TopicImage topic, String folder) {
+    TiersImage tiers = evidence.image().tiers();
+    DeletedFolder deleted = tiers.deletedFolders().get(folder);
+    TieredTopicImage known = new TieredTopicImage(folder);
+    for (int i = 0; deleted != null && i < deleted.pointers().size(); i++) {
+      known =
+          known
+              .with(i, deleted.pointers().get(i))
+              .with(i, ManifestHistory.EMPTY.withBorrowedFolders(deleted.borrowedFolders()));
+    }
+    return Stream.concat(tiers.topic(topic.id()).stream(), tiers.topics().values().stream())
+        .filter(it -> it.folder().equals(folder))
+        .findFirst()
+        .orElse(known);
+  }
+
+  private Uploads.Partition partition(
+      TopicIdPartition id, TieredTopicImage known, FoundPartition found) {
+    TierPointer committed = known.pointer(id.partition());
+    TierPointer latest = found.tierPointer();
+    List<String> notes = new ArrayList<>(found.notes());
+    if (found.hasOtherHistory()) {
+      notes.add("The uploads of a copy of the cluster are left out.");
+    }
+    boolean isLater = latest.generation() > committed.generation();
+    found
+        .topic()
+        .filter(stored -> isLater && !stored.name().equals(id.topic()))
+        .ifPresent(
+            stored ->
+                notes.add("Its last uploads were made under the name " + stored.name() + "."));
+    if (!latest.manifest().equals(committed.manifest())
+        && !isSurplusFromBeforeTheMetadata(id, committed, found)
+        && continuesCluster(id, known, found)
+        && isLater) {
+      return new Uploads.Partition(
+          latest.withStartAtLeast(committed.startOffset()),
+          found.pieces().folders(),
+          notes,
+          found.hasOtherHistory());
+    }
+    if (isLater) {
+      notes.add("Later uploads that neither the logs nor the metadata confirm are left out.");
+    } else if (latest.generation() < committed.generation()
+        && ObjectKey.parse(committed.manifest()).flatMap(search::entry).isEmpty()) {
+      notes.add(
+          "The object "
+              + committed.manifest()
+              + " is missing. If you had deleted the topic, delete it again.");
+    }
+    return new Uploads.Partition(
+        committed,
+        known.history(id.partition()).borrowedFolders(),
+        notes,
+        isLater || found.hasOtherHistory());
+  }
+
+  /**
+   * If this cluster began as a copy, its original has gone on with their shared mark for a while.
+   * Such an upload is not needed if the controllers didn't know it in a later round, and the logs
+   * have all later records.
+   */
+  private boolean isSurplusFromBeforeTheMetadata(
+      TopicIdPartition id, TierPointer committed, FoundPartition found) {
+    SurvivingLogs logs = evidence.logs().apply(id);
+    return !logs.mayLackRecords()
+        && logs.startOffset() <= committed.nextOffset()
+        && UploadedBatches.of(search.bucket(), found)
+            .mark()
+            .filter(
+                mark -> mark.round() < ofMetadata.lastMark().round() && ofMetadata.mayShare(mark))
+            .isPresent();
+  }
+
+  private boolean continuesCluster(
+      TopicIdPartition id, TieredTopicImage known, FoundPartition found) {
+    TierPointer committed = known.pointer(id.partition());
+    SurvivingLogs logs = evidence.logs().apply(id);
+    var batches = UploadedBatches.of(search.bucket(), found);
+    boolean differs = batches.differFrom(UploadedBatches.listedBy(search.bucket(), committed));
+    boolean contradicts = logs.contradicts(found.tierPointer());
+    if (differs) {
+      misfits.putIfAbsent(Misfit.OTHER_RECORDS, id);
+    } else if (contradicts && !logs.mayLackRecords()) {
+      misfits.putIfAbsent(Misfit.OTHER_EPOCHS, id);
+    } else if (history.mayShare(ofMetadata.lastMark())) {
+      // A copy removes the mark that it shares with its original, which may have gone on with it.
+      FoundPartition rival = search.wholePartition(known.folder(), id.partition(), ofMetadata);
+      if (batches.differFrom(UploadedBatches.of(search.bucket(), rival))) {
+        misfits.putIfAbsent(Misfit.RIVAL_UPLOADS, id);
+      }
+    }
+    return !differs && !contradicts && found.pointer().endOffset() >= committed.endOffset();
+  }
+
+  private void compareRanges(TopicIdPartition id, TierPointer committed, TierPointer taken) {
+    SurvivingLogs logs = evidence.logs().apply(id);
+    if (logs.startOffset() > taken.nextOffset()) {
+      misfits.putIfAbsent(Misfit.GAP, id);
+    }
+    if (logs.mayLackRecords()) {
+      return;
+    }
+    if (taken.endOffset() > Math.max(logs.endOffset(), committed.endOffset())) {
+      misfits.putIfAbsent(Misfit.BEYOND_THE_LOGS, id);
+    }
+    if (taken.startOffset() > Math.max(logs.highestStartOffset(), committed.startOffset())) {
+      misfits.putIfAbsent(Misfit.DELETED_RECORDS, id);
+    }
+  }
+
+  History history() {
+    return history;
+  }
+
+  boolean has(Misfit misfit) {
+    return misfits.containsKey(misfit);
+  }
+
+  /** Whether it has changes that the logs or the metadata should show, but don't. */
+  boolean suggestsCopy() {
+    return misfits.keySet().stream().anyMatch(misfit -> misfit != Misfit.GAP);
+  }
+
+  private Stream<FoundPartition> uploaded() {
+    return contents.values().stream().flatMap(content -> content.uploaded().stream());
+  }
+
+  /** The keys of all partitions' last manifests. */
+  List<String> manifests() {
+    return uploaded().map(found -> found.pointer().manifest()).toList();
+  }
+
+  Uploads uploads(Lineage lineage) {
+    SortedSet<String> others = new TreeSet<>(contents.keySet());
+    byTopic.values().forEach(folder -> others.remove(folder.name()));
+    return new Uploads(lineage, byTopic, others);
+  }
+
+  /** For the operator. */
+  String choice() {
+    long records = uploaded().mapToLong(FoundPartition::records).sum();
+    long uploadedMs = uploaded().mapToLong(found -> found.pieces().uploadedMs()).max().orElse(-1);
+    return history.choice(records, uploadedMs)
+        + ": "
+        + misfits.entrySet().stream()
+            .findFirst()
+            .map(it -> it.getValue() + " " + it.getKey().words)
+            .orElse("fits the logs");
+  }
+}

@@ -1,0 +1,178 @@
+package io.gofka.node.recovery;
+
+import io.gofka.log.tier.restore.BucketSearch;
+import io.gofka.log.tier.restore.History;
+import io.gofka.metadata.image.Lineage;
+import io.gofka.metadata.image.Mark;
+import io.gofka.metadata.image.TiersImage;
+import io.gofka.metadata.recovery.RecoveryException;
+import io.gofka.metadata.recovery.Uploads;
+import io.gofka.metadata.recovery.Uploads.Evidence;
+import io.gofka.node.recovery.RecoveredHistory.Misfit;
+import io.gofka.platform.bucket.Bucket;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the uploads of a cluster whose metadata is being recovered, among the uploads of its
+ * copies. Used once; blocks.
+ *
+ * <p>The cluster's history has the last mark that its metadata knows, and the records of its
+ * pointers. If that leaves different histories, the operator chooses.
+ *
+ * <p>A single history may be a copy's, too: the copy of a stopped cluster looks like its restart,
+ * and removes its last mark. Only the logs show that. The cluster's own history is then an earlier
+ * part of the copy's history.
+ */
+public final class RecoverySearch {
+  /** Each earlier part of a history costs a search of all folders. */
+  private static final int MAX_EARLIER_PARTS = 20;
+
+  private final BucketSearch search;
+  private final Evidence evidence;
+  private final History ofMetadata;
+  private final List<History> marked;
+
+  /** The marked histories that continue the metadata. */
+  private final List<History> continuing;
+
+  private final Set<String> folders = new TreeSet<>();
+  private final Map<History, RecoveredHistory> examined = new HashMap<>();
+
+  /**
+   * @param historyId the operator's choice
+   */
+  public static Uploads.Search in(Bucket bucket, Optional<String> historyId) {
+    return evidence -> {
+      var search = new RecoverySearch(new BucketSearch(bucket), evidence);
+      return historyId.map(search::chosen).orElseGet(search::own);
+    };
+  }
+
+  private RecoverySearch(BucketSearch search, Evidence evidence) {
+    this.search = search;
+    this.evidence = evidence;
+    TiersImage tiers = evidence.image().tiers();
+    ofMetadata = History.knownTo(tiers);
+    marked = search.histories(evidence.image().clusterId() + "/");
+    continuing = marked.stream().filter(it -> it.mayContinue(ofMetadata.lastMark())).toList();
+    folders.addAll(search.foldersOf(evidence.image().clusterId()));
+    folders.removeIf(
+        it ->
+            tiers.deletedFolders().containsKey(it) && tiers.deletedFolders().get(it).isEmptying());
+    tiers.topics().values().forEach(topic -> folders.add(topic.folder()));
+  }
+
+  private RecoveredHistory examine(History history) {
+    return examined.computeIfAbsent(
+        history, it -> new RecoveredHistory(search, evidence, it, folders));
+  }
+
+  private Uploads own() {
+    if (marked.contains(History.UNMARKED)
+        && ofMetadata.lastMark().round() > 0
+        && evidence.image().tiers().usesBucket()) {
+      throw new RecoveryException(
+          "The bucket lacks this cluster's marks, which were put into %s. Correct the bucket and the prefix. If the marks are lost, add --history %s."
+              .formatted(evidence.image().tiers().ownership().location(), History.UNMARKED.id()));
+    }
+    if (marked.size() == 1 && continuing.size() == 1 && showsNoStart(marked.get(0))) {
+      return uploads(List.of(examine(marked.get(0))));
+    }
+    List<RecoveredHistory> possible =
+        continuing.stream().map(this::examine).filter(it -> !it.has(Misfit.OTHER_RECORDS)).toList();
+    boolean hasRival = marked.size() > 1 || possible.isEmpty();
+    if (possible.isEmpty()) {
+      possible = earlierParts();
+    }
+    RecoveredHistory first = possible.get(0);
+    if (first.suggestsCopy()
+        || (hasRival && first.has(Misfit.GAP))
+        || possible.stream().anyMatch(it -> !it.manifests().equals(first.manifests()))) {
+      throw new RecoveryException(
+          "A copy of this cluster may have used the bucket, and the disks don't prove which uploads are this cluster's. "
+              + choices());
+    }
+    return uploads(possible);
+  }
+
+  /** Each start of a broker begins a new run of marks, also in a copy. */
+  private boolean showsNoStart(History history) {
+    return history.equals(History.UNMARKED)
+        || ofMetadata.issued(new Mark(0, history.lastMark().run()));
+  }
+
+  /** Of each history that may be a copy's, the longest part that may be this cluster's. */
+  private List<RecoveredHistory> earlierParts() {
+    if (continuing.isEmpty()) {
+      return List.of(examine(ofMetadata));
+    }
+    return continuing.stream()
+        .filter(history -> examine(history).suggestsCopy())
+        .map(this::partBeforeTheCopying)
+        .toList();
+  }
+
+  /** Each broker of a copy has its own run, so the last runs without uploads are left out, too. */
+  private RecoveredHistory partBeforeTheCopying(History history) {
+    Optional<RecoveredHistory> fitting = Optional.empty();
+    for (History earlier : earlierParts(history).limit(MAX_EARLIER_PARTS).toList()) {
+      RecoveredHistory part = examine(earlier);
+      if (fitting.isPresent() && !fitting.get().manifests().equals(part.manifests())) {
+        break;
+      }
+      if (!part.suggestsCopy()) {
+        fitting = Optional.of(part);
+      }
+    }
+    return fitting.orElseGet(() -> examine(ofMetadata));
+  }
+
+  private Stream<History> earlierParts(History history) {
+    return history.earlierParts().takeWhile(it -> it.mayContinue(ofMetadata.lastMark()));
+  }
+
+  private String choices() {
+    return Stream.concat(continuing.stream().map(this::examine), earlierParts().stream())
+        .map(RecoveredHistory::choice)
+        .distinct()
+        .collect(Collectors.joining(". Or ", "Choose ", "."));
+  }
+
+  private Uploads chosen(String id) {
+    List<History> named =
+        Stream.of(
+                continuing.stream(),
+                Stream.of(ofMetadata),
+                continuing.stream().flatMap(this::earlierParts))
+            .flatMap(histories -> histories)
+            .filter(it -> it.id().equals(id))
+            .limit(1)
+            .toList();
+    if (named.isEmpty()) {
+      named = continuing.stream().filter(it -> it.hasId(id)).toList();
+    }
+    if (named.size() != 1) {
+      throw new RecoveryException(
+          "The bucket has no history '%s' that continues this metadata. %s"
+              .formatted(id, choices()));
+    }
+    return uploads(List.of(examine(named.get(0))));
+  }
+
+  /** Of histories with the same uploads, only the common marks are surely this cluster's. */
+  private static Uploads uploads(List<RecoveredHistory> equal) {
+    Lineage common =
+        equal.stream()
+            .map(it -> it.history().lineage().orElse(Lineage.EMPTY))
+            .reduce(Lineage::commonWith)
+            .orElseThrow();
+    return equal.get(0).uploads(common);
+  }
+}

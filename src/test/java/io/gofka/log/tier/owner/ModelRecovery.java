@@ -1,0 +1,206 @@
+package io.gofka.log.tier.owner;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.HostPort;
+import io.gofka.log.tier.PieceChain;
+import io.gofka.log.tier.TierObjects;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceOrigin;
+import io.gofka.log.tier.owner.BucketCluster.Content;
+import io.gofka.metadata.election.InspectedLog;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.Mark;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TiersImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.recovery.Finding;
+import io.gofka.metadata.recovery.Inspection;
+import io.gofka.metadata.recovery.Inspection.FirstBatch;
+import io.gofka.metadata.recovery.MetadataExport;
+import io.gofka.metadata.recovery.RecoveryException;
+import io.gofka.metadata.recovery.RecoveryFiles;
+import io.gofka.metadata.recovery.RecoveryPlan;
+import io.gofka.metadata.recovery.RecoveryPlanner;
+import io.gofka.metadata.recovery.Uploads;
+import io.gofka.node.recovery.RecoverySearch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** An operator recovers a {@link BucketCluster} from an export, with the real plan. */
+record ModelRecovery(BucketCluster cluster, ClusterImage export, boolean keepsLogs) {
+  private static final Pattern CHOICE = Pattern.compile("--history (\\d+)-(\\w{16})");
+
+  RecoveryPlan plan() {
+    return plan(Optional.of(RecoverySearch.in(cluster.bucket, Optional.empty())));
+  }
+
+  RecoveryPlan plan(String history) {
+    return plan(Optional.of(RecoverySearch.in(cluster.bucket, Optional.of(history))));
+  }
+
+  RecoveryPlan plan(Optional<Uploads.Search> search) {
+    var exports = Map.of("export", new MetadataExport(export, 0));
+    var planner =
+        new RecoveryPlanner(
+            List.of(inspect(1), inspect(2)), exports, Set.of(), cluster.bucket.world.random());
+    return RecoveryFiles.plan("plan", RecoveryFiles.encode(planner.plan(search)));
+  }
+
+  /** The operator knows until when the cluster has run. */
+  RecoveryPlan answer(RecoveryException question) {
+    Mark own =
+        CHOICE
+            .matcher(question.getMessage())
+            .results()
+            .map(
+                it ->
+                    new Mark(
+                        Long.parseLong(it.group(1)), HexFormat.fromHexDigitsToLong(it.group(2))))
+            .filter(cluster.image.tiers()::isOwn)
+            .max(Comparator.comparingLong(Mark::round))
+            .orElseThrow(
+                () -> new AssertionError("the cluster's history is not offered", question));
+    return plan(own.toString());
+  }
+
+  private ModelLog log(TopicImage topic) {
+    return keepsLogs ? cluster.log(topic) : ModelLog.EMPTY;
+  }
+
+  private Inspection inspect(int id) {
+    List<InspectedLog> logs = new ArrayList<>();
+    List<FirstBatch> firstBatches = new ArrayList<>();
+    List<String> unusable = new ArrayList<>();
+    for (TopicImage topic : cluster.image.topicsByName().values()) {
+      if (!keepsLogs) {
+        unusable.add(topic.partition(0).toString());
+      } else if (log(topic).endOffset() > 0) {
+        logs.add(log(topic).inspected(topic.partition(0)));
+        log(topic).firstBatch(topic.partition(0)).ifPresent(firstBatches::add);
+      }
+    }
+    var node =
+        new Inspection(
+            "n" + id,
+            OptionalInt.of(id),
+            true,
+            true,
+            new HostPort("127.0.0.1", id),
+            new UUID(2, id),
+            export.clusterId(),
+            List.of(),
+            0,
+            Optional.empty(),
+            List.of(),
+            logs,
+            unusable,
+            new TreeMap<>(),
+            new Inspection.Details(true, firstBatches, List.of()));
+    return RecoveryFiles.inspection("inspection", RecoveryFiles.encode(node));
+  }
+
+  /** Every uploaded record is back, or is in a folder that the plan names and spares. */
+  void judgeAndCarryOut(RecoveryPlan plan) {
+    TiersImage tiers = plan.image().tiers();
+    Map<String, Content> kept = new HashMap<>();
+    for (TopicImage topic : cluster.image.topicsByName().values()) {
+      String folder = cluster.folder(topic.name());
+      tiers
+          .topic(topic.id())
+          .ifPresent(it -> assertEquals(folder, it.folder(), plan.findings()::toString));
+      if (!cluster.hasUploads(folder)) {
+        continue;
+      }
+      if (tiers.topic(topic.id()).isEmpty()) {
+        assertNamed(plan, topic);
+      }
+      var reader =
+          tiers.topics().values().stream().filter(it -> it.folder().equals(folder)).findAny();
+      if (reader.isPresent()) {
+        kept.put(folder, assertHasRecords(topic, reader.get().pointer(0)));
+      } else if (cluster.content(folder).manifest().folder().startsWith(folder)) {
+        assertTrue(
+            findings(plan, Finding.SPARED_FOLDERS).contains(folder), folder + " is not named");
+        assertFalse(tiers.deletedFolders().containsKey(folder), folder + " is not spared");
+      }
+    }
+    cluster.continueFrom(plan.image(), kept);
+  }
+
+  private void assertNamed(RecoveryPlan plan, TopicImage topic) {
+    long start = log(topic).startOffset();
+    assertTrue(
+        log(topic).batches().isEmpty() || start >= cluster.pointer(topic).endOffset(),
+        "a batch proves the folder of " + topic.name());
+    assertTrue(
+        start == 0
+            || Stream.of(Finding.WITHOUT_FOLDER, Finding.BUCKET_NOT_READ)
+                .flatMap(it -> findings(plan, it).stream())
+                .toList()
+                .contains(topic.partition(0) + " begins at offset " + start),
+        topic.name() + " is not named");
+  }
+
+  static List<String> findings(RecoveryPlan plan, Finding finding) {
+    return plan.findings().getOrDefault(finding, List.of());
+  }
+
+  private Content assertHasRecords(TopicImage topic, TierPointer pointer) {
+    Content recovered = content(topic, pointer);
+    for (Piece own : cluster.content(cluster.folder(topic.name())).pieces()) {
+      if (own.baseOffset() >= cluster.pointer(topic).startOffset()) {
+        Piece found =
+            recovered.pieces().stream()
+                .filter(
+                    it ->
+                        it.baseOffset() == own.baseOffset()
+                            && it.baseOffset() >= pointer.startOffset())
+                .findAny()
+                .orElseThrow(() -> new AssertionError(pointer + " lacks " + own));
+        assertArrayEquals(
+            cluster.bucket.bytes(own.key().toString()),
+            cluster.bucket.bytes(found.key().toString()),
+            found + " is not " + own);
+      }
+    }
+    return recovered;
+  }
+
+  /** Like a leader, this makes the manifest of an interrupted upload. */
+  private Content content(TopicImage topic, TierPointer pointer) {
+    SharedBucket bucket = cluster.bucket;
+    ObjectKey key = ObjectKey.parse(pointer.manifest()).orElseThrow();
+    if (!bucket.keys().contains(pointer.manifest())) {
+      List<Piece> pieces = new PieceChain(bucket, key.folder()).of(pointer, mark -> false);
+      Optional<Mark> mark =
+          TierObjects.meta(bucket, pieces.get(pieces.size() - 1)).origin().map(PieceOrigin::mark);
+      var manifest =
+          new Manifest(
+              BucketCluster.stored(topic),
+              pointer.startOffset(),
+              pointer.endOffset(),
+              pointer.lastEpoch(),
+              pieces,
+              mark);
+      bucket.put(key.toString(), manifest.encode(key));
+    }
+    return new Content(key, TierObjects.manifest(bucket, key).pieces());
+  }
+}

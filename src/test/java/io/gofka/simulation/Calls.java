@@ -58,6 +58,9 @@ final class Calls {
       SimulatedProcess to,
       Supplier<Future<R>> question,
       Promise<R> answer) {
+    if (to.isSilent()) {
+      return;
+    }
     if (!to.isUp()) {
       send(to, from, () -> from.later(life, () -> answer.tryFail(new Refused(to.name()))));
       return;

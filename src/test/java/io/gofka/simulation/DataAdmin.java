@@ -5,7 +5,11 @@ import io.gofka.common.TopicPartition;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.command.UpgradeType;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.protocol.message.UpdateFeaturesRequest;
+import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.support.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -25,6 +29,8 @@ final class DataAdmin {
 
   /** Of elections. */
   private static final int PREFERRED = 0;
+
+  private static final int UNCLEAN = 1;
 
   private final DataClients clients;
   private final ReplicationWorkload workload;
@@ -108,6 +114,21 @@ final class DataAdmin {
     command(
         Commands.ALTER_PARTITION_REASSIGNMENTS, Requests.move(partition, replicas.orElse(null)));
   }
+
+  void disableElr() {
+    var off =
+        new FeatureUpdateKey()
+            .feature(Features.ELIGIBLE_LEADER_REPLICAS)
+            .maxVersionLevel((short) 0)
+            .upgradeType(UpgradeType.SAFE_DOWNGRADE.code());
+    command(Commands.UPDATE_FEATURES, new UpdateFeaturesRequest().featureUpdates(List.of(off)));
+  }
+
+  void electUncleanly(TopicPartition partition) {
+    command(Commands.ELECT_LEADERS, Requests.elect(UNCLEAN, partition));
+  }
+
+  void electWithout(TopicPartition partition, int brokerId) {}
 
   <Q, R> void command(Command<Q, R> command, Q asked) {
     if (world.tracing()) {

@@ -408,7 +408,7 @@ class ReplicationWorkload extends MetadataWorkload {
    * What was not synced is lost, of fewer replicas at a time than have to be in sync: more is not
    * promised. A process that was killed counts as such a one, since nobody can tell them apart.
    */
-  final void losePower(SimulatedBroker broker) {
+  void losePower(SimulatedBroker broker) {
     boolean others =
         unclean.stream().anyMatch(each -> each != broker)
             || brokers().stream().anyMatch(SimulatedBroker::isStopping);

@@ -53,6 +53,7 @@ final class SimulatedBroker extends SimulatedProcess {
   private long nextIndex;
   private String toldLeader = "";
   private boolean stopping;
+  private boolean keptOff;
   private long followsFromMicros;
   private long lastFedOffset = Long.MAX_VALUE;
   private long beats;
@@ -105,7 +106,27 @@ final class SimulatedBroker extends SimulatedProcess {
     return up && lifecycle.state() == BrokerLifecycle.State.ACTIVE;
   }
 
+  /** Once its process has ended, the machine stays off, and {@link #start} does nothing. */
+  void keepOff() {
+    keptOff = true;
+  }
+
+  void switchOn() {
+    keptOff = false;
+    if (!up) {
+      start();
+    }
+  }
+
+  @Override
+  boolean isSilent() {
+    return keptOff && !up;
+  }
+
   void start() {
+    if (keptOff) {
+      return;
+    }
     beginIncarnation();
     up = true;
     stopping = false;

@@ -51,6 +51,11 @@ abstract class SimulatedProcess implements Clock {
 
   abstract boolean isUp();
 
+  /** Whether its machine is off, and so doesn't even refuse connections. */
+  boolean isSilent() {
+    return false;
+  }
+
   final boolean isPaused() {
     return world.nowMicros() < pausedUntil;
   }

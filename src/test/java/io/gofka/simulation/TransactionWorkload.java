@@ -16,17 +16,12 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
-import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.ProducerIdBlock;
-import io.gofka.metadata.command.UpgradeType;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.protocol.message.UpdateFeaturesRequest;
-import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.support.Requests;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -362,13 +357,7 @@ final class TransactionWorkload extends ReplicationWorkload {
 
   /** The command may get lost, and repeating it changes nothing. */
   private void disableElrUntilPrepared() {
-    var off =
-        new FeatureUpdateKey()
-            .feature(Features.ELIGIBLE_LEADER_REPLICAS)
-            .maxVersionLevel((short) 0)
-            .upgradeType(UpgradeType.SAFE_DOWNGRADE.code());
-    admin.command(
-        Commands.UPDATE_FEATURES, new UpdateFeaturesRequest().featureUpdates(List.of(off)));
+    admin.disableElr();
     if (!prepared) {
       world.after(sessionTimeoutMs() / 3 * World.MILLIS, this::disableElrUntilPrepared);
     }

@@ -3,6 +3,7 @@ package io.gofka.simulation;
 import io.vertx.core.impl.future.FutureBase;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -68,6 +69,10 @@ public final class World {
   /** From low up to and including high. */
   public long between(long low, long high) {
     return low >= high ? low : random.nextLong(low, high + 1);
+  }
+
+  public <T> T oneOf(List<T> choices) {
+    return choices.get((int) between(0, choices.size() - 1));
   }
 
   /** A waiting time with this mean, seldom more than a few times as long. */

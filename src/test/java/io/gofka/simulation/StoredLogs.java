@@ -1,0 +1,132 @@
+package io.gofka.simulation;
+
+import io.gofka.common.TopicPartition;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.shard.SimulatedShard.Batch;
+import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.function.Predicate;
+
+/** Reads what the disks hold of one partition, without the code that opens logs. */
+final class StoredLogs {
+  private static final String WATERMARKS = "replication-offset-checkpoint";
+
+  /** The batches of a file up to the first damage. */
+  private record Segment(List<Batch> batches, boolean torn) {}
+
+  private final TopicPartition partition;
+
+  /** A disk never changes an array, so a file is parsed only after a write. */
+  private final Map<byte[], Segment> parsed = new WeakHashMap<>();
+
+  StoredLogs(TopicPartition partition) {
+    this.partition = partition;
+  }
+
+  String folder() {
+    return partition.topic() + "-" + partition.partition();
+  }
+
+  /** The paths of the replica's segments, in order. */
+  List<String> segments(MemoryDisk disk) {
+    return files(disk, folder()::equals);
+  }
+
+  /**
+   * The replica's log up to its first gap: a recovery can't tell what follows from a torn write.
+   *
+   * @param startOffset earlier records may have been deleted, and are left out
+   */
+  List<Batch> log(MemoryDisk disk, long startOffset) {
+    List<Batch> log = new ArrayList<>();
+    long next = -1;
+    for (String file : segments(disk)) {
+      long base = Long.parseLong(file.substring(file.indexOf('/') + 1, file.lastIndexOf('.')));
+      if (base > Math.max(next, startOffset)) {
+        break;
+      }
+      Segment segment = parse(disk, file);
+      for (Batch batch : segment.batches()) {
+        next = batch.nextOffset();
+        if (next > startOffset) {
+          log.add(batch);
+        }
+      }
+      if (segment.torn()) {
+        break;
+      }
+    }
+    return log;
+  }
+
+  /** The batches that are set aside until an operator deletes them. */
+  List<Batch> stray(MemoryDisk disk) {
+    return batches(disk, name -> name.endsWith("-stray"));
+  }
+
+  /** The batches that are set aside, also only for a while. */
+  List<Batch> aside(MemoryDisk disk) {
+    return batches(disk, name -> name.endsWith("-stray") || name.endsWith("-aside"));
+  }
+
+  /** The batches in all folders that aren't being deleted. */
+  List<Batch> anywhere(MemoryDisk disk) {
+    return batches(disk, name -> !name.endsWith("-delete"));
+  }
+
+  /** 0 if none is stored. */
+  long highWatermark(MemoryDisk disk) {
+    String key = partition.topic() + " " + partition.partition() + " ";
+    byte[] text = disk.read(WATERMARKS, Integer.MAX_VALUE).orElse(new byte[0]);
+    return new String(text, StandardCharsets.UTF_8)
+        .lines()
+        .filter(line -> line.matches(key + "\\d+"))
+        .mapToLong(line -> Long.parseLong(line.substring(key.length())))
+        .findFirst()
+        .orElse(0);
+  }
+
+  private List<Batch> batches(MemoryDisk disk, Predicate<String> folders) {
+    return files(disk, folders).stream()
+        .flatMap(file -> parse(disk, file).batches().stream())
+        .toList();
+  }
+
+  private List<String> files(MemoryDisk disk, Predicate<String> folders) {
+    return disk.files(LogFiles.SEGMENT).stream()
+        .filter(file -> file.startsWith(folder()))
+        .filter(file -> folders.test(file.substring(0, file.indexOf('/'))))
+        .toList();
+  }
+
+  private Segment parse(MemoryDisk disk, String file) {
+    return parsed.computeIfAbsent(disk.content(file), StoredLogs::parse);
+  }
+
+  private static Segment parse(byte[] content) {
+    List<Batch> batches = new ArrayList<>();
+    int at = 0;
+    while (content.length - at >= RecordBatch.HEADER_BYTES) {
+      RecordBatch batch = new RecordBatch(Unpooled.wrappedBuffer(content), at);
+      int size = batch.sizeInBytes();
+      boolean follows =
+          batches.isEmpty() || batches.get(batches.size() - 1).nextOffset() == batch.baseOffset();
+      if (size < RecordBatch.HEADER_BYTES
+          || size > content.length - at
+          || !follows
+          || batch.magic() != RecordBatch.MAGIC
+          || !batch.crcMatches()) {
+        break;
+      }
+      batches.add(Batch.of(batch));
+      at += size;
+    }
+    return new Segment(batches, at < content.length);
+  }
+}

@@ -162,6 +162,7 @@ final class AgreedMetadata {
 
   /** A broker knows by itself that its time is over, before anybody else leads in its place. */
   private void requireNotServing(SimulatedBroker fenced) {
+    // A slow clock prolongs a lease. Records stay safe then, which the other invariants check.
     boolean exact = workload.cluster().mix().maxDrift() == 0;
     if (exact && fenced.hasLease()) {
       throw new Violation(

@@ -168,6 +168,11 @@ final class CompactionWorkload extends ReplicationWorkload {
 
   // ---- what goes wrong
 
+  @Override
+  boolean mayLoseLastCopies() {
+    return uncleanElections;
+  }
+
   /**
    * Besides the usual faults, one broker can't reach the others for long. With unclean elections,
    * it is then the only one that the controllers hear, about when it can copy from the others

@@ -24,7 +24,7 @@ import java.util.Set;
  * moves up, has preferred replicas lead, and deletes records.
  */
 final class DataAdmin {
-  /** Fewer than this may not be able to keep what is promised. */
+  /** A sole replica commits alone, and the invariants count on {@code min.insync.replicas}. */
   private static final int MIN_REPLICAS = 2;
 
   /** Of elections. */

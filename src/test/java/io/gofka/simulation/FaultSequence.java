@@ -162,7 +162,7 @@ final class FaultSequence {
     cluster.freezeMetadata(third);
     cluster.reassign(second, third);
     cluster.awaitLeader(second);
-    cluster.kill(second);
+    cluster.crash(second);
     second.limitMetadata(beforeElection);
     for (int i = 0; i < 5; i++) {
       cluster.passSessions(1);

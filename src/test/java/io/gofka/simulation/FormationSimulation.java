@@ -24,6 +24,9 @@ import java.util.TreeMap;
  *       these joins unless the cluster is already at work
  *   <li>it is formed: as soon as a majority can talk, all that run have formed or joined
  * </ul>
+ *
+ * <p>No node loses its disk: a node that forgets its ballot can complete a second majority, which
+ * no protocol prevents. {@link Nemesis} wipes the disks of a formed quorum.
  */
 final class FormationSimulation {
   private static final long PATIENCE_MICROS = 40 * World.SECONDS;

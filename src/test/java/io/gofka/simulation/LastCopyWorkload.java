@@ -303,6 +303,11 @@ final class LastCopyWorkload extends ReplicationWorkload {
     }
   }
 
+  @Override
+  void loseDisk(SimulatedBroker broker) {
+    changes.strike(broker);
+  }
+
   /** Runs a fault that may destroy last copies. Earlier losses are the cluster's own. */
   void destroy(Runnable fault) {
     histories.forEach(CopyHistory::requireLastCopies);

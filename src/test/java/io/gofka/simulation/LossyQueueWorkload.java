@@ -41,7 +41,8 @@ import java.util.function.Function;
 /**
  * A share group on a partition that loses committed records: its two replicas are often cut off
  * from each other and elected uncleanly, and all brokers lose their power. The group's state is
- * synced. Each batch has one record, whose timestamp is its number.
+ * synced, because the invariant is about a state that is ahead of its log. Each batch has one
+ * record, whose timestamp is its number.
  */
 final class LossyQueueWorkload extends ReplicationWorkload {
   private static final String QUEUE = "queue";

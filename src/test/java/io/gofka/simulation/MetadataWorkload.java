@@ -211,12 +211,8 @@ class MetadataWorkload implements Workload {
     return Future.succeededFuture();
   }
 
-  /**
-   * A broker has stopped in order.
-   *
-   * @param letGo whether the controllers know that
-   */
-  void onStopped(SimulatedBroker broker, boolean letGo) {
+  /** A broker has stopped in order. */
+  void onStopped(SimulatedBroker broker) {
     if (healed) {
       startSoon(broker);
     } // Else it may take some time.

@@ -193,7 +193,10 @@ final class Nemesis {
         });
   }
 
-  /** The disk dies; or it is damaged, the node refuses to start with it, and it is wiped. */
+  /**
+   * The disk dies; or it is damaged, the node refuses to start with it, and it is wiped. No disk is
+   * rolled back: Raft promises nothing if a voter forgets its vote and keeps its identity.
+   */
   private void loseDisk(SimulatedNode node) {
     if (cluster.operator().mayLoseDisk(node)) {
       node.crash(SimulatedStorage.Kept.SOME);

@@ -37,10 +37,13 @@ class ReplicationWorkload extends MetadataWorkload {
   private final Map<SimulatedBroker, SimulatedReplicas> replicas = new HashMap<>();
   private final Map<SimulatedBroker, Integer> ids = new HashMap<>();
   private final Map<SimulatedBroker, Long> slowUntil = new HashMap<>();
-  private final Set<SimulatedBroker> unclean = new HashSet<>();
+
+  /** Brokers that have lost writes, and aren't in sync everywhere yet. */
+  private final Set<SimulatedBroker> lossy = new HashSet<>();
+
   private ClusterImage watchedIn;
   private List<Watched> watched = List.of();
-  private Optional<SimulatedBroker> lossy = Optional.empty();
+
   private final Map<String, List<CommittedRecords>> records = new TreeMap<>();
   private final ReplicaStreams streams;
   private final DataClients dataClients;
@@ -243,9 +246,8 @@ class ReplicationWorkload extends MetadataWorkload {
       return;
     }
     checkLogs(broker, here.shard());
-    if (unclean.contains(broker) && isBack(broker)) {
-      unclean.remove(broker);
-      lossy = lossy.filter(each -> each != broker);
+    if (lossy.contains(broker) && isBack(broker)) {
+      lossy.remove(broker);
     }
   }
 
@@ -318,7 +320,7 @@ class ReplicationWorkload extends MetadataWorkload {
     dataClients.start();
     groupClients.start();
     // Not the groups' topic: a coordinator learns of a move only from the metadata, and answers
-    // from its old state until then.
+    // from its old state until then. AllGroupsWorkload moves that topic.
     new DataAdmin(dataClients, Set.of(TOPIC)).start();
   }
 
@@ -344,12 +346,18 @@ class ReplicationWorkload extends MetadataWorkload {
     world.note(kind * 31L + broker.index());
     switch (kind) {
       case 0, 1 -> crash(broker);
-      case 2 -> losePower(broker);
+      case 2 -> {
+        if (world.chance(0.3)) {
+          loseDisk(broker);
+        } else {
+          losePower(broker);
+        }
+      }
       case 3 -> broker.pauseUntil(world.nowMicros() + world.between(1, 3 * session));
       case 4 -> cutOffFromAll(broker, world.between(1, 4 * session));
       case 5 -> cutFromOne(broker, world.between(1, 4 * session));
       case 6 -> cutOff(broker, world.between(1, 4 * session), world.chance(0.5));
-      case 7 -> stop(broker);
+      case 7 -> broker.stop();
       case 8 -> slowUntil.put(broker, world.nowMicros() + world.between(1, 4 * session));
       case 9 -> setWallClock(broker);
       case 10 -> silenceControllers(world.between(session, 6 * session));
@@ -371,23 +379,10 @@ class ReplicationWorkload extends MetadataWorkload {
 
   @Override
   void crash(SimulatedBroker broker) {
-    boolean anotherIsLossy = lossy.filter(each -> each != broker).isPresent();
-    if (broker.isUp() && !anotherIsLossy) {
-      kill(broker);
-    }
-  }
-
-  /** Whatever the others have lost. */
-  final void kill(SimulatedBroker broker) {
-    die(broker);
-    disk(broker).kill();
-    super.crash(broker);
-  }
-
-  /** That may end as if it was killed, when no controller is there to let it go. */
-  private void stop(SimulatedBroker broker) {
-    if (lossy.isEmpty()) {
-      broker.stop();
+    if (broker.isUp()) {
+      die(broker);
+      disk(broker).kill();
+      super.crash(broker);
     }
   }
 
@@ -396,7 +391,6 @@ class ReplicationWorkload extends MetadataWorkload {
   }
 
   private void die(SimulatedBroker broker) {
-    unclean.add(broker);
     SimulatedReplicas dead = replicas.remove(broker);
     if (dead != null) {
       dead.die();
@@ -404,22 +398,38 @@ class ReplicationWorkload extends MetadataWorkload {
     streams.onCrash(broker);
   }
 
+  /** Whether the invariants allow that committed records are lost. */
+  boolean mayLoseLastCopies() {
+    return false;
+  }
+
   /**
-   * What was not synced is lost, of fewer replicas at a time than have to be in sync: more is not
-   * promised. A process that was killed counts as such a one, since nobody can tell them apart.
+   * Strikes at any moment. The unsynced writes of a last copy happen to survive, which the cluster
+   * can't know: the clients' invariants need every committed record. {@link LastCopyWorkload}
+   * spares no copy.
    */
   void losePower(SimulatedBroker broker) {
-    boolean others =
-        unclean.stream().anyMatch(each -> each != broker)
-            || brokers().stream().anyMatch(SimulatedBroker::isStopping);
-    if (!broker.isUp() || others || minInsyncReplicas() < 2 || hasTheLastCopy(broker)) {
-      return;
-    }
     broker.trace("loses its power");
-    lossy = Optional.of(broker);
-    die(broker);
-    broker.machine().losePower(world);
-    super.crash(broker);
+    crash(broker);
+    if (mayLoseWrites(broker)) {
+      lossy.add(broker);
+      broker.machine().losePower(world);
+    } else {
+      broker.machine().rebootWith(disk(broker).image());
+    }
+  }
+
+  /** As {@link #losePower}, and the disk is replaced unless it has a last copy. */
+  void loseDisk(SimulatedBroker broker) {
+    losePower(broker);
+    if (mayLoseWrites(broker)) {
+      broker.trace("loses its disk");
+      broker.machine().rebootWith(Map.of());
+    }
+  }
+
+  private boolean mayLoseWrites(SimulatedBroker broker) {
+    return mayLoseLastCopies() || !hasTheLastCopy(broker);
   }
 
   /** All brokers at once, also those that are down, lose any part of what they have not synced. */
@@ -457,7 +467,9 @@ class ReplicationWorkload extends MetadataWorkload {
             partition ->
                 partition.replicas().contains(id)
                     && Stream.concat(partition.isr().stream(), partition.elr().stream())
-                        .allMatch(whole -> whole == id));
+                        .allMatch(
+                            other ->
+                                other == id || broker(other).filter(lossy::contains).isPresent()));
   }
 
   @Override
@@ -472,16 +484,10 @@ class ReplicationWorkload extends MetadataWorkload {
   }
 
   @Override
-  void onStopped(SimulatedBroker broker, boolean letGo) {
-    if (!letGo) {
-      unclean.add(broker);
-    }
-    SimulatedReplicas gone = replicas.remove(broker);
-    if (gone != null) {
-      gone.die();
-    }
-    streams.onCrash(broker);
-    super.onStopped(broker, letGo);
+  void onStopped(SimulatedBroker broker) {
+
+    die(broker);
+    super.onStopped(broker);
   }
 
   /** No controller answers; brokers reach each other. */

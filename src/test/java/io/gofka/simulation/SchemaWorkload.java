@@ -332,6 +332,9 @@ final class SchemaWorkload extends ReplicationWorkload {
         : Optional.of(all.get((int) world.between(0, all.size() - 1)));
   }
 
+  /**
+   * Replicas compact at different times, so their batches differ; see {@link CompactionWorkload}.
+   */
   @Override
   void checkLogs(SimulatedBroker broker, SimulatedShard shard) {}
 
@@ -369,7 +372,7 @@ final class SchemaWorkload extends ReplicationWorkload {
 
   /** After the restart, only the compacted topic knows these ids. */
   private void importDeletedIdsAfterARestart() {
-    brokers().forEach(this::kill);
+    brokers().forEach(this::crash);
     brokers().forEach(SimulatedBroker::start);
     passSessions(4);
     deleted.stream().limit(5).forEach(version -> importWithId(version.id()));

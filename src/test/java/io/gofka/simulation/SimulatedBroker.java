@@ -243,7 +243,7 @@ final class SimulatedBroker extends SimulatedProcess {
     crash();
     machine.disk().kill();
     cleanEpoch.ifPresent(machine::storeCleanEpoch);
-    workload.onStopped(this, cleanEpoch.isPresent());
+    workload.onStopped(this);
   }
 
   private Future<BrokerHeartbeat.Reply> sendHeartbeat(BrokerHeartbeat heartbeat) {

@@ -352,7 +352,7 @@ final class TierWorkload extends ReplicationWorkload {
     }
   }
 
-  /** Only such objects that any leader can replace. */
+  /** Only objects that any leader can replace: the others may have a record's only copy. */
   void loseObjects() {
     for (TierHistory history : histories) {
       history.replaceable().stream()
@@ -402,28 +402,28 @@ final class TierWorkload extends ReplicationWorkload {
     if (!broker.isUp()) {
       return;
     }
-    boolean losesData = !isHealed() && world.chance(0.7);
-    if (isLossy) {
-      kill(broker);
-    } else if (losesData) {
+    if (isHealed() || world.chance(0.3)) {
+      crash(broker);
+    } else if (world.chance(0.4)) {
+      loseDisk(broker);
+      if (disk(broker).image().isEmpty()) {
+        count(Situation.EMPTY_DISK);
+      }
+    } else {
       losePower(broker);
     }
-    if (broker.isUp()) {
-      crash(broker);
-    } else if (losesData && world.chance(0.4)) {
-      broker.trace("loses its disk");
-      count(Situation.EMPTY_DISK);
-      broker.machine().rebootWith(Map.of());
-    } else if (losesData) {
-      broker.machine().losePower(world);
-    }
+  }
+
+  @Override
+  boolean mayLoseLastCopies() {
+    return isLossy;
   }
 
   /** After one of the broker's next steps, or between two changes of its disk. */
   void maybeStrikeWithin(SimulatedBroker broker, Situation situation, double probability) {
     if (!isHealed() && world.chance(probability)) {
       count(situation);
-      if (isLossy && world.chance(0.5)) {
+      if (world.chance(0.5)) {
         disk(broker).dieAfter((int) world.between(1, 15));
       } else {
         stepsUntilFault.put(broker, world.between(1, 12));

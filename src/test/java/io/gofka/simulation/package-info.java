@@ -16,7 +16,9 @@
  * io.gofka.simulation.MirrorSimulation} is one that mirrors a {@link
  * io.gofka.simulation.MirrorSource}, checked by {@link io.gofka.simulation.MirrorHistory}. {@link
  * io.gofka.simulation.TierSimulation} is one with a tiered topic in a {@link
- * io.gofka.simulation.SimulatedBucket}, checked by {@link io.gofka.simulation.TierHistory}.
+ * io.gofka.simulation.SimulatedBucket}, checked by {@link io.gofka.simulation.TierHistory}. In
+ * {@link io.gofka.simulation.LastCopySimulation}, brokers lose their files, and {@link
+ * io.gofka.simulation.CopyHistory} judges by the disks.
  *
  * <p>{@link io.gofka.simulation.World} is time and randomness, {@link io.gofka.simulation.Network},
  * {@link io.gofka.simulation.SimulatedStorage} and {@link io.gofka.simulation.NodeClock} what a

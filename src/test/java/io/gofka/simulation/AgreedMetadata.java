@@ -6,6 +6,7 @@ import io.gofka.metadata.controller.MetadataStateMachine;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.raft.LogEntry;
@@ -105,16 +106,16 @@ final class AgreedMetadata {
         || (otherLeader && now.leaderEpoch() == old.leaderEpoch())) {
       throw new Violation("epochs grow", partition + ": " + old + " becomes " + now);
     }
-    // Without unclean elections, who leads next was in sync, or eligible, or the last known of
-    // those that were and nobody else is left (KIP-966).
-    boolean nobodyLeft = old.isr().isEmpty() && now.elr().isEmpty();
+    // Without unclean elections, the next leader was in sync or eligible (KIP-966), or it has won
+    // by its log. The invariants of the records judge that choice.
+    boolean byLog = !old.hasLeader() && now.leaderRecoveryState() == LeaderRecoveryState.RECOVERING;
     boolean eligible =
         now.leader() == PartitionImage.NO_LEADER
             || old.isr().contains(now.leader())
             || old.elr().contains(now.leader())
             // Whom the leader has let in last, which was all that a move waited for.
             || (old.isReassigning() && !now.isReassigning() && now.isr().contains(now.leader()))
-            || (nobodyLeft && old.lastKnownElr().equals(List.of(now.leader())));
+            || byLog;
     if (!eligible && !mayBeUnclean) {
       throw new Violation("leaders have everything", partition + ": " + old + " becomes " + now);
     }

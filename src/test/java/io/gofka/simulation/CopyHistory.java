@@ -92,7 +92,7 @@ final class CopyHistory {
   }
 
   private List<Batch> log(SimulatedBroker broker) {
-    return logs.log(workload.disk(broker), deletable);
+    return logs.log(workload.disk(broker), deletable, deletable);
   }
 
   private List<SimulatedBroker> brokers(List<Integer> ids) {
@@ -280,18 +280,34 @@ final class CopyHistory {
         brokers(state().replicas()).stream().filter(this::isOpenOn).toList();
     boolean hasWholeKeeper =
         running.stream().anyMatch(broker -> keepers.contains(broker) && !unsynced.contains(broker));
-    long unchanged = running.stream().filter(broker -> !changed.contains(broker)).count();
+    // A snapshot of the last run looks whole, so other logs must confirm a keeper's log.
+    long unchanged =
+        running.stream()
+            .filter(broker -> !changed.contains(broker) && !log(broker).isEmpty())
+            .count();
     return (hasWholeKeeper
             && changedWithoutTrace.isEmpty()
             && unchanged >= workload.minInsyncReplicas())
-        || (running.size() == state().replicas().size() && !hasBranches());
+        || (running.size() == state().replicas().size() && !haveBranches(running));
+  }
+
+  /** False after a change of files, since the cluster may then count on a former keeper. */
+  boolean allKeepersRun() {
+    return changed.isEmpty() && !keepers.isEmpty() && keepers.stream().allMatch(this::isOpenOn);
+  }
+
+  /** Whether the other replicas can be read, and one of their logs contains all. */
+  boolean areComparableWithout(SimulatedBroker away) {
+    List<SimulatedBroker> others =
+        brokers(state().replicas()).stream().filter(broker -> broker != away).toList();
+    return others.stream().allMatch(this::isOpenOn) && !haveBranches(others);
   }
 
   /** Whether two replicas have different batches at an offset. */
-  boolean hasBranches() {
+  private boolean haveBranches(List<SimulatedBroker> replicas) {
     Map<Long, Batch> first = new HashMap<>();
-    return brokers(state().replicas()).stream()
-        .flatMap(broker -> log(broker).stream())
+    return replicas.stream()
+        .flatMap(broker -> logs.log(workload.disk(broker), 0, deletable).stream())
         .anyMatch(batch -> !first.computeIfAbsent(batch.baseOffset(), any -> batch).equals(batch));
   }
 

@@ -8,6 +8,7 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.UpgradeType;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.support.Requests;
@@ -128,7 +129,10 @@ final class DataAdmin {
     command(Commands.ELECT_LEADERS, Requests.elect(UNCLEAN, partition));
   }
 
-  void electWithout(TopicPartition partition, int brokerId) {}
+  /** As {@code gofka elect-leaders --without}, for all partitions. */
+  void electWithout(int brokerId) {
+    command(Commands.ELECT_BY_LOGS, new ElectByLogsRequest().withoutBrokers(List.of(brokerId)));
+  }
 
   <Q, R> void command(Command<Q, R> command, Q asked) {
     if (world.tracing()) {

@@ -28,6 +28,9 @@ public final class LastCopySimulation {
   /** For anything to happen while there are no faults. */
   private static final long PATIENCE_MICROS = 90 * World.SECONDS;
 
+  /** Longer than the controller waits for a replica that was out of sync. */
+  private static final int LONG_WAIT_SESSIONS = 70;
+
   private enum Outage {
     KILL,
     POWER_FAILURE,
@@ -197,9 +200,13 @@ public final class LastCopySimulation {
       }
     }
     passUpTo(4);
-    for (CopyHistory history : workload.histories()) {
-      if (!history.state().hasLeader()) {
-        workload.count(Situation.BROKER_AWAITED);
+    if (!leaderless().isEmpty() && world.chance(0.4)) {
+      waitLong(away);
+    }
+    if (!leaderless().isEmpty()) {
+      workload.count(Situation.BROKER_AWAITED);
+      if (world.chance(0.6)) {
+        giveUp(away);
       }
     }
     world.trace("=== " + away.name() + " returns");
@@ -209,6 +216,37 @@ public final class LastCopySimulation {
       workload.passSessions(2);
       workload.heal();
     }
+  }
+
+  private List<CopyHistory> leaderless() {
+    return workload.histories().stream().filter(history -> !history.state().hasLeader()).toList();
+  }
+
+  private void waitLong(SimulatedBroker away) {
+    world.trace("=== " + away.name() + " stays away for long");
+    workload.stopWriting();
+    workload.passSessions(LONG_WAIT_SESSIONS);
+    workload.startWriting();
+    for (CopyHistory history : workload.histories()) {
+      if (history.allKeepersRun() && history.areComparableWithout(away)) {
+        awaitLeader(history, "a replica that was out of sync isn't awaited for ever");
+      }
+    }
+    passUpTo(4);
+  }
+
+  private void giveUp(SimulatedBroker away) {
+    world.trace("=== the operator goes on without " + away.name());
+    workload.count(Situation.BROKER_GIVEN_UP);
+    List<CopyHistory> waiting = leaderless();
+    workload.admin().electWithout(workload.idOf(away));
+    waiting.forEach(history -> history.giveUp(away));
+    for (CopyHistory history : waiting) {
+      if (history.areComparableWithout(away)) {
+        awaitLeader(history, "the operator can go on without a broker");
+      }
+    }
+    passUpTo(4);
   }
 
   private void settle() {

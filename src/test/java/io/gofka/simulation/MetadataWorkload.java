@@ -3,6 +3,7 @@ package io.gofka.simulation;
 import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.raft.LogEntry;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The quorum agrees about the metadata of a cluster: controllers as they are on its nodes, brokers
@@ -73,9 +75,15 @@ class MetadataWorkload implements Workload {
     return CONFIG;
   }
 
-  /** Those that brokers register. */
+  /**
+   * What brokers register. They have no logs to report here, like brokers of an earlier release.
+   */
   Map<String, VersionRange> features() {
-    return Features.supported();
+    Map<String, VersionRange> features = new TreeMap<>(Features.supported());
+    features.put(
+        Features.GOFKA_VERSION,
+        new VersionRange((short) 0, (short) (BrokerRun.FIRST_GOFKA_VERSION - 1)));
+    return features;
   }
 
   ControllerSettings settings() {

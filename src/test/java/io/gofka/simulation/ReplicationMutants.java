@@ -164,7 +164,7 @@ final class ReplicationMutants {
           new Mutant(
               "any live replica may lead",
               "metadata/decision/PartitionChange.java",
-              "if (election == Election.UNCLEAN || rules.unclean()) {",
+              "if (election == Election.UNCLEAN || (rules.unclean() && !byLogs)) {",
               "if (rules.minIsr() > 0) {"));
 
   static List<Mutant> all() {

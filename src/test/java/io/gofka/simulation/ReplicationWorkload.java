@@ -3,10 +3,12 @@ package io.gofka.simulation;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.log.shard.SimulatedShard;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
 import io.vertx.core.Future;
@@ -73,6 +75,11 @@ class ReplicationWorkload extends MetadataWorkload {
         List.of(
             new CommittedRecords(
                 TopicImage.CONSUMER_OFFSETS, groupClients.offsets()::onCommitted)));
+  }
+
+  @Override
+  Map<String, VersionRange> features() {
+    return Features.supported();
   }
 
   ReplicaStreams streams() {

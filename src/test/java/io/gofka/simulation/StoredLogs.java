@@ -41,20 +41,21 @@ final class StoredLogs {
   /**
    * The replica's log up to its first gap: a recovery can't tell what follows from a torn write.
    *
-   * @param startOffset earlier records may have been deleted, and are left out
+   * @param fromOffset earlier batches are left out
+   * @param deletable earlier batches may be missing
    */
-  List<Batch> log(MemoryDisk disk, long startOffset) {
+  List<Batch> log(MemoryDisk disk, long fromOffset, long deletable) {
     List<Batch> log = new ArrayList<>();
     long next = -1;
     for (String file : segments(disk)) {
       long base = Long.parseLong(file.substring(file.indexOf('/') + 1, file.lastIndexOf('.')));
-      if (base > Math.max(next, startOffset)) {
+      if (base > Math.max(next, deletable)) {
         break;
       }
       Segment segment = parse(disk, file);
       for (Batch batch : segment.batches()) {
         next = batch.nextOffset();
-        if (next > startOffset) {
+        if (next > fromOffset) {
           log.add(batch);
         }
       }

@@ -142,7 +142,7 @@ class LastCopyIT {
       awaitPartitions("2 and 3 are in sync", it -> isr(it).containsAll(Set.of(2, 3)));
       assertAllIsServed();
       write();
-      assertAllIsServed();
+      assertAllReplicasAreWhole(cluster);
     }
   }
 
@@ -154,7 +154,8 @@ class LastCopyIT {
         DEFAULTS
             .with("log.dirs", disks.resolve("kept") + "," + gone)
             .allowingInLog("The log directory \\S+ can't be used")
-            .allowingInLog("partitions were not found in the available log directories");
+            .allowingInLog("partitions were not found in the available log directories")
+            .allowingInLog("LogShardVerticle\\S+ did not stop cleanly"); // They can't be flushed.
     try (Broker node = new GofkaProcess(settings)) {
       brokers = List.of(node);
       node.start();

@@ -122,7 +122,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions have no leader."
-          description: "They can't be read or written. Start the brokers that have their replicas."
+          description: "They can't be read or written. 'gofka doctor' names the brokers that they wait for, and the remedy."
       - alert: GofkaPartitionsUnderMinIsr
         expr: sum by (job) (gofka_partitions_under_min_isr) > 0
         for: 1m

@@ -29,6 +29,6 @@ export const mirrorLag = ({ records, seconds }) => [records === undefined ? '' :
 
 /** What is wrong with a topic, in two parts like the sentence of a page; `undefined` when it is well. */
 export function trouble(name, { level, words }) {
-  if (level === 'bad') return [`${name} has partitions without a leader.`, `Nobody can read or write ${words === 'no leader' ? 'it' : 'them'} until a broker with a replica is back.`];
+  if (level === 'bad') return [`${name} has partitions without a leader.`, `Nobody can read or write ${words === 'no leader' ? 'it' : 'them'}. The page Doctor names the cause.`];
   return level === 'warn' ? [name, `${words.replace(/^(\d+)/, (all, n) => plural(n, 'partition'))}.`] : undefined;
 }

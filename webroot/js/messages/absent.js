@@ -33,7 +33,7 @@ export function gaps(name, query, found, isEmpty) {
   const { offline = [], transactions = [], held } = found;
   const lasts = transactions.some(one => now() - one.began > LONG_OPEN_MS);
   const holds = query.isolation !== 'read_uncommitted' && (isTail(query) ? lasts : held && (found.total || !isEmpty));
-  return html`${offline.length && (found.total || !isEmpty || isTail(query)) ? note('warn', withoutLeader(offline), `${offline.length === 1 ? 'Its' : 'Their'} records are missing here until a broker with a replica is back.`) : nothing}
+  return html`${offline.length && (found.total || !isEmpty || isTail(query)) ? note('warn', withoutLeader(offline), `${offline.length === 1 ? 'Its' : 'Their'} records are missing here. The page Doctor names the cause.`) : nothing}
     ${found.bucket ? note('warn', ...sentences(`${found.bucket} ${found.state === 'failed' ? 'Search again later.' : 'The list goes on by itself when they arrive.'}`)) : nothing}
     ${found.registry ? note('warn', 'Some records are shown and searched as bytes, because their schema is missing.', found.registry) : nothing}
     ${holds ? note(lasts ? 'warn' : '', heldBack(found), holders(found), uncommitted(name, query)) : nothing}
@@ -54,7 +54,7 @@ export function whyEmpty(name, topic, query, found) {
   if (total) return empty('No record is left in this range.', `Its ${plural(total, 'offset')} ${total === 1 ? 'is' : 'are'} markers of transactions, ${query.isolation === 'read_uncommitted' ? '' : 'aborted records, '}or removed by compaction.`, '', query.isolation === 'read_uncommitted' ? nothing : uncommitted(name, query));
   const others = offline.length ? html` ${withoutLeader(offline)}` : nothing;
   if (held) return empty(heldBack(found), html`${holders(found)}${others}`, '', [uncommitted(name, query), manual('dashboard#transactions')]);
-  if (offline.length) return empty(withoutLeader(offline), `The list fills when a broker with a replica is back.${query.p || offline.length === topic.partitions ? '' : ' The other partitions have no records in this range.'}`, '', [query.p ? all : nothing, manual('cluster#when-nodes-fail')]);
+  if (offline.length) return empty(withoutLeader(offline), `The list fills when a leader is elected; the page Doctor names the cause.${query.p || offline.length === topic.partitions ? '' : ' The other partitions have no records in this range.'}`, '', [query.p ? all : nothing, manual('troubleshooting#a-partition-has-no-leader')]);
   if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'Others are outside of it.' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
   if (deleted) return send('All records were deleted.', `Retention or a request has removed ${plural(deleted, 'offset')}. Send a new record from here, or from a terminal:`);
   return send('Send a first record.', 'From here, or from a terminal:');

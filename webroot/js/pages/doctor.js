@@ -20,6 +20,7 @@ const order = Object.keys(statuses);
 const remedies = {
   FEW_CONTROLLERS: manual('cluster#add-a-node'),
   SINGLE_REPLICA: manual('cluster#change-the-replication-factor'),
+  NO_LEADER: manual('troubleshooting#a-partition-has-no-leader'),
   BELOW_MIN_ISR: manual('troubleshooting#records-arent-written'),
   RECOVERY_HOLD: manual('disaster-recovery#recover'),
   CHAOS_ENABLED: manual('dashboard#break-it-on-purpose'),

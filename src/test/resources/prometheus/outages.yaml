@@ -57,7 +57,7 @@ tests:
           - exp_labels: {job: shop, severity: critical}
             exp_annotations:
               summary: 7 partitions have no leader.
-              description: They can't be read or written. Start the brokers that have their replicas.
+              description: They can't be read or written. 'gofka doctor' names the brokers that they wait for, and the remedy.
     promql_expr_test:
       - expr: count by (node_id) (ALERTS{alertstate="firing",alertname="GofkaBrokerDown"})
         eval_time: 189m

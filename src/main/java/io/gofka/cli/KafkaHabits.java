@@ -76,6 +76,8 @@ final class KafkaHabits {
           "configs", Map.of("--add-config", "set", "--delete-config", "unset"));
 
   private static final String KEYS = "write --key-separator TEXT instead";
+  private static final String ELECTION =
+      "write only --without NODE, which names the replicas that are given up";
   private static final String PASSWORD =
       "other users can see arguments, so give --password-file FILE, or set GOFKA_PASSWORD";
 
@@ -98,6 +100,8 @@ final class KafkaHabits {
           "write --to 1h instead",
           "--shift-by",
           "write --to +10 or --to -10 instead",
+          "--unclean",
+          ELECTION,
           "--password",
           PASSWORD);
 

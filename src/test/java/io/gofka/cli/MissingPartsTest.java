@@ -105,7 +105,8 @@ class MissingPartsTest {
         List.of(
             JsonObject.of(
                 "code", "LEADER_NOT_AVAILABLE",
-                "message", "Partition t-1 has no leader; start the missing brokers among 1, 2.")),
+                "message",
+                    "Partition t-1 has no leader; start the missing brokers among 1, 2, or ask 'gofka doctor' for the cause.")),
         json.getJsonArray("unknown").stream().toList());
     assertEquals("", calls.err.toString());
   }

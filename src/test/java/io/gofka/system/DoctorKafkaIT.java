@@ -1,7 +1,9 @@
 package io.gofka.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.cli.doctor.ConnectionScenario;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ApacheKafkaProcess;
@@ -44,5 +46,22 @@ class DoctorKafkaIT extends ConnectionScenario {
     assertEquals(
         List.of("racks", "disks", "set_aside", "certificates", "clocks", "versions", "access"),
         notChecked());
+  }
+
+  @Test
+  void electionWithoutANodeIsRefused() {
+    var calls = new CommandLineCalls();
+    assertEquals(
+        1,
+        calls.run(
+            List.of(
+                "cluster",
+                "elect-leaders",
+                "--without=1",
+                "--timeout=600",
+                "-b",
+                address("PLAINTEXT"))));
+    assertTrue(
+        calls.err.toString().contains("Apache Kafka and earlier releases"), calls.err::toString);
   }
 }

@@ -10,6 +10,7 @@ import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeNodesRequest;
 import io.gofka.protocol.message.DescribeTiersRequest;
 import io.gofka.protocol.message.DescribeUserGroupsRequest;
+import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.message.ExplainAccessRequest;
 import io.gofka.protocol.message.ExportMetadataRequest;
 import io.gofka.protocol.message.ListSetAsideRequest;
@@ -144,6 +145,15 @@ final class HostileFrames {
             Map.entry(
                 ApiKey.ALTER_MIRROR, new AlterMirrorRequest().name(name).action(step).topics(name)),
             Map.entry(ApiKey.VERIFY_TIER, new VerifyTierRequest().topic(name).partition(step)),
+            Map.entry(
+                ApiKey.ELECT_BY_LOGS,
+                new ElectByLogsRequest()
+                    .timeoutMs(step)
+                    .topics(
+                        List.of(
+                            new ElectByLogsRequest.ElectByLogsTopic()
+                                .name(name)
+                                .partitions(List.of((int) step))))),
             Map.entry(ApiKey.CLAIM_BUCKET, new ClaimBucketRequest().timeoutMs(step)),
             Map.entry(
                 ApiKey.ALTER_USER_GROUPS,

@@ -56,6 +56,7 @@ import io.gofka.broker.api.telemetry.PushTelemetryHandler;
 import io.gofka.broker.api.topic.AlterReplicaLogDirsHandler;
 import io.gofka.broker.api.topic.DescribeLogDirsHandler;
 import io.gofka.broker.api.topic.DescribeTopicPartitionsHandler;
+import io.gofka.broker.api.topic.ElectByLogsHandler;
 import io.gofka.broker.api.topic.MetadataHandler;
 import io.gofka.broker.api.transaction.AddOffsetsToTxnHandler;
 import io.gofka.broker.api.transaction.AddPartitionsToTxnHandler;
@@ -127,6 +128,7 @@ public final class BrokerApis {
     apis.register(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(broker));
     apis.register(ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(broker));
     AclApis.registerOwn(apis, broker);
+    apis.register(ApiKey.ELECT_BY_LOGS, new ElectByLogsHandler(broker));
     apis.register(ApiKey.CLAIM_BUCKET, new ClaimBucketHandler(broker));
     apis.register(ApiKey.EXPORT_METADATA, new ExportMetadataHandler(broker));
     apis.register(ApiKey.DESCRIBE_NODES, new DescribeNodesHandler(broker));

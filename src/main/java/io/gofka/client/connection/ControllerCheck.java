@@ -37,6 +37,7 @@ final class ControllerCheck {
           ApiKey.UNREGISTER_CONTROLLER,
           ApiKey.ALTER_USER_GROUPS,
           ApiKey.ALTER_MIRROR,
+          ApiKey.ELECT_BY_LOGS,
           ApiKey.CLAIM_BUCKET);
 
   /** The bit of the operation Describe among the authorized operations. */

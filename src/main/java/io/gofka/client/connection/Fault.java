@@ -34,12 +34,13 @@ public record Fault(ErrorCode code, String message, Set<TopicPartition> partitio
             .toList();
     return new Fault(
         ErrorCode.LEADER_NOT_AVAILABLE,
-        "%s %s no leader; start %s %s"
+        "%s %s no leader; start %s %s%s"
             .formatted(
                 subject(partitions),
                 partitions.size() == 1 ? "has" : "have",
                 brokers.size() == 1 ? "broker" : "the missing brokers among",
-                String.join(", ", brokers)),
+                String.join(", ", brokers),
+                brokers.size() == 1 ? "" : ", or ask 'gofka doctor' for the cause"),
         Set.copyOf(partitions));
   }
 

@@ -171,7 +171,9 @@ public final class RemovalPlanner {
             ? "There is no leader to copy %s from. Start the brokers that have the other replicas."
             : "Broker "
                 + id
-                + " may have the last in-sync replica of %s. Start the missing brokers. To give up these records, delete the topic, or let a replica that is out of sync lead with unclean.leader.election.enable.");
+                + " may have the last in-sync replica of %s. Start the missing brokers. To give up these records, delete the topic, or let another replica lead with 'gofka cluster elect-leaders --without "
+                + id
+                + "'.");
     checkTargets(drain);
     warnOfRefusedWrites();
     if (node.broker().isPresent()) {

@@ -583,6 +583,11 @@ PromoteMirror:
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+ElectByLogs:
+  request: {withoutBrokers: [1]}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 ClaimBucket:
   request: {}
   asks: [ALTER CLUSTER kafka-cluster]

@@ -32,6 +32,7 @@ import io.gofka.protocol.message.DeleteRecordsRequest;
 import io.gofka.protocol.message.DeleteSetAsideRequest;
 import io.gofka.protocol.message.DeleteShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest;
+import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.OffsetDeleteRequest;
@@ -82,6 +83,7 @@ final class AdminRequests {
           case ALTER_PARTITION_REASSIGNMENTS ->
               list(((AlterPartitionReassignmentsRequest) request).topics(), t -> t.name());
           case ELECT_LEADERS -> election((ElectLeadersRequest) request);
+          case ELECT_BY_LOGS -> election((ElectByLogsRequest) request);
           case UPDATE_FEATURES ->
               list(
                   ((UpdateFeaturesRequest) request).featureUpdates(),
@@ -124,6 +126,7 @@ final class AdminRequests {
   /** Whether an administrative request only asks if it would succeed. */
   static boolean onlyValidates(ApiKey key, ApiMessage request) {
     return switch (key) {
+      case ELECT_BY_LOGS -> ((ElectByLogsRequest) request).validateOnly();
       case CLAIM_BUCKET -> ((ClaimBucketRequest) request).validateOnly();
       case CREATE_TOPICS -> ((CreateTopicsRequest) request).validateOnly();
       case CREATE_PARTITIONS -> ((CreatePartitionsRequest) request).validateOnly();
@@ -158,6 +161,12 @@ final class AdminRequests {
         request.topicPartitions() == null
             ? "all partitions"
             : list(request.topicPartitions(), t -> t.topic()));
+  }
+
+  private static String election(ElectByLogsRequest request) {
+    return with(
+        "without brokers " + list(request.withoutBrokers(), String::valueOf),
+        request.topics() == null ? "all partitions" : list(request.topics(), t -> t.name()));
   }
 
   private static String offsets(OffsetDeleteRequest request) {

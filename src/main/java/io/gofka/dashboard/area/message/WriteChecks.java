@@ -68,7 +68,7 @@ final class WriteChecks {
         cluster.image().topic(topic).orElseThrow().partitions().get((int) number);
     if (!partition.hasLeader()) {
       return Optional.of(
-          "Partition %s has no leader. It comes back with one of the brokers %s."
+          "Partition %s has no leader. Its replicas are on the brokers %s; the page Doctor says what it waits for."
               .formatted(number, partition.replicas()));
     }
     int required =

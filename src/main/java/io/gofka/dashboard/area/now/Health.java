@@ -75,7 +75,7 @@ record Health(
               partitions(placement.withoutLeader(), placement, "has no leader.", "have no leader."),
               cause(now).map(Health::capital).orElse("No replica that is in sync can be reached")
                   + ".")
-          .withManual("troubleshooting#records-arent-written");
+          .withManual("troubleshooting#a-partition-has-no-leader");
     }
     if (!now.controllerKnown()) {
       return new Health(

@@ -8,6 +8,7 @@ import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.aside.BrokerFolder;
+import io.gofka.tools.election.Election;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Map;
  * @param cluster one item, or none
  * @param brokers the running brokers
  * @param addingReplicas of each partition that is being reassigned
+ * @param elections of the partitions without a leader; none if the controller doesn't explain them
  * @param recoveryHold one item, or none: whether the hold after a recovery is set
  * @param nodes also the nodes that haven't answered, with their errors
  */
@@ -28,6 +30,7 @@ public record ClusterFacts(
     Known<MetadataResponseBroker> brokers,
     Known<TopicLayout> topics,
     Map<TopicPartition, List<Integer>> addingReplicas,
+    Known<Election> elections,
     Known<TopicRules> rules,
     Known<LogDirectory> directories,
     Known<BrokerFolder> setAside,

@@ -33,6 +33,8 @@ import io.gofka.tools.aside.SetAsideAdmin;
 import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
+import io.gofka.tools.election.Election;
+import io.gofka.tools.election.ElectionAdmin;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -52,6 +54,9 @@ public final class FactReader {
 
   private record OnDisks(Known<LogDirectory> directories, Known<BrokerFolder> setAside) {}
 
+  private record PendingChanges(
+      Map<TopicPartition, List<Integer>> addingReplicas, Known<Election> elections) {}
+
   private final Tools tools;
   private final Duration limit;
 
@@ -65,15 +70,21 @@ public final class FactReader {
 
   /** Doesn't fail. */
   public Uni<ClusterFacts> read() {
+    var quorum = cluster().memoize().indefinitely();
     var brokers = brokers().memoize().indefinitely();
     var topics = topics().memoize().indefinitely();
     return Uni.combine()
         .all()
         .unis(
-            cluster(),
+            quorum,
             brokers,
             topics,
-            topics.chain(this::addingReplicas),
+            Uni.combine()
+                .all()
+                .unis(
+                    topics.chain(this::addingReplicas),
+                    Uni.combine().all().unis(quorum, topics).withUni(this::elections))
+                .with(PendingChanges::new),
             topics.chain(this::rules),
             Uni.combine()
                 .all()
@@ -83,13 +94,14 @@ public final class FactReader {
             topics.chain(this::transactions),
             nodes())
         .with(
-            (cluster, running, layouts, adding, rules, disks, hold, open, nodes) ->
+            (cluster, running, layouts, pending, rules, disks, hold, open, nodes) ->
                 new ClusterFacts(
                     Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()),
                     cluster,
                     running,
                     layouts,
-                    adding,
+                    pending.addingReplicas(),
+                    pending.elections(),
                     rules,
                     disks.directories(),
                     disks.setAside(),
@@ -140,6 +152,28 @@ public final class FactReader {
     return areInSync
         ? Uni.createFrom().item(Map.of())
         : limited(tools.partitions().addingReplicas()).onFailure().recoverWithItem(Map.of());
+  }
+
+  /** Without an active controller, the request would hold up the other questions. */
+  private Uni<Known<Election>> elections(
+      Known<ClusterDescription> cluster, Known<TopicLayout> topics) {
+    boolean haveLeaders =
+        topics.items().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .allMatch(it -> it.hasLeader());
+    if (haveLeaders
+        || cluster.items().stream().noneMatch(it -> it.quorum().leaderId().isPresent())) {
+      return Uni.createFrom().item(Known.all(List.of()));
+    }
+    return known(
+        "The reasons for the missing leaders",
+        "Describe on the cluster",
+        new ElectionAdmin(tools, List.of(), limit)
+            .preview(Optional.empty())
+            .map(ElectionAdmin.Preview::elections)
+            .onFailure(ElectionAdmin::isUnsupported)
+            .recoverWithItem(List.of())
+            .map(Known::all));
   }
 
   private Uni<Known<TopicRules>> rules(Known<TopicLayout> topics) {

@@ -2,22 +2,27 @@ package io.gofka.tools.doctor.cluster;
 
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.PartitionHealth;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
+import io.gofka.tools.doctor.WaitFindings;
 import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
+import io.gofka.tools.election.Election;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** Judges whether the partitions survive the loss of a broker or a rack. */
 final class ReplicaChecks {
@@ -28,13 +33,7 @@ final class ReplicaChecks {
   static List<Finding> replicas(ClusterFacts facts) {
     Verdict verdict = new Verdict(Check.REPLICAS);
     List<TopicLayout> topics = verdict.use(facts.topics());
-    List<PartitionLayout> offline = partitions(topics, it -> !it.hasLeader());
-    if (!offline.isEmpty()) {
-      verdict.fail(
-          Cause.NO_LEADER,
-          "Without a leader, so neither read nor written: " + names(offline) + ".",
-          "Start " + Words.named("broker", replicasOf(offline, (partition, id) -> true)) + ".");
-    }
+    judgeLeaders(facts, topics, verdict);
     List<PartitionLayout> behind =
         partitions(topics, it -> health(it, facts) == PartitionHealth.BEHIND);
     if (!behind.isEmpty()) {
@@ -55,6 +54,26 @@ final class ReplicaChecks {
         topics.isEmpty()
             ? "There is no topic."
             : "Every partition has a leader and several replicas, all in sync.");
+  }
+
+  private static void judgeLeaders(ClusterFacts facts, List<TopicLayout> topics, Verdict verdict) {
+    Set<Integer> running =
+        facts.brokers().items().stream().map(it -> it.nodeId()).collect(Collectors.toSet());
+    List<Election> elections = verdict.use(facts.elections());
+    new WaitFindings(running, Set.of()).of(elections).forEach(verdict::add);
+    Set<TopicPartition> explained =
+        elections.stream().map(Election::partition).collect(Collectors.toSet());
+    List<PartitionLayout> others =
+        partitions(topics, it -> !it.hasLeader() && !explained.contains(it.partition()));
+    if (!others.isEmpty()) {
+      List<Integer> down = replicasOf(others, (partition, id) -> !running.contains(id));
+      verdict.fail(
+          Cause.NO_LEADER,
+          WaitFindings.symptom(others.stream().map(PartitionLayout::partition).toList()),
+          down.isEmpty()
+              ? "The brokers of all replicas run. Look for errors in their output."
+              : "Start " + Words.named("broker", down) + ".");
+    }
   }
 
   private static PartitionHealth health(PartitionLayout partition, ClusterFacts facts) {

@@ -86,6 +86,7 @@ class ClusterChecksTest {
             Known.all(
                 List.of(new TopicLayout("orders", new UUID(1, 1), false, List.of(partition)))),
             adding,
+            Known.all(List.of()),
             Known.all(List.of(rules)),
             Known.all(directories),
             Known.all(List.of()),
@@ -120,6 +121,7 @@ class ClusterChecksTest {
             Known.none("b"),
             Known.none("c"),
             Map.of(),
+            Known.all(List.of()),
             Known.none("d"),
             Known.none("e"),
             Known.none("f"),

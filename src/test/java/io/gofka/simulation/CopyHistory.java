@@ -44,6 +44,9 @@ final class CopyHistory {
   /** The committed batches that no election has given up, by base offset. */
   private final TreeMap<Long, Batch> served = new TreeMap<>();
 
+  /** Batches that were given up after a change without a trace: nothing says they are committed. */
+  private final Set<Batch> unsuspected = new HashSet<>();
+
   private final Set<SimulatedBroker> keepers = new LinkedHashSet<>();
 
   // Brokers that haven't been in sync since the fault.
@@ -183,6 +186,9 @@ final class CopyHistory {
   }
 
   void onUnsyncedWritesLost(SimulatedBroker broker) {
+    if (!log(broker).isEmpty() && !logs.hasTopicId(workload.disk(broker), id())) {
+      onFilesChanged(broker, true); // The log could be of a deleted topic, so it is set aside.
+    }
     unsynced.add(broker);
     struckAfter.put(broker, broker.incarnation());
   }
@@ -271,6 +277,9 @@ final class CopyHistory {
       }
     }
     leader.trace("is elected for %s without %s", logs.folder(), lost);
+    if (!changedWithoutTrace.isEmpty()) {
+      unsuspected.addAll(served.tailMap(lost.baseOffset()).values());
+    }
     served.tailMap(lost.baseOffset()).clear();
   }
 
@@ -328,7 +337,7 @@ final class CopyHistory {
     for (Batch batch : left) {
       if (!isServed(batch)) {
         workload.count(LastCopyWorkload.Situation.COMMITTED_BATCH_SET_ASIDE);
-        if (!stray.contains(batch)) {
+        if (!stray.contains(batch) && !unsuspected.contains(batch)) {
           throw violation("a last copy doesn't expire", "no -stray folder has", batch);
         }
       }

@@ -89,7 +89,7 @@ final class GroupMutants {
           new Mutant(
               "who has all that is committed goes before enough others have it",
               "metadata/decision/PartitionChange.java",
-              "id -> isr.contains(id) || before.isr().contains(id) || before.elr().contains(id));",
+              "id -> isr.contains(id) || before.hadAllRecords(id));",
               "id -> isr.contains(id));"),
           new Mutant(
               "a new replica of a log that begins within a batch is refused it",

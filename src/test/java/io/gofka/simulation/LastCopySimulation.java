@@ -19,7 +19,8 @@ import java.util.function.Supplier;
  *   <li>all brokers are killed, lose their power or stop, and then files are changed;
  *   <li>the brokers start, with more faults during the elections;
  *   <li>one broker stays away, and the operator may go on without it;
- *   <li>all brokers run, the operator removes damaged replicas, and all replicas get in sync.
+ *   <li>all brokers run, the operator removes damaged replicas that block an election, and all
+ *       replicas get in sync.
  * </ol>
  */
 public final class LastCopySimulation {
@@ -257,7 +258,7 @@ public final class LastCopySimulation {
         awaitLeader(history, "whole replicas serve without an operator");
       }
     }
-    workload.histories().forEach(this::removeDamagedReplicas);
+    leaderless().forEach(this::removeDamagedReplicas);
     for (CopyHistory history : workload.histories()) {
       workload.passSessions(2);
       if (!history.state().hasLeader() && !history.needsNoOtherBroker()) {

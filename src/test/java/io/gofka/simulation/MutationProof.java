@@ -56,6 +56,7 @@ public final class MutationProof {
   private static List<Mutant> ofClusters() {
     return Stream.of(
             ReplicationMutants.all(),
+            LastCopyMutants.all(),
             CompactionMutants.all(),
             SchemaMutants.all(),
             MirrorMutants.all(),
@@ -116,6 +117,9 @@ public final class MutationProof {
     }
     if (CompactionMutants.all().contains(mutant)) {
       return "CompactionSimulation";
+    }
+    if (LastCopyMutants.all().contains(mutant)) {
+      return "LastCopySimulation";
     }
     if (SchemaMutants.all().contains(mutant)) {
       return "SchemaSimulation";

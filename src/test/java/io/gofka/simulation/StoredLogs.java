@@ -1,13 +1,16 @@
 package io.gofka.simulation;
 
+import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.partition.PartitionMetadata;
 import io.gofka.log.shard.SimulatedShard.Batch;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -79,6 +82,12 @@ final class StoredLogs {
   /** The batches in all folders that aren't being deleted. */
   List<Batch> anywhere(MemoryDisk disk) {
     return batches(disk, name -> !name.endsWith("-delete"));
+  }
+
+  boolean hasTopicId(MemoryDisk disk, TopicIdPartition id) {
+    return disk.read(LogFiles.in(folder(), LogFiles.PARTITION_METADATA), Integer.MAX_VALUE)
+        .filter(content -> Arrays.equals(content, PartitionMetadata.encode(id)))
+        .isPresent();
   }
 
   /** 0 if none is stored. */

@@ -1,0 +1,56 @@
+package io.gofka.simulation;
+
+import java.util.List;
+
+/** Bugs that lose or withhold a last copy, each found by {@link LastCopySimulation}. */
+final class LastCopyMutants {
+  private static final String ELECTION = "metadata/election/LogElection.java";
+  private static final String CHECK = "log/report/StartCheck.java";
+  private static final String ASIDE = "log/aside/SetAsideRules.java";
+
+  private LastCopyMutants() {}
+
+  static List<Mutant> all() {
+    return List.of(
+        new Mutant(
+            "last copy: an absent replica counts as empty",
+            ELECTION,
+            "if (missing.isEmpty()) {",
+            "if (hasListed || missing.isEmpty()) {"),
+        new Mutant(
+            "last copy: intact replicas wait for a dead broker",
+            ELECTION,
+            "if (hasIntactLog() && (",
+            "if (missing.isEmpty() && ("),
+        new Mutant(
+            "last copy: a replica that was out of sync can't win",
+            ELECTION,
+            "log -> !best.isPrefixOf(log)",
+            "log -> !best.equals(log)"),
+        new Mutant(
+            "last copy: a power failure counts as a kill",
+            CHECK,
+            "file.bootId().equals(bootId)",
+            "file.bootId().isPresent()"),
+        new Mutant(
+            "last copy: a short log counts as whole",
+            CHECK,
+            "return isShort && (",
+            "return searched.isEmpty() && ("),
+        new Mutant(
+            "last copy: a disk from an earlier run counts as current",
+            CHECK,
+            "!file.run().isBefore(last)",
+            "true"),
+        new Mutant(
+            "last copy: committed records are truncated",
+            ASIDE,
+            "return Optional.of(SetAsideReason.COMMITTED);",
+            "return Optional.empty();"),
+        new Mutant(
+            "last copy: records expire after an unclean election",
+            ASIDE,
+            "state.uncleanLeaderEpoch() > leaderEpoch",
+            "false"));
+  }
+}

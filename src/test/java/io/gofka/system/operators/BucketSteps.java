@@ -70,6 +70,7 @@ final class BucketSteps {
     return true;
   }
 
+  /** Without any copy of its records, a lost object stops all consumers until it is put back. */
   private static boolean canRepair(TopicModel topic, Loss loss) {
     topic.allowCleanup();
     return loss == Loss.MANIFESTS

@@ -35,6 +35,7 @@ final class CopySteps {
   private final Set<String> copiedFolders = new HashSet<>();
   private String marks;
   private boolean hasCopy;
+  private boolean hasOpenTransaction;
   private boolean isStagingRunning;
   private boolean isCopyUsed;
   private boolean areObjectsLost;
@@ -48,10 +49,11 @@ final class CopySteps {
   boolean copyDisks() throws Exception {
     List<TopicModel> tiered =
         deployment.mainTopics().stream().filter(it -> it.settings().isTiered()).toList();
-    if (hasCopy || tiered.isEmpty() || deployment.mirror == Deployment.MirrorState.COPYING) {
+    // One model judges a mirrored topic in both clusters, so it can't go back in only one.
+    if (hasCopy || deployment.mirror == Deployment.MirrorState.COPYING) {
       return false;
     }
-    writes.endTransaction(true);
+    hasOpenTransaction = writes.hasOpenTransaction();
     tiered.forEach(it -> copiedFolders.add(main.folder(it.name)));
     marks = main.admin().describeCluster().clusterId().get() + "/marks";
     main.awaitReplicas();
@@ -61,8 +63,9 @@ final class CopySteps {
 
     main.start();
     // The original must reach the bucket within the delay. A slow machine can't promise that later.
-
-    awaitRounds(2);
+    if (!tiered.isEmpty()) {
+      awaitRounds(2);
+    }
     hasCopy = true;
     return true;
   }
@@ -99,7 +102,9 @@ final class CopySteps {
   boolean useCopy(Step.UseCopy step) throws Exception {
     // After the copy's claim, only the delay protects the original.
     boolean mayClaim = Deployment.PROTECTS_BUCKET && !deployment.setup.hasShortDelay();
-    if (!copiedTopics.containsKey(step.topic()) || (step.use() == CopyUse.CLAIM && !mayClaim)) {
+    if (copiedFolders.isEmpty()
+        || !copiedTopics.containsKey(step.topic())
+        || (step.use() == CopyUse.CLAIM && !mayClaim)) {
       return false;
     }
     deployment.hasConflict = true;
@@ -110,7 +115,7 @@ final class CopySteps {
     } else {
       if (!isStagingRunning) {
         deployment.staging.loadDisks(disks);
-        deployment.staging.start();
+        startCopy(deployment.staging);
         isStagingRunning = true;
       }
       use(deployment.staging, step);
@@ -119,14 +124,21 @@ final class CopySteps {
     return true;
   }
 
+  private void startCopy(Site site) throws Exception {
+    site.start();
+    if (hasOpenTransaction) {
+      WriteSteps.abortCopiedTransaction(site);
+    }
+  }
+
   private void useInTurn(Step.UseCopy step) throws Exception {
-    writes.endTransaction(true);
+    writes.endTransaction(true); // Its producer would reach the copy.
     Path original = TestFolders.create("operators-original");
     main.awaitReplicas();
     main.end(Ending.STOP);
     main.saveDisks(original);
     main.loadDisks(disks);
-    main.start();
+    startCopy(main);
     use(main, step);
     main.end(Ending.KILL);
     main.saveDisks(disks);
@@ -184,13 +196,13 @@ final class CopySteps {
     }
   }
 
-  /** A backup is whole only within the delete delay. */
+  /** A backup with tiered topics is whole only within the delete delay, and with all objects. */
   boolean restoreBackup() throws Exception {
     if (!hasCopy
         || isCopyUsed
         || areObjectsLost
         || !Deployment.PROTECTS_BUCKET
-        || deployment.setup.hasShortDelay()
+        || (deployment.setup.hasShortDelay() && !copiedFolders.isEmpty())
         || deployment.mirror == Deployment.MirrorState.COPYING) {
       return false;
     }
@@ -202,7 +214,7 @@ final class CopySteps {
     deployment.sharedFolders.addAll(copiedFolders);
     deployment.hasConflict = true;
     discardCopy();
-    main.start();
+    startCopy(main);
     return true;
   }
 

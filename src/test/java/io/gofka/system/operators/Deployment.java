@@ -21,7 +21,7 @@ import java.util.UUID;
 /** The clusters of one run, their prefix in the bucket, and the models of their topics. */
 final class Deployment implements AutoCloseable {
   /** False for release 0.2.0, which has no delete delay, no claim and no check of objects. */
-  static final boolean PROTECTS_BUCKET = tieredHelp().contains("claim");
+  static final boolean PROTECTS_BUCKET = help("tiered").contains("claim");
 
   enum MirrorState {
     NONE,
@@ -56,8 +56,8 @@ final class Deployment implements AutoCloseable {
     staging = new Site(server, settings("operators-staging", prefix), 1);
   }
 
-  private static String tieredHelp() {
-    List<String> help = List.of("-jar", GofkaProcess.jar().toString(), "tiered", "--help");
+  static String help(String command) {
+    List<String> help = List.of("-jar", GofkaProcess.jar().toString(), command, "--help");
     return ForkedProcess.run(Java.command("128m", help), LIMIT).out();
   }
 

@@ -30,11 +30,12 @@ final class NodeSteps {
   }
 
   boolean failover(TopicModel topic, Step.Failover step) throws Exception {
-    if (deployment.home(topic.name).partitions(topic.name).get(0).replicas().size() < 3) {
+    if (deployment.isAtSource(topic.name)
+        || !main.acceptsWritesWithout(topic, main.node(step.node()))) {
       return false;
     }
     main.awaitReplicas();
-    main.end(List.of(main.nodes.get(step.node() - 1)), step.ending());
+    main.end(List.of(main.node(step.node())), step.ending());
     writes.write(main, topic, Step.Write.ordinary(topic.name));
     new TopicCheck(main, topic).run();
     main.start();

@@ -247,6 +247,36 @@ final class PartitionModel {
         name + " lacks the offsets " + lost + " with " + isolation + "; it has " + offsets);
   }
 
+  /**
+   * Judges a partition that may have lost records with a disk. The sets have the records' headers.
+   *
+   * @param left what any disk had after the fault
+   * @param uploadedEndOffset the bucket has the records before this offset
+   */
+  void checkAfterLoss(
+      List<Content> served, Set<String> setAside, Set<String> left, long uploadedEndOffset) {
+    for (Content content : served) {
+      Written written = records.get(content.offset);
+      Violation.unless(
+          written != null && written.content.equals(content),
+          Rule.RECORD_NEVER_WRITTEN,
+          name + " has " + content + " in place of " + written);
+    }
+    List<Long> destroyed =
+        required()
+            .filter(it -> !served.contains(it))
+            .filter(
+                it ->
+                    it.offset < uploadedEndOffset
+                        || (left.contains(it.header) && !setAside.contains(it.header)))
+            .map(Content::offset)
+            .toList();
+    Violation.unless(
+        destroyed.isEmpty(),
+        Rule.RECORD_LOST,
+        name + " has lost the offsets " + destroyed + ", which the fault had left");
+  }
+
   /** The keys of which a consumer with read_committed has read a value, but not its tombstone. */
   Set<String> staleKeys(List<Content> read) {
     Map<String, Content> lastRead = new HashMap<>();

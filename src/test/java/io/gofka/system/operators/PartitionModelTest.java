@@ -58,6 +58,23 @@ class PartitionModelTest {
   }
 
   @Test
+  void recordThatAFaultHasLeftIsServedOrSetAside() {
+    List<Content> served = RECORDS.subList(0, 2);
+    Set<String> left = Set.of("r0", "r1", "r2");
+
+    model.checkAfterLoss(served, Set.of("r2"), left, 0);
+    assertThrows(Violation.class, () -> model.checkAfterLoss(served, Set.of(), left, 0));
+  }
+
+  @Test
+  void uploadedRecordIsServedAfterTheLossOfAllDisks() {
+    List<Content> served = RECORDS.subList(0, 2);
+
+    model.checkAfterLoss(served, Set.of(), Set.of(), 2);
+    assertThrows(Violation.class, () -> model.checkAfterLoss(served, Set.of(), Set.of(), 3));
+  }
+
+  @Test
   void retentionLeavesNoHoleAndStopsAtTheFirstYoungRecord() {
     cleanWith("retention.ms=100");
 

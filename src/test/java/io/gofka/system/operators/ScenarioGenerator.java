@@ -94,8 +94,7 @@ final class ScenarioGenerator {
       "cleanup.policy=delete remote.storage.enable=true gofka.remote.upload.ms=1";
   private static final String MOSTLY_IN_BUCKET = TIERED + " local.retention.ms=1";
   private static final String COMPACTED = "cleanup.policy=compact min.cleanable.dirty.ratio=0.0";
-  private static final String NOT_TIERED =
-      "remote.storage.enable=false remote.log.delete.on.disable=true";
+  static final String NOT_TIERED = "remote.storage.enable=false remote.log.delete.on.disable=true";
 
   private final Random random;
   private final Scenario.Setup setup;
@@ -121,7 +120,7 @@ final class ScenarioGenerator {
     while (generator.steps.size() < LEAST_STEPS) {
       generator.addTask();
     }
-    return new Scenario(generator.setup, generator.steps);
+    return Disasters.addTo(new Scenario(generator.setup, generator.steps), generator.random);
   }
 
   private void addTask() {

@@ -27,6 +27,8 @@ final class ScenarioRun {
   private final NodeSteps nodes;
   private final CopySteps copies;
   private final BucketSteps bucket;
+  private final DiskSteps disks;
+  private final RecoverySteps recoveries;
 
   private ScenarioRun(Deployment deployment, WriteSteps writes) {
     this.deployment = deployment;
@@ -37,6 +39,8 @@ final class ScenarioRun {
     nodes = new NodeSteps(deployment, writes);
     copies = new CopySteps(deployment, writes);
     bucket = new BucketSteps(deployment, writes, copies);
+    disks = new DiskSteps(deployment, writes);
+    recoveries = new RecoverySteps(deployment);
   }
 
   static Optional<Failure> run(S3Server server, Scenario scenario) {
@@ -80,6 +84,7 @@ final class ScenarioRun {
     checkAll();
     deployment.topics.values().forEach(bucket::verify);
     copies.discardCopy();
+    disks.discardSnapshots();
     deployment.main.close();
     deployment.source.close();
   }
@@ -107,6 +112,12 @@ final class ScenarioRun {
       return nodes.restart(it.ending()) && checkAll();
     } else if (step instanceof Step.Balance) {
       return nodes.balance();
+    } else if (step instanceof Step.SnapshotDisks) {
+      return disks.snapshot();
+    } else if (step instanceof Step.ExportMetadata) {
+      return recoveries.export();
+    } else if (step instanceof Step.Recover it) {
+      return recover(it.ending());
     } else if (step instanceof Step.AwaitDeletions) {
       return restores.awaitDeletions();
     } else if (step instanceof Step.RestoreDeleted it) {
@@ -151,6 +162,8 @@ final class ScenarioRun {
       return nodes.failover(topic, it);
     } else if (step instanceof Step.Reassign it) {
       return nodes.reassign(topic, it);
+    } else if (step instanceof Step.DamageDisk it) {
+      return disks.damage(topic, it) && checkAll();
     } else if (step instanceof Step.BucketOutage) {
       return bucket.outage(topic);
     } else if (step instanceof Step.LoseObjects it) {
@@ -168,6 +181,8 @@ final class ScenarioRun {
     }
     writes.endTransaction(false);
     copies.discardCopy();
+    disks.discardSnapshots();
+    recoveries.discardExport();
     restores.restoreInNewCluster();
     return true;
   }
@@ -176,6 +191,7 @@ final class ScenarioRun {
     if (!copies.useCopy(step)) {
       return false;
     }
+    recoveries.onCopyUsed(step.use());
     // Now, because a later step may delete the records whose objects the copy has deleted.
     if (step.use() == CopyUse.DELETE_TOPIC && deployment.setup.nodes() == 1) {
       nodes.restart(Ending.KILL); // Empties the broker's cache.
@@ -189,6 +205,17 @@ final class ScenarioRun {
     if (!copies.restoreBackup()) {
       return false;
     }
+    disks.discardSnapshots();
+    recoveries.discardExport();
+    restores.forgetDeletedTopics();
+    return checkAll();
+  }
+
+  private boolean recover(Ending ending) throws Exception {
+    if (!recoveries.recover(ending)) {
+      return false;
+    }
+    disks.discardSnapshots();
     restores.forgetDeletedTopics();
     return checkAll();
   }

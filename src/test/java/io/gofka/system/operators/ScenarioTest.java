@@ -38,6 +38,24 @@ class ScenarioTest {
   }
 
   @Test
+  void clustersOfTheLongRunMeetEveryDiskFaultAndEveryMoment() {
+    List<Step.DamageDisk> steps =
+        scenarios.stream()
+            .filter(it -> it.setup().nodes() > 1)
+            .flatMap(it -> it.steps().stream())
+            .filter(Step.DamageDisk.class::isInstance)
+            .map(Step.DamageDisk.class::cast)
+            .toList();
+
+    assertEquals(
+        Set.of(Step.Fault.values()),
+        steps.stream().map(Step.DamageDisk::fault).collect(Collectors.toSet()));
+    assertEquals(
+        Set.of(Step.Moment.values()),
+        steps.stream().map(Step.DamageDisk::moment).collect(Collectors.toSet()));
+  }
+
+  @Test
   void everyTopicSettingOfTheDocsIsChanged() throws IOException {
     List<String> documented =
         Files.readAllLines(Path.of("docs/settings.md")).stream()

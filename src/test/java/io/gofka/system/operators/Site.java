@@ -27,13 +27,21 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** One cluster as its operator reaches it: processes, Kafka's admin client and the command line. */
@@ -53,6 +61,11 @@ final class Site implements AutoCloseable {
         size == 1
             ? List.of(server.node(settings))
             : List.copyOf(Cluster.combined(size, settings, server::node).nodes());
+  }
+
+  /** Ids begin at 1, and wrap around. */
+  Broker node(int id) {
+    return nodes.get(Math.floorMod(id - 1, nodes.size()));
   }
 
   private List<Broker> running() {
@@ -82,11 +95,16 @@ final class Site implements AutoCloseable {
 
   /** Starts the nodes that don't run. */
   void start() {
-    List<Broker> stopped = nodes.stream().filter(node -> !node.isRunning()).toList();
-    stopped.forEach(Broker::launch);
-    stopped.forEach(Broker::awaitReady);
+    launch(nodes);
     awaitMetadata();
     awaitReplicas();
+  }
+
+  /** Waits only until the nodes are ready. */
+  static void launch(List<Broker> some) {
+    List<Broker> stopped = some.stream().filter(node -> !node.isRunning()).toList();
+    stopped.forEach(Broker::launch);
+    stopped.forEach(Broker::awaitReady);
   }
 
   void end(Ending ending) {
@@ -110,8 +128,11 @@ final class Site implements AutoCloseable {
    * Reads from the bucket fail, with an error in the log, until the leader has made the manifest.
    */
   void expectMissingManifest() {
-    nodes.forEach(
-        node -> node.allowInLog("read from the bucket\\. The object \\S+\\.manifest is missing"));
+    allowInLog("read from the bucket\\. The object \\S+\\.manifest is missing");
+  }
+
+  void allowInLog(String pattern) {
+    nodes.forEach(node -> node.allowInLog(pattern));
   }
 
   /** Waits until each broker knows all changes so far: it shows a change that was made later. */
@@ -131,12 +152,17 @@ final class Site implements AutoCloseable {
         });
   }
 
+  /**
+   * Steps wait for this before they end nodes, because a topic may allow unclean elections. {@link
+   * Step.Moment} has the cases with replicas that are behind.
+   */
   void awaitReplicas() {
     Await.until(
         "all replicas are in sync",
         () ->
             admin()
-                .describeTopics(admin().listTopics().names().get())
+                .describeTopics(
+                    admin().listTopics(new ListTopicsOptions().listInternal(true)).names().get())
                 .allTopicNames()
                 .get()
                 .values()
@@ -210,6 +236,37 @@ final class Site implements AutoCloseable {
     return new TopicSettings(values);
   }
 
+  /** The settings that were set on a topic, or for all brokers. */
+  Map<String, String> ownSettings(ConfigResource resource) throws Exception {
+    ConfigSource own =
+        resource.type() == ConfigResource.Type.TOPIC
+            ? ConfigSource.DYNAMIC_TOPIC_CONFIG
+            : ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG;
+    return admin().describeConfigs(List.of(resource)).all().get().get(resource).entries().stream()
+        .filter(it -> it.source() == own && it.value() != null)
+        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+  }
+
+  Map<String, Uuid> topicIds() throws Exception {
+    return admin().listTopics().listings().get().stream()
+        .collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
+  }
+
+  boolean hasVote(int id) {
+    var quorum = admin().describeMetadataQuorum().quorumInfo().toCompletionStage();
+    return quorum.toCompletableFuture().join().voters().stream()
+        .anyMatch(it -> it.replicaId() == id);
+  }
+
+  /** Whether each partition keeps its minimum of in-sync replicas while the node is down. */
+  boolean acceptsWritesWithout(TopicModel topic, Broker down) throws Exception {
+    long minIsr = topic.settings().number("min.insync.replicas");
+    return partitions(topic.name).stream()
+        .map(TopicPartitionInfo::replicas)
+        .allMatch(
+            all -> all.size() > minIsr || all.stream().noneMatch(it -> node(it.id()) == down));
+  }
+
   List<TopicPartitionInfo> partitions(String topic) throws Exception {
     return admin().describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions();
   }
@@ -228,6 +285,19 @@ final class Site implements AutoCloseable {
                     least,
                     attempt("tiered " + partition.topic())),
         () -> offset(partition, spec) >= least);
+  }
+
+  void createTopic(String name, int partitions, Map<String, String> settings) throws Exception {
+    var topic = new NewTopic(name, partitions, (short) nodes.size()).configs(settings);
+    // Here and below, a repeated request may find its work done.
+    request(() -> admin().createTopics(List.of(topic)).all(), TopicExistsException.class);
+    awaitMetadata();
+  }
+
+  void increasePartitions(String topic, int count) throws Exception {
+    var more = Map.of(topic, NewPartitions.increaseTo(count));
+    request(() -> admin().createPartitions(more).all(), InvalidPartitionsException.class);
+    awaitMetadata();
   }
 
   void deleteTopic(String topic) throws Exception {
@@ -263,6 +333,13 @@ final class Site implements AutoCloseable {
     return printed.out;
   }
 
+  /** Runs a command that needs no running node, and must succeed. */
+  static void offline(String... arguments) {
+    var calls = new CommandLineCalls();
+    int exitCode = calls.run(List.of(arguments));
+    Violation.unless(exitCode == 0, Rule.COMMAND_FAILED, List.of(arguments) + ": " + calls.err);
+  }
+
   /** Repeats a command until its result is as expected. */
   void awaitCommand(String line, Predicate<Printed> isExpected) {
     Printed[] last = {null};
@@ -287,7 +364,7 @@ final class Site implements AutoCloseable {
     }
   }
 
-  private static void replace(Path target, Path source) throws IOException {
+  static void replace(Path target, Path source) throws IOException {
     TestFolders.delete(target);
     TestFolders.copy(source, target);
   }

@@ -65,6 +65,50 @@ sealed interface Step {
     CLAIM
   }
 
+  enum DiskPart {
+    EVERYTHING,
+    LOG_DIRECTORY,
+    TOPIC_FOLDERS
+  }
+
+  /** A swap is with the next node. Whole disks aren't swapped: a node refuses to start then. */
+  enum Fault {
+    LOSE_DISK(DiskPart.EVERYTHING),
+    ROLL_BACK_DISK(DiskPart.EVERYTHING),
+    LOSE_LOG_DIRECTORY(DiskPart.LOG_DIRECTORY),
+    ROLL_BACK_LOG_DIRECTORY(DiskPart.LOG_DIRECTORY),
+    SWAP_LOG_DIRECTORIES(DiskPart.LOG_DIRECTORY),
+    LOSE_FOLDERS(DiskPart.TOPIC_FOLDERS),
+    ROLL_BACK_FOLDERS(DiskPart.TOPIC_FOLDERS),
+    SWAP_FOLDERS(DiskPart.TOPIC_FOLDERS);
+
+    final DiskPart part;
+
+    Fault(DiskPart part) {
+      this.part = part;
+    }
+
+    boolean rollsBack() {
+      return this == ROLL_BACK_DISK || this == ROLL_BACK_LOG_DIRECTORY || this == ROLL_BACK_FOLDERS;
+    }
+
+    boolean swaps() {
+      return this == SWAP_LOG_DIRECTORIES || this == SWAP_FOLDERS;
+    }
+  }
+
+  /** The state of the cluster in which a node's disk is damaged. */
+  enum Moment {
+    OTHERS_RUN,
+    ALL_KILLED,
+    /** The nodes stop one after the other, so that the node is the last leader. */
+    STOPPED_LAST,
+    /** The previous node misses a write, and then all are killed. */
+    ANOTHER_IS_BEHIND,
+    /** All are killed, started, and killed again as soon as the node is ready. */
+    DURING_ELECTIONS
+  }
+
   record Create(String topic, int partitions, Map<String, String> settings) implements Step {}
 
   record Configure(String topic, Map<String, String> settings) implements Step, OnTopic {}
@@ -102,6 +146,17 @@ sealed interface Step {
   record Reassign(String topic, int leader, int replicas) implements Step, OnTopic {}
 
   record Balance() implements Step {}
+
+  /** Copies the disks of the running nodes, for a later roll-back. */
+  record SnapshotDisks() implements Step {}
+
+  record DamageDisk(String topic, int node, Fault fault, Moment moment, boolean startsLast)
+      implements Step, OnTopic {}
+
+  record ExportMetadata() implements Step {}
+
+  /** Loses the metadata of all nodes, recovers from the export, and repeats the lost changes. */
+  record Recover(Ending ending) implements Step {}
 
   /** Writes while the bucket doesn't answer. */
   record BucketOutage(String topic) implements Step, OnTopic {}

@@ -54,25 +54,7 @@ final class TopicCheck {
   }
 
   void run(IsolationLevel isolation) {
-    var consumer =
-        KafkaClients.consumer(
-            site.bootstrap(),
-            Map.of(
-                "isolation.level",
-                isolation.toString(),
-                "auto.offset.reset",
-                "none",
-                "allow.auto.create.topics",
-                "false",
-                "enable.metrics.push",
-                "false",
-                "fetch.max.wait.ms",
-                "20",
-                "retry.backoff.ms",
-                "20",
-                // One reader begins its fetches in the middle of segments and objects.
-                "max.partition.fetch.bytes",
-                isolation == IsolationLevel.READ_COMMITTED ? "1500" : "1000000"));
+    var consumer = consumer(isolation);
     try {
       topic
           .partitions()
@@ -83,7 +65,11 @@ final class TopicCheck {
                 Await.until(
                     () -> "a whole pass over " + partition + " without deleted keys " + stale,
                     () -> {
-                      List<Content> read = read(consumer, partition, isolation);
+                      long end =
+                          isolation == IsolationLevel.READ_COMMITTED
+                              ? model.stableEndOffset()
+                              : model.endOffset();
+                      List<Content> read = read(consumer, partition, isolation, end);
                       topic.allowCleanup();
                       model.check(read, isolation);
                       stale.clear();
@@ -98,17 +84,42 @@ final class TopicCheck {
     }
   }
 
+  /** Reads a partition that may end before its model does. */
+  List<Content> readWhatIsLeft(TopicPartition partition) {
+    try (var consumer = consumer(IsolationLevel.READ_UNCOMMITTED)) {
+      return read(consumer, partition, IsolationLevel.READ_UNCOMMITTED, 0);
+    }
+  }
+
+  private Consumer<String, String> consumer(IsolationLevel isolation) {
+    return KafkaClients.consumer(
+        site.bootstrap(),
+        Map.of(
+            "isolation.level",
+            isolation.toString(),
+            "auto.offset.reset",
+            "none",
+            "allow.auto.create.topics",
+            "false",
+            "enable.metrics.push",
+            "false",
+            "fetch.max.wait.ms",
+            "20",
+            "retry.backoff.ms",
+            "20",
+            // One reader begins its fetches in the middle of segments and objects.
+            "max.partition.fetch.bytes",
+            isolation == IsolationLevel.READ_COMMITTED ? "1500" : "1000000"));
+  }
+
   private List<Content> read(
-      Consumer<String, String> consumer, TopicPartition partition, IsolationLevel isolation) {
-    PartitionModel model = topic.partitions().get(partition);
+      Consumer<String, String> consumer,
+      TopicPartition partition,
+      IsolationLevel isolation,
+      long leastEnd) {
     consumer.assign(List.of(partition));
     consumer.seekToBeginning(List.of(partition));
-    long end =
-        Math.max(
-            consumer.endOffsets(List.of(partition)).get(partition),
-            isolation == IsolationLevel.READ_COMMITTED
-                ? model.stableEndOffset()
-                : model.endOffset());
+    long end = Math.max(consumer.endOffsets(List.of(partition)).get(partition), leastEnd);
     List<Content> read = new ArrayList<>();
     long start = System.nanoTime();
     int emptyPolls = 0;

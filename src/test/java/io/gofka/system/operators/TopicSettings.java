@@ -30,6 +30,10 @@ record TopicSettings(Map<String, String> values) {
     return uploads() && number("gofka.remote.upload.ms") <= SHORT_MS;
   }
 
+  boolean electsUncleanly() {
+    return is("unclean.leader.election.enable");
+  }
+
   boolean compacts() {
     return values.get("cleanup.policy").contains("compact");
   }

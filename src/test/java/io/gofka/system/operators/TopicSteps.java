@@ -2,18 +2,13 @@ package io.gofka.system.operators;
 
 import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.Await;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.kafka.clients.admin.NewPartitions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.PolicyViolationException;
-import org.apache.kafka.common.errors.TopicExistsException;
 
 /** What the admin API does to topics. A step returns false if it is skipped or refused. */
 final class TopicSteps {
@@ -36,11 +31,7 @@ final class TopicSteps {
     site.start();
     Map<String, String> settings = new TreeMap<>(step.settings());
     settings.values().removeIf(Step.DEFAULT::equals);
-    var topic =
-        new NewTopic(step.topic(), step.partitions(), (short) site.nodes.size()).configs(settings);
-    // Here and below, a repeated request may find its work done.
-    Site.request(() -> site.admin().createTopics(List.of(topic)).all(), TopicExistsException.class);
-    site.awaitMetadata();
+    site.createTopic(step.topic(), step.partitions(), settings);
     deployment.topics.put(
         step.topic(), new TopicModel(step.topic(), step.partitions(), site.settings(step.topic())));
     return true;
@@ -92,11 +83,7 @@ final class TopicSteps {
   boolean addPartition(TopicModel topic) throws Exception {
     Site site = deployment.home(topic.name);
     topic.addPartition();
-    var more = NewPartitions.increaseTo(topic.partitions().size());
-    Site.request(
-        () -> site.admin().createPartitions(Map.of(topic.name, more)).all(),
-        InvalidPartitionsException.class);
-    site.awaitMetadata();
+    site.increasePartitions(topic.name, topic.partitions().size());
     return true;
   }
 

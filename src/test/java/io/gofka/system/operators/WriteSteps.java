@@ -29,6 +29,7 @@ import org.apache.kafka.common.errors.InvalidTimestampException;
 /** Writes with Kafka's producer, and tells the models what was acknowledged. */
 final class WriteSteps implements AutoCloseable {
   private static final int MAX_BATCH_RECORDS = 5;
+  private static final String SLOW_ID = "slow";
   private static final List<Times> TIMES = List.of(Times.values());
 
   private record OpenTransaction(Producer<String, String> producer, TopicModel topic) {}
@@ -86,6 +87,15 @@ final class WriteSteps implements AutoCloseable {
     return true;
   }
 
+  boolean hasOpenTransaction() {
+    return open.isPresent();
+  }
+
+  /** Aborts the transaction that was open when the cluster's disks were copied. */
+  static void abortCopiedTransaction(Site site) throws Exception {
+    Site.request(() -> site.admin().fenceProducers(List.of(SLOW_ID)).all());
+  }
+
   /** The cluster that coordinates this topic's transactions is gone. */
   void abandonTransaction(TopicModel topic) {
     if (open.isPresent() && open.get().topic.name.equals(topic.name)) {
@@ -118,7 +128,7 @@ final class WriteSteps implements AutoCloseable {
         "enable.idempotence", "" + (step.delivery() != Delivery.PLAIN || site.nodes.size() > 1));
     if (isTransaction) {
       // Commits and aborts share a producer id, so that a lost marker shows.
-      settings.put("transactional.id", step.delivery() == Delivery.LEFT_OPEN ? "slow" : "quick");
+      settings.put("transactional.id", step.delivery() == Delivery.LEFT_OPEN ? SLOW_ID : "quick");
       settings.put("transaction.timeout.ms", "" + Scenario.Setup.DAY_MS);
     }
     return KafkaClients.producer(site.bootstrap(), settings);

@@ -141,10 +141,7 @@ public final class LogElections {
       return Optional.empty();
     }
     reports.add(
-        broker,
-        state.leaderEpoch(),
-        ReportedLog.of(topic.partition(log.partition()), log),
-        moment.nowMs());
+        broker, state, ReportedLog.of(topic.partition(log.partition()), log), moment.nowMs());
     return decide(image, topic, log.partition(), Set.of(), moment) instanceof Elected elected
         ? new PartitionChange(state, topicRules.of(image, topic.name()))
             .withWinner(elected)
@@ -156,9 +153,7 @@ public final class LogElections {
       ClusterImage image, TopicImage topic, int partition, Set<Integer> givenUp, Moment moment) {
     long waitedMs =
         reports.waitedMs(
-            topic.partition(partition),
-            topic.partitions().get(partition).leaderEpoch(),
-            moment.nowMs());
+            topic.partition(partition), topic.partitions().get(partition), moment.nowMs());
     Waited waited =
         waitedMs >= moment.longWaitMs()
             ? Waited.LONG

@@ -25,7 +25,8 @@ import java.util.function.IntPredicate;
  * <ul>
  *   <li>An {@linkplain PartitionImage#intactReplicas intact} replica has reported. A disk's
  *       snapshot from the broker's last run looks intact too, so a second log is needed. With
- *       min.insync.replicas=1, the second log is awaited only briefly.
+ *       min.insync.replicas=1, the second log is awaited only briefly. Unless a second listed log
+ *       confirms it, an election without a listed replica counts as unclean.
  *   <li>All replicas have reported.
  *   <li>All listed replicas have reported, and the partition has waited long. That risks only
  *       unsynced records, and the election counts as unclean.
@@ -122,7 +123,8 @@ public final class LogElection {
   private Outcome electIfSafe(LogChoice choice, Waited waited) {
     List<Integer> missing = replicas(id -> isMissing(id, choice.chosen()));
     List<Integer> missingListed = missing.stream().filter(state::hadAllRecords).toList();
-    boolean hasListed = candidates.keySet().stream().anyMatch(state::hadAllRecords);
+    long listed = candidates.keySet().stream().filter(state::hadAllRecords).count();
+    boolean hasListed = listed > 0;
     boolean isOrdered = state.replicas().stream().anyMatch(givenUp::contains);
     // A new disk confirms nothing.
     boolean hasSecondLog =
@@ -135,7 +137,7 @@ public final class LogElection {
             > 1;
     if (hasIntactLog() && (hasSecondLog || minIsr == 1)) {
       return hasSecondLog || missingListed.isEmpty() || waited != Waited.NOT_YET
-          ? new Elected(leaderOf(choice), isOrdered)
+          ? new Elected(leaderOf(choice), isOrdered || (listed < 2 && !missingListed.isEmpty()))
           : new Waiting(WaitReason.CRASH, missingListed);
     }
     if (missing.isEmpty()) {

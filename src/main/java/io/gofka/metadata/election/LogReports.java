@@ -20,20 +20,19 @@ import java.util.UUID;
 public final class LogReports {
   private record Report(UUID incarnationId, ReportedLog log) {}
 
-  private record Round(int leaderEpoch, long sinceMs, Map<Integer, Report> byBroker) {}
+  private record Round(
+      int leaderEpoch, int partitionEpoch, long sinceMs, Map<Integer, Report> byBroker) {}
 
   private final Map<TopicIdPartition, Round> rounds = new HashMap<>();
 
-  /**
-   * @param leaderEpoch the partition's current epoch
-   */
-  public void add(BrokerImage broker, int leaderEpoch, ReportedLog report, long nowMs) {
+  public void add(BrokerImage broker, PartitionImage state, ReportedLog report, long nowMs) {
     TopicIdPartition partition = report.log().partition();
-    Round round =
-        round(partition, leaderEpoch)
-            .orElseGet(() -> new Round(leaderEpoch, nowMs, new HashMap<>()));
-    round.byBroker().put(broker.id(), new Report(broker.incarnationId(), report));
-    rounds.put(partition, round);
+    Map<Integer, Report> byBroker =
+        round(partition, state.leaderEpoch()).map(Round::byBroker).orElseGet(HashMap::new);
+    byBroker.put(broker.id(), new Report(broker.incarnationId(), report));
+    long sinceMs = nowMs - waitedMs(partition, state, nowMs);
+    rounds.put(
+        partition, new Round(state.leaderEpoch(), state.partitionEpoch(), sinceMs, byBroker));
   }
 
   /** The reports of active brokers, by broker id. */
@@ -53,9 +52,15 @@ public final class LogReports {
     return valid;
   }
 
-  /** The time since the first report. */
-  public long waitedMs(TopicIdPartition partition, int leaderEpoch, long nowMs) {
-    return round(partition, leaderEpoch).map(round -> nowMs - round.sinceMs()).orElse(0L);
+  /**
+   * The time since the first report in this state. An awaited broker that returns changes the
+   * state, and so gets time to report.
+   */
+  public long waitedMs(TopicIdPartition partition, PartitionImage state, long nowMs) {
+    return round(partition, state.leaderEpoch())
+        .filter(round -> round.partitionEpoch() == state.partitionEpoch())
+        .map(round -> nowMs - round.sinceMs())
+        .orElse(0L);
   }
 
   /** Forgets the partitions that have a leader, or are deleted. */

@@ -107,6 +107,19 @@ class LogElectionsTest {
   }
 
   @Test
+  void awaitedBrokerThatReturnsLateWithAnOldDiskGetsTimeToReport() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.DOUBTFUL, 1, 2);
+    report(1, log(5));
+    report(2, log(5));
+    nowMs += LONG_MS;
+    start(Found.LOST, 3);
+    report(1, log(5));
+    assertWaits(WaitReason.REPORTS_DUE, 3);
+  }
+
+  @Test
   void doubtOutlivesTheNextRestart() {
     cluster(2);
     fence(1, 2, 3);
@@ -186,7 +199,7 @@ class LogElectionsTest {
     start(Found.WHOLE, 1, 3);
     report(1, log(5, 5, 5));
     report(3, log(5, 6));
-    assertLeads(1, false);
+    assertLeads(1, true);
   }
 
   @Test
@@ -233,7 +246,7 @@ class LogElectionsTest {
     assertWaits(WaitReason.CRASH, 1, 3);
     nowMs += BRIEF_MS;
     report(2, log(5));
-    assertLeads(2, false);
+    assertLeads(2, true);
   }
 
   @Test
@@ -243,7 +256,7 @@ class LogElectionsTest {
     start(Found.WHOLE, 1, 2);
     report(1, log(5, 6, 6).continuesBucket(false));
     report(2, log(5, 5));
-    assertLeads(2, false);
+    assertLeads(2, true);
   }
 
   @Test

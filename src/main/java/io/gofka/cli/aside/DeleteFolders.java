@@ -57,7 +57,9 @@ final class DeleteFolders implements Callable<Integer> {
               folder.brokerId(),
               Bytes.text(folder.listed().sizeBytes()),
               FolderText.offsets(folder.listed()),
-              folder.isKept() ? ", which may have the last copy of committed records" : "");
+              folder.isKept()
+                  ? ", which may have the last copy of committed records"
+                  : ", which the broker keeps in case other replicas fail");
     }
   }
 

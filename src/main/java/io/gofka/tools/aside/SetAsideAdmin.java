@@ -98,7 +98,14 @@ public record SetAsideAdmin(Tools tools) {
             brokerId,
             ErrorCode.UNSUPPORTED_VERSION,
             "Apache Kafka and Gofka up to 0.3.0 don't list them; look for folders that end in -stray or -aside in its log directories")
-        : unknown(brokerId, ErrorCode.BROKER_NOT_AVAILABLE, Words.reason(cause));
+        : unknown(
+            brokerId,
+            ErrorCode.BROKER_NOT_AVAILABLE,
+            Fault.of(cause)
+                .map(Fault::message)
+                .orElse(
+                    "broker %s doesn't answer (%s); check that it runs"
+                        .formatted(brokerId, Words.reason(cause))));
   }
 
   private static Partial<List<BrokerFolder>> unknown(int brokerId, ErrorCode code, String why) {

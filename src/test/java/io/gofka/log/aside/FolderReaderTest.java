@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.KafkaRecord;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.FileDisk;
+import io.gofka.platform.disk.ForwardingDisk;
 import io.gofka.protocol.message.ListSetAsideResponse.ListedFolder;
 import io.gofka.protocol.message.ReadSetAsideRequest;
 import io.gofka.protocol.message.ReadSetAsideResponse;
@@ -17,6 +20,8 @@ import io.gofka.tools.aside.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +51,7 @@ class FolderReaderTest {
   private long offset;
   private long startOffset;
   private int largestPage;
+  private long unreadableByte = -1;
 
   private void add(MemoryRecords batch) {
     segment.write(batch.buffer().array(), 0, batch.sizeInBytes());
@@ -88,10 +94,35 @@ class FolderReaderTest {
     write(LogFiles.name(baseOffset, LogFiles.SEGMENT), bytes);
   }
 
+  private Disk disk() {
+    return new ForwardingDisk(new FileDisk(directory)) {
+      @Override
+      public DiskFile open(String file) throws IOException {
+        return withBadSector(super.open(file));
+      }
+    };
+  }
+
+  private DiskFile withBadSector(DiskFile file) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("read")) {
+            long distance = unreadableByte - (long) arguments[1];
+            if (distance >= 0 && distance < ((ByteBuffer) arguments[0]).remaining()) {
+              throw new IOException("Input/output error");
+            }
+          }
+          return method.invoke(file, arguments);
+        };
+    return (DiskFile)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {DiskFile.class}, handler);
+  }
+
   private ReadSetAsideResponse answer(SetAsideFolder folder, ReadSetAsideRequest request) {
     try {
       var from = new FolderPage.Cursor(request.file(), request.position(), request.offset());
-      FolderPage page = FolderReader.read(new FileDisk(directory), folder, from);
+      FolderPage page = FolderReader.read(disk(), folder, from);
       largestPage = Math.max(largestPage, page.batches().readableBytes());
       var answer =
           new ReadSetAsideResponse().batches(page.batches()).damage(page.damage().orElse(null));
@@ -155,6 +186,16 @@ class FolderReaderTest {
           };
       assertEquals(expected, read(), "byte " + (at - start));
     }
+  }
+
+  @Test
+  void readErrorCostsOnlyTheBatchesNearIt() throws IOException {
+    plain("a");
+    plain("b".repeat(100_000));
+    plain("c");
+    store(0);
+    unreadableByte = 50_000;
+    assertEquals(List.of("a", DAMAGE, "c"), read().stream().distinct().toList());
   }
 
   @Test

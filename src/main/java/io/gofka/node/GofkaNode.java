@@ -236,6 +236,7 @@ public final class GofkaNode implements RunningNode {
         .compose(
             next -> stages.control(new BeforeStopVerticle(bus, server.nodeId(), context.clock())))
         .compose(next -> controller.identify())
+        .compose(next -> broker.rollbackGuard().start())
         .compose(next -> config.opensNodePort() ? httpOpen : Future.succeededFuture())
         .compose(next -> protocol)
         .compose(loaded -> others.connect())

@@ -84,6 +84,7 @@ final class NodeBroker {
   private final NodeClients clients;
   private final OtherNodes others;
   private final NodeListeners listeners;
+  private final NodeRollbackGuard rollbackGuard;
   private volatile Optional<BrokerLifecycleVerticle> lifecycle = Optional.empty();
   private volatile Optional<Registry> registry = Optional.empty();
   private volatile Optional<ClusterFile> clusterFile = Optional.empty();
@@ -102,6 +103,11 @@ final class NodeBroker {
     this.clients = clients;
     this.others = others;
     this.listeners = clients.configured();
+    this.rollbackGuard = new NodeRollbackGuard(node, directories);
+  }
+
+  NodeRollbackGuard rollbackGuard() {
+    return rollbackGuard;
   }
 
   /** Completes when the broker serves clients. */
@@ -192,6 +198,7 @@ final class NodeBroker {
             : Optional.of(LazyBucket.of(remote.get(), System.getenv()));
     List<Supplier<Future<?>>> parts =
         List.of(
+            () -> rollbackGuard.onRegistered(registration.onlyBrokerEpoch().orElse(brokerEpoch)),
             () ->
                 bus.listen(
                     LogAddresses.LOG_DIRECTORIES_BROKEN,

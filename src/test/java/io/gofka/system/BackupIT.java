@@ -4,9 +4,12 @@ import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.send;
 import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -14,6 +17,7 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +42,7 @@ class BackupIT {
       BrokerSettings.ofCluster("backup", "256m").with("transaction.state.log.num.partitions", "1");
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final TopicPartition LATER = new TopicPartition("later", 0);
+  private static final String LOST = "The controllers have lost metadata";
   private static final Map<String, String> BILLING = Map.of("transactional.id", "billing");
 
   @TempDir Path backups;
@@ -161,7 +166,108 @@ class BackupIT {
     }
   }
 
-  private void start(Collection<Broker> nodes) {
+  @Test
+  @InLongRuns
+  void brokersStopWhenTheOnlyControllerStartsFromAnOldSnapshot() throws Exception {
+    try (Cluster cluster = Cluster.separate(1, 2, CLUSTER.allowingInLog(LOST))) {
+      bootstrap = cluster.bootstrap();
+      Broker controller = cluster.node(1);
+      Broker running = cluster.node(Cluster.FIRST_BROKER_ID);
+      Broker stopped = cluster.node(Cluster.FIRST_BROKER_ID + 1);
+      start(cluster.nodes());
+      backUp(List.of(controller));
+      create(LATER, 2);
+      send(bootstrap, LATER, List.of("kept"));
+      stopped.stop();
+
+      restore(List.of(controller));
+      stopped.launch();
+
+      assertStopsForLostMetadata(stopped);
+      assertStopsForLostMetadata(running);
+      controller.stop();
+      Path metadata = controller.dataDir().resolve("metadata");
+      Files.move(metadata, metadata.resolveSibling("old-metadata"));
+      recover(cluster.nodes());
+      assertEquals(List.of("kept"), committed(LATER));
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void nodeStopsWhenALaggingNodeAndAnOldSnapshotHaveFormedTheMajority() throws Exception {
+    try (Cluster cluster = Cluster.combined(3, CLUSTER.allowingInLog(LOST))) {
+      bootstrap = cluster.bootstrap();
+      start(cluster.nodes());
+      backUp(List.of(cluster.node(2)));
+      cluster.node(3).stop();
+      create(LATER, 2);
+      send(bootstrap, LATER, List.of("kept"));
+      cluster.node(2).stop();
+      cluster.node(1).stop();
+
+      putBack(cluster.node(2));
+      start(List.of(cluster.node(2), cluster.node(3)));
+      cluster.node(1).launch();
+
+      assertStopsForLostMetadata(cluster.node(1));
+      cluster.node(2).kill();
+      cluster.node(3).kill();
+      recover(cluster.nodes());
+      assertEquals(List.of("kept"), committed(LATER));
+    }
+  }
+
+  @Test
+  void singleNodeOpensNoLogsThatAreNewerThanItsMetadata(@TempDir Path logs) throws Exception {
+    try (Broker node =
+        Broker.create(SINGLE.with("log.dirs", logs.toString()).allowingInLog(LOST))) {
+      bootstrap = node.bootstrap();
+      node.start();
+      backUp(List.of(node));
+      create(LATER, 1);
+      send(bootstrap, LATER, List.of("kept"));
+      node.stop();
+
+      putBack(node);
+      node.launch();
+
+      assertStopsForLostMetadata(node);
+      recover(List.of(node));
+      assertEquals(List.of("kept"), committed(LATER));
+    }
+  }
+
+  private static void assertStopsForLostMetadata(Broker node) {
+    Await.until(node::log, () -> !node.isRunning() || node.log().contains("-stray"));
+    assertFalse(node.log().contains("-stray"), node::log);
+    assertTrue(node.log().contains(LOST) && node.log().contains("recover the cluster"), node::log);
+  }
+
+  private void recover(Collection<Broker> nodes) {
+    String plan = backups.resolve("plan").toString();
+    List<String> planning = new ArrayList<>(List.of("metadata", "plan", "--out", plan));
+    for (Broker node : nodes) {
+      String inspection = backupOf(node) + ".inspection";
+      gofka(List.of("metadata", "inspect", inspection, "--config", configOf(node)));
+      planning.add(inspection);
+    }
+    gofka(planning);
+    nodes.forEach(
+        node -> gofka(List.of("metadata", "recover", plan, "--config", configOf(node), "--yes")));
+    start(nodes);
+  }
+
+  private static String configOf(Broker node) {
+    return node.dataDir().resolveSibling("node.yaml").toString();
+  }
+
+  private static void gofka(List<String> arguments) {
+    var calls = new CommandLineCalls();
+    assertEquals(0, calls.run(arguments), () -> calls.out + "\n" + calls.err);
+  }
+
+  private static void start(Collection<Broker> nodes) {
     nodes.forEach(Broker::launch);
     nodes.forEach(Broker::awaitReady);
   }
@@ -177,10 +283,14 @@ class BackupIT {
   private void restore(Collection<Broker> nodes) throws IOException {
     nodes.forEach(Broker::kill);
     for (Broker node : nodes) {
-      TestFolders.delete(node.dataDir());
-      TestFolders.copy(backupOf(node), node.dataDir());
+      putBack(node);
     }
     start(nodes);
+  }
+
+  private void putBack(Broker node) throws IOException {
+    TestFolders.delete(node.dataDir());
+    TestFolders.copy(backupOf(node), node.dataDir());
   }
 
   private Path backupOf(Broker node) {

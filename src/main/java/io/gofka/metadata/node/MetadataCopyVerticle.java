@@ -126,6 +126,11 @@ public final class MetadataCopyVerticle extends ImageVerticle {
   @Override
   public Future<?> stop() {
     vertx.cancelTimer(timer);
-    return super.stop().eventually(() -> written.otherwiseEmpty());
+    return super.stop().eventually(() -> written.transform(before -> writeLast()));
+  }
+
+  /** A broker that stops because the controllers have lost metadata may have the only copy. */
+  private Future<Long> writeLast() {
+    return isUnwritten(image()) ? write().otherwiseEmpty() : Future.succeededFuture();
   }
 }

@@ -12,7 +12,9 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
+import io.gofka.metadata.raft.CommittedEntries;
 import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.PlatformAddresses;
@@ -94,9 +96,11 @@ public final class MetadataFollowerVerticle extends BusVerticle {
         changes.add(machine.onCommitted(entry.index(), () -> records(entry)));
       }
     }
-    return changes.isEmpty()
-        ? Future.succeededFuture(next())
-        : announce(ImageDifference.sum(before, changes));
+    if (changes.isEmpty()) {
+      return Future.succeededFuture(next());
+    }
+    bus.announce(RaftAddresses.FOLLOWED_ENTRIES, new CommittedEntries(entries));
+    return announce(ImageDifference.sum(before, changes));
   }
 
   /** Large snapshots are decoded on a worker thread. */

@@ -124,7 +124,7 @@ public final class FileRecoveryMarks {
   }
 
   /** The folders with the partitions. */
-  static List<Disk> disksOf(LogDirs logs) {
+  public static List<Disk> disksOf(LogDirs logs) {
     return logs.usable().stream()
         .map(
             path -> logs.disks().disk(Path.of(path, LogDirs.FOLDER).toString(), logs.reserve(path)))

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.HostPort;
 import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.CommittedEntries;
+import io.gofka.metadata.raft.KnownEntry;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
@@ -19,18 +21,38 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @InCi
 class MetadataStreamTest {
   private final BlockingQueue<MetadataFeed> fed = new LinkedBlockingQueue<>();
+  private final BlockingQueue<KnownEntry> lost = new LinkedBlockingQueue<>();
   private final AtomicLong next = new AtomicLong();
 
   /** A node without a replica: what it is fed can be looked at. */
   private TalkingNode broker(TalkingNode... controllers) {
+    return broker(node -> {}, controllers);
+  }
+
+  private TalkingNode brokerThatKnows(LogEntry entry, TalkingNode controller) {
+    return broker(
+        node -> {
+          node.serve(
+              RaftAddresses.KNOWN_ENTRY,
+              asked -> Future.succeededFuture(Optional.of(KnownEntry.of(entry))));
+          node.call(() -> node.bus.listen(RaftAddresses.KNOWN_ENTRY_LOST, lost::add));
+        },
+        controller);
+  }
+
+  private TalkingNode broker(Consumer<TalkingNode> setUp, TalkingNode... controllers) {
     List<HostPort> addresses = new ArrayList<>();
     for (TalkingNode controller : controllers) {
       addresses.add(controller.address());
@@ -39,21 +61,22 @@ class MetadataStreamTest {
         "broker",
         "one",
         TalkingNode.following(addresses),
-        node ->
-            node.serve(
-                CommandAddresses.METADATA_FEED,
-                feed -> {
-                  if (feed instanceof MetadataFeed.Entries entries) {
-                    entries.entries().forEach(entry -> next.set(entry.index() + 1));
-                    if (entries.entries().isEmpty()) {
+        setUp.andThen(
+            node ->
+                node.serve(
+                    CommandAddresses.METADATA_FEED,
+                    feed -> {
+                      if (feed instanceof MetadataFeed.Entries entries) {
+                        entries.entries().forEach(entry -> next.set(entry.index() + 1));
+                        if (entries.entries().isEmpty()) {
+                          return Future.succeededFuture(next.get());
+                        }
+                      } else if (feed instanceof MetadataFeed.WholeState state) {
+                        next.set(state.index() + 1);
+                      }
+                      fed.add(feed);
                       return Future.succeededFuture(next.get());
-                    }
-                  } else if (feed instanceof MetadataFeed.WholeState state) {
-                    next.set(state.index() + 1);
-                  }
-                  fed.add(feed);
-                  return Future.succeededFuture(next.get());
-                }));
+                    })));
   }
 
   private static LogEntry entry(long index, int size) {
@@ -176,6 +199,34 @@ class MetadataStreamTest {
       second.sees(3, second);
       first.sees(3, second);
       assertEquals(List.of(entry(1, 2)), nextEntries(1), broker.nodeId);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void activeControllerWithAnotherEntryOrAShorterLogSendsNoMetadata(long knownIndex) {
+    try (TalkingNode controller = new TalkingNode("controller", "one")) {
+      commit(controller, entry(0, 1), entry(1, 2));
+      controller.serve(
+          CommandAddresses.CONTROLLER_COMMAND,
+          read -> Future.succeededFuture(new CommandResult<>(null, 1)));
+      try (TalkingNode broker = brokerThatKnows(entry(knownIndex, 9), controller)) {
+        assertEquals(knownIndex, TalkingNode.next(lost).index(), broker.nodeId);
+        assertEquals(0, next.get());
+      }
+    }
+  }
+
+  @Test
+  void laggingControllerSendsMetadataOnceItHasTheKnownEntry() {
+    try (TalkingNode controller = new TalkingNode("controller", "one")) {
+      commit(controller, entry(0, 1));
+      try (TalkingNode broker = brokerThatKnows(entry(1, 2), controller)) {
+        assertTrue(TalkingNode.next(fed) instanceof MetadataFeed.ActiveController, broker.nodeId);
+        commit(controller, entry(1, 2));
+        assertEquals(List.of(entry(0, 1), entry(1, 2)), nextEntries(1));
+        assertTrue(lost.isEmpty());
+      }
     }
   }
 }

@@ -10,12 +10,19 @@ import io.gofka.cluster.rpc.proto.MetadataFrame;
 import io.gofka.cluster.rpc.proto.MetadataRequest;
 import io.gofka.cluster.rpc.proto.SnapshotPiece;
 import io.gofka.common.Loggers;
+import io.gofka.common.Principal;
+import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.command.CommandRequest;
+import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.CommittedEntries;
+import io.gofka.metadata.raft.KnownEntry;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.bus.Bus;
+import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -29,10 +36,13 @@ import org.slf4j.Logger;
 /**
  * Sends committed entries of the metadata log to nodes without a replica of it. A node that is far
  * behind first gets a snapshot. Entries are sent only when the node's stream accepts them; nothing
- * is queued per node.
+ * is queued per node. A node gets nothing from a log that lacks its {@link KnownEntry}.
  */
 public final class MetadataServer {
   private static final Logger LOG = Loggers.of(MetadataServer.class);
+
+  /** Pause between attempts to find out whether a node is ahead of the quorum. */
+  private static final long RETRY_MS = 200;
 
   private final Vertx vertx;
   private final Bus bus;
@@ -65,7 +75,11 @@ public final class MetadataServer {
     call.handler(
         request -> {
           LOG.debug("{} follows the metadata from {} on", nodeId, request.getFromIndex());
-          new Follower(call, Math.max(0, request.getFromIndex())).pump();
+          Optional<KnownEntry> known =
+              Optional.of(request.getKnownEntry())
+                  .filter(entry -> request.hasKnownEntry())
+                  .map(entry -> new KnownEntry(entry.getIndex(), entry.getChecksum()));
+          new Follower(call, nodeId, Math.max(0, request.getFromIndex()), known).start();
         });
   }
 
@@ -96,17 +110,75 @@ public final class MetadataServer {
 
   private final class Follower {
     private final IncomingCall<MetadataRequest, MetadataFrame> call;
+    private final String nodeId;
+    private Optional<KnownEntry> unchecked;
+    private boolean isRefused;
     private long next;
     private boolean leaderDue = true;
     private boolean waiting;
     private long snapshotIndex;
     private Optional<ByteBuf> snapshot = Optional.empty();
 
-    Follower(GrpcServerRequest<MetadataRequest, MetadataFrame> stream, long next) {
+    Follower(
+        GrpcServerRequest<MetadataRequest, MetadataFrame> stream,
+        String nodeId,
+        long next,
+        Optional<KnownEntry> known) {
+      this.nodeId = nodeId;
+      this.unchecked = known;
       this.next = next;
       followers.add(this);
       call = new IncomingCall<>(server, stream, this::onOver);
       stream.response().drainHandler(drained -> pump());
+    }
+
+    private void start() {
+      pump();
+      checkEndOfLog();
+    }
+
+    /**
+     * This controller may only be lagging. The answer to a command proves that it is active, and
+     * has all committed entries.
+     */
+    private void checkEndOfLog() {
+      if (unchecked.isEmpty() || isRefused || call.isOver()) {
+        return;
+      }
+      KnownEntry known = unchecked.get();
+      var read =
+          new CommandRequest<>(
+              Commands.DESCRIBE_QUORUM,
+              new DescribeQuorumRequest(),
+              Principal.ANONYMOUS,
+              Command.DEFAULT_TIMEOUT_MS);
+      bus.request(CommandAddresses.CONTROLLER_COMMAND, read)
+          .onComplete(
+              result -> {
+                if (result.metadataOffset() < known.index()) {
+                  refuse(known);
+                }
+              },
+              notActive -> vertx.setTimer(RETRY_MS, due -> checkEndOfLog()));
+    }
+
+    /** An entry before the tail can't be compared. */
+    private void compare(KnownEntry known) {
+      unchecked = Optional.empty();
+      if (known.index() >= tail.first() && !known.equals(KnownEntry.of(tail.get(known.index())))) {
+        refuse(known);
+      }
+    }
+
+    private void refuse(KnownEntry known) {
+      if (!isRefused && !call.isOver()) {
+        isRefused = true;
+        LOG.error(
+            "The controllers have lost metadata: their log lacks entry {}, which {} has applied. See \"A node starts from an old snapshot\" in docs/cluster.md",
+            known.index(),
+            nodeId);
+        write(MetadataFrame.newBuilder().setKnownEntryLost(true));
+      }
     }
 
     private void onOver() {
@@ -120,10 +192,15 @@ public final class MetadataServer {
     }
 
     private void pump() {
-      while (!call.isOver() && !waiting && !call.isFull()) {
+      while (!call.isOver() && !isRefused && !waiting && !call.isFull()) {
         if (leaderDue) {
           leaderDue = false;
           write(MetadataFrame.newBuilder().setLeader(Forms.leader(leaders.current())));
+        } else if (unchecked.isPresent()) {
+          if (unchecked.get().index() >= tail.end()) {
+            return;
+          }
+          compare(unchecked.get());
         } else if (snapshot.isPresent()) {
           writePiece(snapshot.get());
         } else if (isTooFarBehind()) {

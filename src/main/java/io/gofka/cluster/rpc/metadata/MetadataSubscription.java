@@ -8,6 +8,7 @@ import io.gofka.cluster.rpc.NodeMethods;
 import io.gofka.cluster.rpc.RaftForms;
 import io.gofka.cluster.rpc.metadata.Leaders.Known;
 import io.gofka.cluster.rpc.proto.CommittedEntry;
+import io.gofka.cluster.rpc.proto.EntryChecksum;
 import io.gofka.cluster.rpc.proto.MetadataFrame;
 import io.gofka.cluster.rpc.proto.MetadataRequest;
 import io.gofka.cluster.rpc.proto.SnapshotPiece;
@@ -18,6 +19,7 @@ import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
+import io.gofka.metadata.raft.KnownEntry;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.shell.RaftAddresses;
@@ -157,6 +159,7 @@ public final class MetadataSubscription {
     private final HostPort address;
     private Optional<NodeConnection> connection = Optional.empty();
     private Optional<ByteBuf> snapshot = Optional.empty();
+    private Optional<KnownEntry> known = Optional.empty();
     private long snapshotIndex;
     private long snapshotSizeBytes;
     private boolean followed;
@@ -189,6 +192,11 @@ public final class MetadataSubscription {
           .compose(self -> checkCluster(self, made.remote()))
           .compose(
               same ->
+                  bus.request(RaftAddresses.KNOWN_ENTRY, new KnownEntry.Asked())
+                      .otherwise(Optional.empty()))
+          .map(entry -> known = entry)
+          .compose(
+              entry ->
                   bus.request(CommandAddresses.METADATA_FEED, new MetadataFeed.Entries(List.of())))
           .compose(next -> made.stream(NodeMethods.METADATA).compose(call -> ask(call, next)));
     }
@@ -206,7 +214,14 @@ public final class MetadataSubscription {
 
     private Future<Void> ask(GrpcClientRequest<MetadataRequest, MetadataFrame> call, long next) {
       call.exceptionHandler(this::onBroken);
-      call.end(MetadataRequest.newBuilder().setFromIndex(next).build());
+      MetadataRequest.Builder request = MetadataRequest.newBuilder().setFromIndex(next);
+      known.ifPresent(
+          entry ->
+              request.setKnownEntry(
+                  EntryChecksum.newBuilder()
+                      .setIndex(entry.index())
+                      .setChecksum(entry.checksum())));
+      call.end(request.build());
       return NodeConnection.replies(call)
           .compose(
               response -> {
@@ -238,6 +253,9 @@ public final class MetadataSubscription {
 
     private Future<?> take(MetadataFrame frame) {
       Future<?> taken = Future.succeededFuture();
+      if (frame.getKnownEntryLost()) {
+        known.ifPresent(entry -> bus.announce(RaftAddresses.KNOWN_ENTRY_LOST, entry));
+      }
       if (frame.hasLeader()) {
         Known leader = Forms.leader(frame.getLeader());
         taken =

@@ -104,7 +104,8 @@ final class LogReceiver {
         String.format(
             Locale.ROOT,
             "%s has entry %d of term %s, is committed up to %d and proven up to %d; %s has one of"
-                + " term %d",
+                + " term %d. Other controllers may have started from old copies of their disks:"
+                + " see docs/cluster.md",
             state.self(),
             index,
             state.log.termAt(index),

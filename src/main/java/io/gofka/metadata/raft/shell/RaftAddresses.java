@@ -2,6 +2,7 @@ package io.gofka.metadata.raft.shell;
 
 import io.gofka.metadata.raft.CommittedEntries;
 import io.gofka.metadata.raft.Hello;
+import io.gofka.metadata.raft.KnownEntry;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.PeerAddresses;
 import io.gofka.metadata.raft.RaftReport;
@@ -13,6 +14,7 @@ import io.gofka.metadata.raft.formation.PromiseReply;
 import io.gofka.metadata.raft.formation.PromiseRequest;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
+import java.util.Optional;
 
 /** The addresses of the controllers' consensus. */
 public final class RaftAddresses {
@@ -53,6 +55,21 @@ public final class RaftAddresses {
   public static final Announcement<CommittedEntries> COMMITTED_ENTRIES =
       new Announcement<>("raft.committed-entries");
 
+  /** The same on a node without a replica of the log. Announced by MetadataFollowerVerticle. */
+  public static final Announcement<CommittedEntries> FOLLOWED_ENTRIES =
+      new Announcement<>("raft.followed-entries");
+
+  /**
+   * The last entry with records that this node has applied, also in an earlier process. Answered by
+   * RollbackGuardVerticle, on brokers only. No errors.
+   */
+  public static final Address<KnownEntry.Asked, Optional<KnownEntry>> KNOWN_ENTRY =
+      new Address<>("raft.known-entry");
+
+  /** The quorum has lost that entry. Announced by RpcVerticle. */
+  public static final Announcement<KnownEntry> KNOWN_ENTRY_LOST =
+      new Announcement<>("raft.known-entry-lost");
+
   /**
    * The quorum has another leader, or none, as far as this controller knows. Announced by
    * RaftShell.
@@ -61,8 +78,8 @@ public final class RaftAddresses {
       new Announcement<>("raft.leadership-changed");
 
   /**
-   * This node's metadata log has failed for good; the node stops. Announced by FormationVerticle,
-   * possibly more than once.
+   * This node's metadata log has failed for good; the node stops. Announced by FormationVerticle
+   * and RollbackGuardVerticle, possibly more than once.
    */
   public static final Announcement<ReplicatedLog.LogBroken> METADATA_LOG_BROKEN =
       new Announcement<>("raft.log-broken");

@@ -9,6 +9,7 @@ import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.PartitionSweep.Wish;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
@@ -43,6 +44,7 @@ public final class BrokerRegistration implements Steps<Registration> {
   private final RegisterBroker command;
   private final TopicRules topicRules;
   private Optional<PartitionSweep> sweep = Optional.empty();
+  private boolean staysInSyncWithLostEpochs;
 
   public BrokerRegistration(RegisterBroker command, TopicRules topicRules) {
     this.command = command;
@@ -140,7 +142,24 @@ public final class BrokerRegistration implements Steps<Registration> {
         known != null
             && !command.logDirs().containsAll(known.logDirs())
             && (Collections.disjoint(command.logDirs(), known.logDirs()) || isOnHold(image));
-    return afterUncleanRestart(id, hasLostLogs);
+    Wish unclean = afterUncleanRestart(id, hasLostLogs);
+    boolean hasEarlierNodes =
+        !FeatureDecisions.nodesBelow(image, BrokerRun.FIRST_GOFKA_VERSION).isEmpty();
+    return hasEarlierNodes ? notingLostEpochs(unclean, id) : unclean;
+  }
+
+  /**
+   * Release 0.3.0 infers lost epochs only from an unclean election, which a last ISR member doesn't
+   * need.
+   */
+  private Wish notingLostEpochs(Wish wish, int id) {
+    return (topic, partition, rules) -> {
+      var next = wish.next(topic, partition, rules);
+      staysInSyncWithLostEpochs |=
+          topic.name().equals(TopicImage.TRANSACTION_STATE)
+              && next.orElse(topic.partitions().get(partition)).isr().contains(id);
+      return next;
+    };
   }
 
   private static Wish afterUncleanRestart(int id, boolean hasLostLogs) {
@@ -170,7 +189,9 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (!image.nodeIds().containsKey(command.nodeId())) {
       records.add(new NodeIdRecord().nodeId(command.nodeId()).numericId(id));
     }
-    if (command.isStartOfSingleNode() && image.topic(TopicImage.TRANSACTION_STATE).isPresent()) {
+    if (staysInSyncWithLostEpochs
+        || (command.isStartOfSingleNode()
+            && image.topic(TopicImage.TRANSACTION_STATE).isPresent())) {
       records.add(ToRecord.lostEpochs(image.nextProducerId() + ProducerIdBlock.SIZE));
     }
     records.add(

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
  * directory and in the data directory, and deleted at the next start: a directory that was emptied,
  * or restored from a backup, has no epoch or another one.
  *
- * <p>A single node stores the epoch only if it has transactions. Their producers then keep their
- * producer ids after a clean stop.
+ * <p>A single node stores the epoch only if it has transactions. Its next start as a single node
+ * ignores the epoch, unless that start is of release 0.3.0.
  */
 public final class FileCleanStop {
   static final String NAME = "clean-stop";

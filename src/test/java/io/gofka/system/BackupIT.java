@@ -29,7 +29,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InvalidPidMappingException;
+import org.apache.kafka.common.errors.ApplicationRecoverableException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,7 +130,8 @@ class BackupIT {
     var refusal = assertThrows(ExecutionException.class, () -> send(old, ORDERS, List.of("old")));
     successor.commitTransaction();
 
-    assertInstanceOf(InvalidPidMappingException.class, refusal.getCause());
+    // Fenced or unknown, depending on whether the election has preceded the first new block of ids.
+    assertInstanceOf(ApplicationRecoverableException.class, refusal.getCause());
     assertEquals(List.of("of the successor"), committed(ORDERS));
   }
 

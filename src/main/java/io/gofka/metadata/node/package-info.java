@@ -4,6 +4,7 @@
  * <p>Start with {@link MetadataVerticle}, which holds the node's image and announces changes, and
  * {@link ForwardingVerticle}, which sends commands. {@link BrokerLifecycleVerticle} registers a
  * broker and sends its heartbeats, {@link ProducerIdVerticle} hands out producer ids, {@link
- * InternalTopicGrowthVerticle} adds replicas to internal topics when brokers join.
+ * InternalTopicGrowthVerticle} adds replicas to internal topics when brokers join. {@link
+ * RollbackGuardVerticle} stops a broker whose controllers have lost metadata.
  */
 package io.gofka.metadata.node;

@@ -236,6 +236,7 @@ final class RecoverySimulation implements Clock {
             random);
     RecoveryPlan plan =
         RecoveryFiles.plan("plan", RecoveryFiles.encode(planner.plan(Optional.empty())));
+    assertEquals(List.of(), plan.image().deletedTopicIds(), "brokers would delete these logs");
     plan.findings().forEach((finding, subjects) -> reach(finding, subjects.size()));
     reach("from " + plan.source().split(" ", -1)[1], 1);
 

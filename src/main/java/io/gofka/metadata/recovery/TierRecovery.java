@@ -137,7 +137,12 @@ final class TierRecovery {
       findings.add(Finding.BORROWED_FOLDERS, folder.name());
       forget(folder.name());
     }
-    records.add(new TieredTopicRecord().topicId(topic.id()).folder(own));
+    records.add(
+        new TieredTopicRecord()
+            .topicId(topic.id())
+            .folder(own)
+            .restored(!folder.restoredEndOffsets().isEmpty())
+            .restoredEndOffsets(folder.restoredEndOffsets()));
     addPointers(topic, folder, own);
   }
 

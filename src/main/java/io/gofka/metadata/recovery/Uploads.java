@@ -44,12 +44,14 @@ public record Uploads(
    * @param replicationFactor as in the newest manifest, 1 without a manifest
    * @param settings as in the newest manifest
    * @param partitions by index
+   * @param restoredEndOffsets by index, if the topic was restored after the metadata was written
    */
   public record Folder(
       String name,
       int replicationFactor,
       Optional<Map<String, String>> settings,
-      List<Partition> partitions) {
+      List<Partition> partitions,
+      List<Long> restoredEndOffsets) {
     public Partition partition(int index) {
       return index < partitions.size() ? partitions.get(index) : Partition.EMPTY;
     }

@@ -3,9 +3,11 @@ package io.gofka.node.recovery;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.restore.BucketSearch;
 import io.gofka.log.tier.restore.FoundPartition;
 import io.gofka.log.tier.restore.History;
+import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.Lineage;
 import io.gofka.metadata.image.ManifestHistory;
@@ -92,11 +94,15 @@ final class RecoveredHistory {
         !known.pointers().isEmpty()
             && ids.stream().allMatch(id -> evidence.logs().apply(id).chosen().isEmpty());
     List<Uploads.Partition> partitions = new ArrayList<>();
+    List<Long> restoredEnds = new ArrayList<>();
     for (TopicIdPartition id : ids) {
       FoundPartition found =
           content.partitions().getOrDefault(id.partition(), FoundPartition.none(id.partition()));
       Uploads.Partition taken = partition(id, known, found);
       partitions.add(taken);
+      if (evidence.source().topic(topic.id()).isEmpty()) {
+        restoredEnds.add(restoredEndOffset(id, known, found, taken.pointer()));
+      }
       if (!wasDeleted) {
         compareRanges(id, known.pointer(id.partition()), taken.pointer());
       }
@@ -105,7 +111,22 @@ final class RecoveredHistory {
         content.folder(),
         content.topic().map(Manifest.Topic::replicationFactor).orElse(1),
         content.topic().map(Manifest.Topic::settings),
-        partitions);
+        partitions,
+        restoredEnds.stream().anyMatch(end -> end > 0) ? restoredEnds : List.of());
+  }
+
+  /**
+   * The uploads from before a new topic's log were made for another topic, so their batches are no
+   * producer's duplicates. If the log is only a later replica, these batches are long acknowledged.
+   */
+  private long restoredEndOffset(
+      TopicIdPartition id, TieredTopicImage known, FoundPartition found, TierPointer taken) {
+    long createdMs =
+        evidence.logs().apply(id).chosen().map(InspectedLog::createdMs).orElse(Long.MAX_VALUE);
+    return UploadedBatches.of(search.bucket(), found).pieces().stream()
+        .filter(piece -> piece.uploadedMs() < createdMs && piece.endOffset() <= taken.endOffset())
+        .mapToLong(Piece::endOffset)
+        .reduce(known.pointer(id.partition()).endOffset(), Math::max);
   }
 
   /** What the metadata has of a folder. */

@@ -12,6 +12,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.BrokerDecisions;
 import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.decision.LogElections;
 import io.gofka.metadata.decision.MetadataDecisions;
 import io.gofka.metadata.decision.PartitionSweep;
 import io.gofka.metadata.decision.Steps;
@@ -32,6 +33,9 @@ import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandInSy
 import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandPartition;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.ReportReplicasCommand;
+import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLogReport;
+import io.gofka.protocol.message.ReportReplicasCommand.ReportedEpoch;
 import io.gofka.simulation.recovery.ModelNode.Entry;
 import io.gofka.simulation.recovery.ModelNode.Replica;
 import io.gofka.support.Requests;
@@ -262,6 +266,7 @@ final class ModelCluster {
   private void step(TopicIdPartition partition, List<ModelNode> brokers) {
     PartitionImage state = state(partition);
     if (!state.hasLeader()) {
+      state.replicas().stream().filter(id -> node(id).isUp).forEach(id -> report(id, partition));
       return;
     }
     int follower = any(state.replicas());
@@ -283,6 +288,32 @@ final class ModelCluster {
           Requests.move(partition.topicPartition(), next.subList(0, 3)));
       command(Commands.ELECT_LEADERS, Requests.elect(0, partition.topicPartition()));
     }
+  }
+
+  private void report(int brokerId, TopicIdPartition partition) {
+    Replica replica = replica(brokerId, partition);
+    var log =
+        new ReplicaLogReport()
+            .topicId(partition.topicId())
+            .partition(partition.partition())
+            .leaderEpoch(state(partition).leaderEpoch())
+            .readable(true)
+            .continuesBucket(true)
+            .endOffset(replica.entries.size())
+            .highWatermark(replica.highWatermark);
+    for (int offset = 0; offset < replica.entries.size(); offset++) {
+      int epoch = replica.entries.get(offset).leaderEpoch();
+      if (offset == 0 || epoch != replica.entries.get(offset - 1).leaderEpoch()) {
+        log.epochs().add(new ReportedEpoch().leaderEpoch(epoch).startOffset(offset));
+      }
+    }
+    var command =
+        new ReportReplicasCommand()
+            .brokerId(brokerId)
+            .incarnationId(image.brokers().get(brokerId).incarnationId())
+            .logs(List.of(log));
+    var moment = new LogElections.Moment(clock.nowMs(), id -> node(id).isUp, 30_000, 300_000);
+    commit(decisions.logElections().onReport(image, command, moment).records());
   }
 
   private void append(Replica replica, List<Entry> more) {

@@ -196,6 +196,7 @@ class RecoveryWithBucketTest {
     recover();
 
     assertEquals(List.of(4L, 3L), List.of(endOffset(restoredAs), endOffset("created")));
+    assertEquals(List.of(List.of(2L)), List.copyOf(original.image.tiers().restoredEnds().values()));
     assertAClaimDeletesNoRecord();
   }
 

@@ -110,6 +110,7 @@ final class DiskChanges {
   private void replaceDisk(
       SimulatedBroker broker, Map<String, byte[]> files, boolean ofEarlierRun) {
     workload.crash(broker);
+    workload.disk(broker).dieAfter(0);
     if (world.chance(0.5)) {
       broker.machine().rebootWith(files);
     } else {

@@ -164,8 +164,12 @@ public final class BrokerDecisions {
     if (image.nextProducerId() >= ProducerIds.FIRST_HIGH_ID) {
       return List.of();
     }
-    // Random, because the other cluster may have made the same jump.
-    long next = random.nextLong(ProducerIds.FIRST_HIGH_ID, END_OF_FIRST_HIGH_IDS);
-    return List.of(new ProducerIdsRecord().brokerId(-1).nextProducerId(next));
+    return List.of(
+        new ProducerIdsRecord().brokerId(-1).nextProducerId(firstHighProducerId(random)));
+  }
+
+  /** Random, because the other cluster may have made the same jump. */
+  public static long firstHighProducerId(RandomGenerator random) {
+    return random.nextLong(ProducerIds.FIRST_HIGH_ID, END_OF_FIRST_HIGH_IDS);
   }
 }

@@ -2,7 +2,9 @@ package io.gofka.metadata.recovery;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
+import io.gofka.common.ProducerIds;
 import io.gofka.common.Uuids;
+import io.gofka.metadata.decision.BrokerDecisions;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.NodeIds;
 import io.gofka.metadata.decision.ProducerIdBlocks;
@@ -93,7 +95,7 @@ public final class RecoveryPlanner {
     ClusterImage image = source.metadata().image();
     SortedMap<String, HostPort> lostAddresses = checkLost(image);
     Optional<Uploads> uploads = bucket.map(search -> search.find(evidence(source)));
-    Recovery recovery = nextRecovery(uploads.map(Uploads::highestEpoch).orElse(0));
+    Recovery recovery = nextRecovery(uploads);
     long offset = recovery.metadataOffset();
 
     image = withNodeIds(image, offset);
@@ -271,9 +273,9 @@ public final class RecoveryPlanner {
     return addresses;
   }
 
-  private Recovery nextRecovery(int highestUploadedEpoch) {
+  private Recovery nextRecovery(Optional<Uploads> uploads) {
     List<Recovery> earlier = new ArrayList<>();
-    long epoch = highestUploadedEpoch;
+    long epoch = uploads.map(Uploads::highestEpoch).orElse(0);
     long producerId = 0;
     long offset = 0;
     long term = 0;
@@ -301,6 +303,11 @@ public final class RecoveryPlanner {
       producerId = Math.max(producerId, before.producerId());
       offset = Math.max(offset, before.metadataOffset());
       term = Math.max(term, before.term());
+    }
+    if (producerId < ProducerIds.FIRST_HIGH_ID
+        && uploads.filter(Uploads::hasRestoredTopic).isPresent()) {
+      // A restored topic accepts only high ids, and the restore's jump to them is lost.
+      producerId = BrokerDecisions.firstHighProducerId(random);
     }
     if (epoch > Integer.MAX_VALUE - 3L * EPOCH_GAP) {
       throw new RecoveryException(

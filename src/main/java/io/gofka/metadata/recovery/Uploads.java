@@ -76,4 +76,8 @@ public record Uploads(
         .mapToInt(partition -> partition.pointer().lastEpoch())
         .reduce(0, Math::max);
   }
+
+  boolean hasRestoredTopic() {
+    return byTopic.values().stream().anyMatch(folder -> !folder.restoredEndOffsets().isEmpty());
+  }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.common.ProducerIds;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.recovery.Finding;
@@ -197,6 +198,7 @@ class RecoveryWithBucketTest {
 
     assertEquals(List.of(4L, 3L), List.of(endOffset(restoredAs), endOffset("created")));
     assertEquals(List.of(List.of(2L)), List.copyOf(original.image.tiers().restoredEnds().values()));
+    assertTrue(original.image.nextProducerId() >= ProducerIds.FIRST_HIGH_ID);
     assertAClaimDeletesNoRecord();
   }
 

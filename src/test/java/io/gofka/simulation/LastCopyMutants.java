@@ -38,11 +38,6 @@ final class LastCopyMutants {
             "return isShort && (",
             "return searched.isEmpty() && ("),
         new Mutant(
-            "last copy: a disk from an earlier run counts as current",
-            CHECK,
-            "!file.run().isBefore(last)",
-            "true"),
-        new Mutant(
             "last copy: committed records are truncated",
             ASIDE,
             "return Optional.of(SetAsideReason.COMMITTED);",

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Shows that a reader's schema allows every value of a writer's, or says where it can't. The writer
- * is a set of rules that all hold. docs/schemas.md lists the rules, and where they are as lenient
- * as those of other registries.
+ * is a set of rules that all hold. The package's description lists the rules, and where they are as
+ * lenient as those of other registries.
  */
 final class JsonCompatibility {
   private static final List<String> TYPES =

@@ -70,6 +70,7 @@ final class OffsetQuery {
   private final Set<TopicPartition> open;
   private final Map<TopicPartition, Long> found = new HashMap<>();
   private final Map<TopicPartition, Long> timestampsMs = new HashMap<>();
+  private final Map<TopicPartition, Long> refusedSinceMs = new HashMap<>();
   private final Set<String> moved = new HashSet<>();
   private final Optional<Consumer<Fault>> onFault;
   private boolean hasMissedLeaders;
@@ -242,7 +243,7 @@ final class OffsetQuery {
         open.remove(partition);
       } else if (error != ErrorCode.NONE) {
         onError(partition, error);
-        if (error == ErrorCode.KAFKA_STORAGE_ERROR && cluster.faults().isOn()) {
+        if (cluster.faults().isOn() && isLasting(partition, error)) {
           unreadable.add(partition);
         }
       } else if (open.remove(partition)) {
@@ -255,6 +256,15 @@ final class OffsetQuery {
     if (!unreadable.isEmpty()) {
       skip(Fault.unreadable(unreadable));
     }
+  }
+
+  /** A leader that waits for a lost object in the bucket keeps answering that it doesn't lead. */
+  private boolean isLasting(TopicPartition partition, ErrorCode error) {
+    if (error != ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+      return error == ErrorCode.KAFKA_STORAGE_ERROR;
+    }
+    long nowMs = Clock.SYSTEM.nowMs();
+    return nowMs - refusedSinceMs.computeIfAbsent(partition, first -> nowMs) >= bucketWaitMs();
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.gofka.system.operators;
 
 import io.gofka.support.Amount;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import io.gofka.system.process.S3Server;
 import io.gofka.system.process.TestFolders;
@@ -56,6 +57,12 @@ class OperatorsIT {
                       Seeds.begin(seed);
                       check("of seed " + seed, ScenarioGenerator.generate(seed));
                     }));
+  }
+
+  @TestFactory
+  @InLongRuns
+  DynamicTest clusterRecoversFromAnExportThatNamesDeletedObjects() {
+    return replay("src/test/resources/io/gofka/system/operators/outdated-export.txt");
   }
 
   private DynamicTest replay(String file) {

@@ -115,6 +115,8 @@ class PromoteCommandIT {
   @Order(2)
   void topicsArePromotedByForceWhenTheSourceIsGone() throws Exception {
     Await.until("the group", () -> committed("ahead", ORDERS) > 0);
+    long producerId =
+        get(both.source.admin().listTransactions().all()).iterator().next().producerId();
     both.source.nodes().get(0).kill();
 
     String printed = both.mirror("promote", "old", "--topics", "orders", "--force", "--yes");
@@ -123,9 +125,10 @@ class PromoteCommandIT {
         """
         The source last answered N ago; 0 records were missing then. Later ones are lost as well.
         Promote 1 topic: orders.
-        Aborted 1 open transaction: producer 0, in orders-1 from offset 0.
+        Aborted 1 open transaction: producer %s, in orders-1 from offset 0.
         1 topic accepts writes.
-        """,
+        """
+            .formatted(producerId),
         printed.replaceFirst("answered .* ago", "answered N ago"));
     assertEquals(2, write(both.target, ORDERS));
     var read = both.target.read("orders", "read_committed");

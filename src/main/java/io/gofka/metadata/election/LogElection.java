@@ -172,8 +172,20 @@ public final class LogElection {
         .max(
             Comparator.comparingInt(InspectedLog::lastEpoch)
                 .thenComparingLong(InspectedLog::endOffset))
-        .ifPresent(best -> logs.values().removeIf(log -> !best.isPrefixOf(log)));
+        .ifPresent(
+            best -> {
+              logs.values().removeIf(log -> !best.isPrefixOf(log));
+              // Deleted records count as equal, so any log that begins late enough seems to continue.
+              logs.keySet()
+                  .removeIf(id -> !state.hadAllRecords(id) && isAbandoned(candidates.get(id), best));
+            });
     return logs;
+  }
+
+  /** Whether only the other log has records from after the last unclean election. */
+  private boolean isAbandoned(InspectedLog log, InspectedLog other) {
+    return log.lastEpoch() < state.uncleanLeaderEpoch()
+        && state.uncleanLeaderEpoch() <= other.lastEpoch();
   }
 
   private LogChoice choose(SortedMap<Integer, InspectedLog> logs) {
@@ -190,10 +202,8 @@ public final class LogElection {
       // An unclean election has given that branch up, or compaction has removed its last epoch from
       // the chosen log.
       boolean isSuperseded =
-          log.lastEpoch() < chosen.lastEpoch()
-              && (chosen.highWatermark() > fork
-                  || (log.lastEpoch() < state.uncleanLeaderEpoch()
-                      && state.uncleanLeaderEpoch() <= chosen.lastEpoch()));
+          isAbandoned(log, chosen)
+              || (log.lastEpoch() < chosen.lastEpoch() && chosen.highWatermark() > fork);
       boolean mayBeCommitted =
           log.highWatermark() > fork
               || (choice.diverged().contains(each.getKey()) && !hasIntactLog());

@@ -34,6 +34,8 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One partition on the brokers 1, 2 and 3, through registrations, fencings and reports. */
 class LogElectionsTest {
@@ -159,6 +161,22 @@ class LogElectionsTest {
     run(decisions.logElections().elect(request.validateOnly(false), moment()));
     assertLeads(3, true);
     assertFalse(state().hadAllRecords(1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {10, 20})
+  void givenUpLogThatBeginsAfterTheBestLogDoesNotContinueIt(long startOffset) {
+    loseSoleInSyncReplica();
+    var request = new ElectByLogsRequest().withoutBrokers(List.of(1));
+    run(decisions.logElections().elect(request, moment()));
+    int epoch = state().leaderEpoch();
+    start(Found.WHOLE, 3, 1);
+    var givenUp = startOffset < 20 ? log(5) : log();
+    givenUp.epochs().forEach(first -> first.startOffset(startOffset));
+    report(1, givenUp.startOffset(startOffset).endOffset(20).highWatermark(20));
+    report(2, log(5));
+    report(3, log(5, 5, epoch));
+    assertEquals(3, state().leader());
   }
 
   @Test

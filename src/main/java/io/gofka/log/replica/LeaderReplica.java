@@ -384,10 +384,12 @@ public final class LeaderReplica {
 
   /**
    * Other brokers that may have been elected leader without this one's knowledge: those in the ISR,
-   * those proposed for it, and those in the ELR (KIP-966).
+   * those proposed for it, those in the ELR (KIP-966), and the intact replicas, whose logs can
+   * decide an election without this broker.
    */
   public SortedSet<Integer> successors() {
     SortedSet<Integer> successors = agreement.electable();
+    successors.addAll(agreement.agreed().intactReplicas());
     successors.remove(brokerId);
     return successors;
   }

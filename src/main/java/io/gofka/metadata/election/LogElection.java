@@ -175,9 +175,11 @@ public final class LogElection {
         .ifPresent(
             best -> {
               logs.values().removeIf(log -> !best.isPrefixOf(log));
-              // Deleted records count as equal, so any log that begins late enough seems to continue.
+              // Deleted records count as equal, so any log that begins late enough seems to
+              // continue.
               logs.keySet()
-                  .removeIf(id -> !state.hadAllRecords(id) && isAbandoned(candidates.get(id), best));
+                  .removeIf(
+                      id -> !state.hadAllRecords(id) && isAbandoned(candidates.get(id), best));
             });
     return logs;
   }

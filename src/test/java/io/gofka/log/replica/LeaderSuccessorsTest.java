@@ -39,6 +39,26 @@ class LeaderSuccessorsTest extends LedPartition {
     assertEquals(Set.of(3), leader.successors());
   }
 
+  @Test
+  void intactReplicaMayHaveBeenElectedByItsLog() {
+    PartitionImage state =
+        new PartitionImage(
+            List.of(1, 2, 3),
+            List.of(1),
+            List.of(),
+            List.of(2, 3),
+            1,
+            EPOCH,
+            ++partitionEpoch,
+            List.of(),
+            List.of(),
+            LeaderRecoveryState.RECOVERED,
+            List.of(3),
+            PartitionImage.NO_UNCLEAN_ELECTION);
+    leader.onImage(state, cluster, minIsr, 0);
+    assertEquals(Set.of(3), leader.successors());
+  }
+
   // KIP-497: what was proposed may have been agreed on, and the leader deposed since.
   @Test
   void whoWasProposedMayHaveBeenElectedUntilTheControllersHaveCertainlyRefused() {

@@ -20,7 +20,7 @@ final class TransactionMutants {
           new Mutant(
               "an unclean restart without ELR counts as losing no epochs",
               "metadata/record/ImageUpdate.java",
-              "(!before.hasLeader() && after.hasLeader())",
+              "(after.hasLeader() && !isFailover)",
               "false"),
           new Mutant(
               "the end of a transaction gives an epoch that may have been lost",

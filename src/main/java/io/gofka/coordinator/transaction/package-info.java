@@ -43,15 +43,13 @@
  * end:
  *
  * <ul>
- *   <li>an unclean election in that topic, which also follows a power failure of all replicas
- *   <li>with {@code eligible.leader.replicas.version=0}, the unclean shutdown of a last in-sync
- *       replica of that topic
- *   <li>the unclean shutdown of a single node, also by {@code kill -9}
+ *   <li>each election in that topic, unless an in-sync replica takes over from a leader
+ *   <li>each start of a single node
  *   <li>a disaster recovery
  * </ul>
  *
  * <p>From then on, coordinators give no new epoch of any producer id that existed at the event. A
- * failover or a rolling restart changes no producer id.
+ * rolling restart changes no producer id.
  *
  * <ul>
  *   <li>A producer that starts, or asks for a new epoch, gets a new producer id. Earlier producers

@@ -432,9 +432,13 @@ public final class ImageUpdate {
     }
   }
 
-  /** While a partition has no leader, all its replicas may have been restored from a backup. */
+  /**
+   * Unless an in-sync replica takes over from a leader, all replicas may have been restored from a
+   * backup.
+   */
   private static boolean mayHaveLostRecords(PartitionImage before, PartitionImage after) {
-    return (!before.hasLeader() && after.hasLeader()) || isUncleanElection(before, after);
+    boolean isFailover = before.hasLeader() && !before.elr().contains(after.leader());
+    return (after.hasLeader() && !isFailover) || isUncleanElection(before, after);
   }
 
   /** Also true if a partition gets another leader before it has recovered from such an election. */

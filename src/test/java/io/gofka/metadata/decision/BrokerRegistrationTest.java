@@ -22,6 +22,7 @@ import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
@@ -304,6 +305,24 @@ class BrokerRegistrationTest {
   void cleanRestartOfAllReplicasMayBeARestoreThatLosesEpochs(boolean elr) {
     threeBrokersWithTransactions(elr);
     restartAll(true);
+    assertAllProducerIdsMayHaveLostEpochs();
+  }
+
+  /** The last node to stop has no quorum, so the backup has it as an unfenced leader. */
+  @Test
+  void restoreMayLoseEpochsEvenIfThePartitionAlwaysHasALeader() {
+    threeBrokersWithTransactions(true);
+    var topic = ConfigResource.topic(TopicImage.TRANSACTION_STATE);
+    image = Images.apply(image, ToRecord.config(topic, "min.insync.replicas", Optional.of("2")));
+    restart(3, true);
+    restart(2, true);
+    activate(2, 3);
+    sweep();
+    assertEquals(1, partition(TopicImage.TRANSACTION_STATE).leader());
+
+    restart(1, false);
+
+    assertEquals(2, partition(TopicImage.TRANSACTION_STATE).leader());
     assertAllProducerIdsMayHaveLostEpochs();
   }
 

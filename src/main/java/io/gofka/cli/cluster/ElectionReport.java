@@ -45,7 +45,7 @@ record ElectionReport(Set<Integer> without, List<Election> elections) {
         "Elects the leaders of %s without %s."
             .formatted(Counts.of(elections.size(), "partition"), Words.named("broker", without)));
     out.println(
-        "Records that the new leaders lack leave their topics, even if they were acknowledged. New records get their offsets.");
+        "Records that the new leaders lack leave their topics, even if they were acknowledged. New records reuse those offsets.");
     out.println(
         "A broker that still has such records sets them aside when it follows the new leader; see 'gofka set-aside'.");
   }

@@ -176,7 +176,7 @@ final class DirectoryShell {
   static ApiException notFound(String path, String name) {
     return new ApiException(
         ErrorCode.RESOURCE_NOT_FOUND,
-        "there is no set-aside folder '%s' in '%s'; 'gofka set-aside' lists the folders"
+        "there is no set-aside folder '%s' in '%s'; 'gofka set-aside' lists the names, which have no path"
             .formatted(ClientName.shown(name), ClientName.shown(path)));
   }
 

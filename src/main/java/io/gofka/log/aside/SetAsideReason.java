@@ -9,7 +9,7 @@ public enum SetAsideReason {
   COPIED_AGAIN("The replica could not continue this log, and has begun a new log."),
   DAMAGED("This log is damaged, and the replica copies the leader's log again."),
   REMOVED("A reassignment has removed this replica while it was out of sync."),
-  COMMITTED("These records begin below the high watermark, and the leader doesn't have them."),
+  COMMITTED("Consumers may have read these records, but the leader doesn't have them."),
   UNCLEAN_ELECTION("A leader was elected that may lack these records. They may be committed."),
   LOST_OBJECTS("The bucket may have lost objects with these records."),
   REASSIGNED(

@@ -3,6 +3,7 @@ package io.gofka.log.shard;
 import io.gofka.common.Counts;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.WarningInterval;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
@@ -35,6 +36,9 @@ import org.slf4j.Logger;
 final class ShardRunFiles {
   private static final Logger LOG = Loggers.of(ShardRunFiles.class);
 
+  private static final long WARNING_INTERVAL_MS = 600_000;
+
+  private final WarningInterval warningInterval = new WarningInterval(WARNING_INTERVAL_MS);
   private final LogShard shard;
   private final Loop loop;
   private final ReplicaSettings settings;
@@ -274,7 +278,13 @@ final class ShardRunFiles {
           stored.put(directory.name(), file);
         }
       } catch (IOException failure) {
-        LOG.debug("{}: failed to store {}", directory.name(), name, failure);
+        if (warningInterval.tryBegin(loop.nowMs())) {
+          LOG.warn(
+              "{}: failed to store {}, so elections may distrust its replicas after a crash: {}",
+              directory.name(),
+              name,
+              failure.toString());
+        }
       }
     }
     return stored;

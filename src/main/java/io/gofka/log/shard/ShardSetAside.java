@@ -60,7 +60,7 @@ public final class ShardSetAside {
           "{} may have the last copy of records from offset {} to {}, which are kept as {} in {}. {} See `gofka set-aside`.",
           note.partition(),
           note.startOffset(),
-          note.endOffset(),
+          note.endOffset() - 1,
           name,
           directory.name(),
           note.reason().sentence());
@@ -69,7 +69,7 @@ public final class ShardSetAside {
           "{}: records from offset {} to {} stay for a while as {} in {}. {}",
           note.partition(),
           note.startOffset(),
-          note.endOffset(),
+          note.endOffset() - 1,
           name,
           directory.name(),
           note.reason().sentence());
@@ -92,7 +92,7 @@ public final class ShardSetAside {
           note.partition(),
           directory.name(),
           note.startOffset(),
-          note.endOffset(),
+          note.endOffset() - 1,
           note.reason().sentence());
     }
   }

@@ -142,7 +142,7 @@ public final class BrokerRegistration implements Steps<Registration> {
         known != null
             && !command.logDirs().containsAll(known.logDirs())
             && (Collections.disjoint(command.logDirs(), known.logDirs()) || isOnHold(image));
-    Wish unclean = afterUncleanRestart(id, hasLostLogs);
+    Wish unclean = afterUncleanRestart(id, hasLostLogs, known == null);
     boolean hasEarlierNodes =
         !FeatureDecisions.nodesBelow(image, BrokerRun.FIRST_GOFKA_VERSION).isEmpty();
     return hasEarlierNodes ? notingLostEpochs(unclean, id) : unclean;
@@ -162,10 +162,12 @@ public final class BrokerRegistration implements Steps<Registration> {
     };
   }
 
-  private static Wish afterUncleanRestart(int id, boolean hasLostLogs) {
+  private static Wish afterUncleanRestart(int id, boolean hasLostLogs, boolean wasUnregistered) {
     return (topic, partition, rules) -> {
       var state = topic.partitions().get(partition);
-      if (hasLostLogs && state.replicas().size() > 1 && state.hadAllRecords(id)) {
+      // Nothing tells whether an unregistered broker returns with the disks that it had.
+      boolean isLost = hasLostLogs || (wasUnregistered && rules.byLogs());
+      if (isLost && state.replicas().size() > 1 && state.hadAllRecords(id)) {
         return new PartitionChange(state, rules).withLostLog(id).result();
       }
       return state.isr().contains(id) || state.elr().contains(id)

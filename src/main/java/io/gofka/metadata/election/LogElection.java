@@ -179,9 +179,15 @@ public final class LogElection {
               // continue.
               logs.keySet()
                   .removeIf(
-                      id -> !state.hadAllRecords(id) && isAbandoned(candidates.get(id), best));
+                      id ->
+                          !state.hadAllRecords(id) && mayBeAnotherBranch(candidates.get(id), best));
             });
     return logs;
+  }
+
+  private boolean mayBeAnotherBranch(InspectedLog log, InspectedLog best) {
+    boolean hasMissedDeletion = best.lastEpoch() < 0 && log.highWatermark() < best.endOffset();
+    return isAbandoned(log, best) || (hasMissedDeletion && hasIntactLog());
   }
 
   /** Whether only the other log has records from after the last unclean election. */

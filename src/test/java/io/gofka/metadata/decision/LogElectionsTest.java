@@ -10,6 +10,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
@@ -242,6 +243,50 @@ class LogElectionsTest {
     start(Found.WHOLE, 3);
     report(3, log(5, 5));
     assertEquals(3, state().leader());
+  }
+
+  @Test
+  void staleLogDoesNotContinueAnIntactLogWhoseRecordsAreDeleted() {
+    cluster(2);
+    fence(3);
+    fence(1, 2);
+    start(Found.WHOLE, 1, 2, 3);
+    report(1, log().startOffset(2).endOffset(2).highWatermark(2));
+    report(2, log().startOffset(2).endOffset(2).highWatermark(2));
+    report(3, log(4, 4, 4).highWatermark(1));
+    assertLeads(1, false);
+  }
+
+  @Test
+  void unregisteredBrokerMayReturnWithAnyDisk() {
+    loseSoleInSyncReplica();
+    fence(2, 3);
+    apply(
+        List.of(new BrokerRemovalRecord().brokerId(1).brokerEpoch(image.brokers().get(1).epoch())));
+    disks.remove(1);
+    start(Found.DOUBTFUL, 1);
+    report(1, log());
+    nowMs += LONG_MS;
+    report(1, log());
+    assertWaits(WaitReason.LAST_COPY, 2, 3);
+  }
+
+  @Test
+  void besideAnEarlierReleaseTheLastLeaderIsElectedUnlessItsDiskIsNew() {
+    cluster(1);
+    apply(
+        List.of(
+            Images.broker(
+                4, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 3)))));
+    fence(2, 3);
+    fence(1);
+    start(Found.DOUBTFUL, 1);
+    assertLeads(1, true);
+
+    disks.remove(1);
+    start(Found.WHOLE, 1);
+    report(1, log());
+    assertWaits(WaitReason.LAST_COPY, 2, 3);
   }
 
   @Test

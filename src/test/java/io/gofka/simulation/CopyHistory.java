@@ -221,6 +221,9 @@ final class CopyHistory {
   // ---- elections
 
   void onChanged(PartitionImage before, PartitionImage now) {
+    if (workload.cluster().world().tracing()) {
+      workload.cluster().world().trace(partition() + " becomes " + now);
+    }
     if (now.hasLeader() && now.leader() != before.leader()) {
       workload
           .broker(now.leader())

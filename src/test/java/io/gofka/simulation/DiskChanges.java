@@ -142,6 +142,7 @@ final class DiskChanges {
     String segment = world.oneOf(segments);
     Map<String, byte[]> files = workload.disk(broker).image();
     byte[] content = files.remove(segment);
+    broker.trace("*** %s", segment);
     if (kind == Kind.CUT_SEGMENT) {
       files.put(segment, Arrays.copyOf(content, (int) world.between(0, content.length - 1)));
     }

@@ -20,7 +20,7 @@ final class LastCopyMutants {
         new Mutant(
             "last copy: intact replicas wait for a dead broker",
             ELECTION,
-            "if (hasIntactLog() && (",
+            "if (hasWholeLog && (",
             "if (missing.isEmpty() && ("),
         new Mutant(
             "last copy: a replica that was out of sync can't win",

@@ -107,7 +107,7 @@ final class SegmentRecovery {
   Result recover(List<Long> baseOffsets, List<Long> indexOffsets, long logStart, long syncedBefore)
       throws IOException {
     logStartOffset = logStart;
-    if (!baseOffsets.isEmpty() && wereDeletedBefore(baseOffsets.get(0))) {
+    if (!baseOffsets.isEmpty() && wereDeletedBefore(baseOffsets.get(0), indexOffsets)) {
       logStartOffset = Math.max(logStart, baseOffsets.get(0));
     }
     int first = 0;
@@ -147,10 +147,14 @@ final class SegmentRecovery {
   /**
    * Whether earlier segments were deleted although the log start could not be stored, because the
    * disk was full. So the name of a log's first segment must be durable while the file of a deleted
-   * one exists or can come back.
+   * one exists or can come back. An index after the last deleted segment belongs to a segment that
+   * is lost.
    */
-  private boolean wereDeletedBefore(long baseOffset) {
-    return deletedOffsets.stream().anyMatch(deleted -> deleted < baseOffset);
+  private boolean wereDeletedBefore(long baseOffset, List<Long> indexOffsets) {
+    long lastIndex =
+        indexOffsets.stream().filter(index -> index < baseOffset).reduce(-1L, Math::max);
+    return deletedOffsets.stream()
+        .anyMatch(deleted -> lastIndex <= deleted && deleted < baseOffset);
   }
 
   private Segment last() {

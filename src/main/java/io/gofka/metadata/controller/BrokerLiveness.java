@@ -357,10 +357,12 @@ public final class BrokerLiveness {
       }
     }
     long sinceMs = postponedSinceMs.orElse(nowMs);
+    // A pause of this process gives the suspected brokers a second session.
+    long limitMs = Math.max(sessionTimeoutMs, gracePeriodMs) + sessionTimeoutMs;
     boolean postponed =
         !failed.isEmpty()
             && !suspected.isEmpty()
-            && nowMs - sinceMs <= Math.max(sessionTimeoutMs, gracePeriodMs)
+            && nowMs - sinceMs <= limitMs
             && leavesOnlySuspected(image, failed.keySet(), suspected);
     postponedSinceMs = postponed ? OptionalLong.of(sinceMs) : OptionalLong.empty();
     return postponed ? List.of() : List.copyOf(failed.values());

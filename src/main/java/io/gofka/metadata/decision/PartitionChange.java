@@ -71,6 +71,7 @@ final class PartitionChange {
   private IntPredicate doubtful = id -> false;
   private Optional<Elected> winner = Optional.empty();
   private boolean endsLeaderEpoch;
+  private boolean startsOver;
   private int uncleanLeaderEpoch;
 
   PartitionChange(PartitionImage before, ElectionRules rules) {
@@ -242,8 +243,8 @@ final class PartitionChange {
   }
 
   private void updateLastKnownElr(boolean hasLeader) {
-    boolean isUnclean = uncleanLeaderEpoch != before.uncleanLeaderEpoch();
-    if (hasLeader && (isUnclean || !rules.elr() || isEnoughInSync())) {
+
+    if (hasLeader && (startsOver || !rules.elr() || isEnoughInSync())) {
       lastKnownElr = List.of();
       return;
     }
@@ -290,7 +291,10 @@ final class PartitionChange {
     if (winner.isPresent()) {
       recovery = LeaderRecoveryState.RECOVERING;
       int id = winner.get().leader();
-      return winner.get().unclean() ? electUncleanly(id) : electEligible(id);
+      if (winner.get().unclean()) {
+        uncleanLeaderEpoch = before.leaderEpoch() + 1;
+      }
+      return winner.get().startsOver() ? electUncleanly(id) : electEligible(id);
     }
     if (!byLogs && rules.elr() && elr.isEmpty()) {
       for (int id : lastKnownElr) {
@@ -337,6 +341,7 @@ final class PartitionChange {
   }
 
   private int electUncleanly(int id) {
+    startsOver = true;
     isr = List.of(id);
     elr = List.of(); // The other logs may differ from the new leader's.
     lastKnownElr = List.of();

@@ -38,8 +38,10 @@ public final class LogElection {
 
   /**
    * @param unclean whether another replica may have committed records that the leader lacks
+   * @param startsOver whether the other replicas leave both lists, because their logs may differ
+   *     from the leader's
    */
-  public record Elected(int leader, boolean unclean) implements Outcome {}
+  public record Elected(int leader, boolean unclean, boolean startsOver) implements Outcome {}
 
   /**
    * @param awaited the brokers whose reports are missing, or whose logs contradict the best log
@@ -116,7 +118,7 @@ public final class LogElection {
       outcome = electIfSafe(choice, waited);
     }
     return allowsUnclean && outcome instanceof Waiting
-        ? new Elected(leaderOf(choice), true)
+        ? new Elected(leaderOf(choice), true, true)
         : outcome;
   }
 
@@ -135,20 +137,28 @@ public final class LogElection {
                             && (each.log().endOffset() > 0 || choice.chosen().endOffset() == 0))
                 .count()
             > 1;
-    if (hasIntactLog() && (hasSecondLog || minIsr == 1)) {
+    // A high watermark beyond its end exposes an intact log as a snapshot.
+    boolean hasWholeLog =
+        state.intactReplicas().stream()
+            .filter(candidates::containsKey)
+            .anyMatch(id -> candidates.get(id).endOffset() >= choice.chosen().highWatermark());
+    if (hasWholeLog && (hasSecondLog || minIsr == 1)) {
       return hasSecondLog || missingListed.isEmpty() || waited != Waited.NOT_YET
-          ? new Elected(leaderOf(choice), isOrdered || (listed < 2 && !missingListed.isEmpty()))
+          ? new Elected(
+              leaderOf(choice), isOrdered || (listed < 2 && !missingListed.isEmpty()), isOrdered)
           : new Waiting(WaitReason.CRASH, missingListed);
     }
     if (missing.isEmpty()) {
       return new Elected(
-          leaderOf(choice), isOrdered || !hasListed || reports.size() < state.replicas().size());
+          leaderOf(choice),
+          isOrdered || !hasListed || reports.size() < state.replicas().size(),
+          isOrdered || !hasListed);
     }
     if (!hasListed || !missingListed.isEmpty()) {
       return new Waiting(WaitReason.LAST_COPY, hasListed ? missingListed : missing);
     }
     return isOrdered || waited == Waited.LONG
-        ? new Elected(leaderOf(choice), true)
+        ? new Elected(leaderOf(choice), true, isOrdered)
         : new Waiting(WaitReason.CRASH, missing);
   }
 

@@ -56,6 +56,14 @@ final class PlanRecovery extends OfflineStep {
           "Whose uploads count, if a copy of the cluster has used the bucket. The command lists the choices when it needs one.")
   private String history;
 
+  @Option(
+      names = "--distrust",
+      paramLabel = "FOLDER",
+      split = ",",
+      description =
+          "Folders in the bucket whose unproven uploads are left out, and never deleted. The plan names such folders.")
+  private List<String> distrusted = List.of();
+
   @Override
   void run() {
     List<Inspection> nodes = new ArrayList<>();
@@ -73,7 +81,11 @@ final class PlanRecovery extends OfflineStep {
     try {
       plan =
           new RecoveryPlanner(nodes, exports, Set.copyOf(lost), new SecureRandom())
-              .plan(bucket.map(it -> RecoverySearch.in(it, Optional.ofNullable(history))));
+              .plan(
+                  bucket.map(
+                      it ->
+                          RecoverySearch.in(
+                              it, Optional.ofNullable(history), Set.copyOf(distrusted))));
     } finally {
       bucket.ifPresent(LazyBucket::close);
     }
@@ -88,9 +100,10 @@ final class PlanRecovery extends OfflineStep {
 
   private Optional<LazyBucket> bucket() {
     Optional<RemoteConfig> remote = RemoteConfig.of(config().kafka());
-    if (remote.isEmpty() && history != null) {
+    if (remote.isEmpty() && (history != null || !distrusted.isEmpty())) {
       throw new RecoveryException(
-          "--history needs the bucket. Add --config with a broker's configuration.");
+          (history != null ? "--history" : "--distrust")
+              + " needs the bucket. Add --config with a broker's configuration.");
     }
     return remote.map(it -> LazyBucket.of(it, System.getenv()));
   }

@@ -28,6 +28,8 @@ public enum Finding {
       "Records in -stray folders, which the recovery leaves there. `gofka set-aside` prints them afterwards"),
   CHANGED_FOLDERS(
       "Topics that were tiered or restored later. They get these folders in the bucket, and the settings that are stored there"),
+  UNPROVEN_UPLOADS(
+      "MAY GET OTHER RECORDS THAN THEIR OWN from these folders. To leave those records out, plan again with --distrust FOLDER"),
   BUCKET_NOT_READ(
       "MAY LACK RECORDS THAT ARE IN THE BUCKET, if they were tiered later. Plan again with a broker's --config"),
   WITHOUT_FOLDER(

@@ -118,8 +118,9 @@ final class TierRecovery {
       findings.add(Finding.CHANGED_FOLDERS, topic.name() + ": " + folder.name());
       takeSettings(topic, folder);
     }
-    // The uploads that are left out may fill the gap. So the topic only borrows such a folder.
-    boolean borrows = false;
+    folder.doubts().forEach(doubt -> findings.add(Finding.UNPROVEN_UPLOADS, doubt));
+    // The uploads that are left out may be needed. So the topic only borrows such a folder.
+    boolean borrows = folder.isDistrusted();
     for (int i = 0; i < topic.partitions().size(); i++) {
       Uploads.Partition found = folder.partition(i);
       List<String> notes = new ArrayList<>(found.notes());

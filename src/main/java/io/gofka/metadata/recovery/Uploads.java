@@ -45,13 +45,17 @@ public record Uploads(
    * @param settings as in the newest manifest
    * @param partitions by index
    * @param restoredEndOffsets by index, if the topic was restored after the metadata was written
+   * @param doubts each names a partition whose uploads may be another topic's or cluster's
+   * @param isDistrusted whether the operator has had such uploads left out
    */
   public record Folder(
       String name,
       int replicationFactor,
       Optional<Map<String, String>> settings,
       List<Partition> partitions,
-      List<Long> restoredEndOffsets) {
+      List<Long> restoredEndOffsets,
+      List<String> doubts,
+      boolean isDistrusted) {
     public Partition partition(int index) {
       return index < partitions.size() ? partitions.get(index) : Partition.EMPTY;
     }

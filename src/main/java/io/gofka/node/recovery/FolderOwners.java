@@ -4,6 +4,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.restore.FoundPartition;
 import io.gofka.metadata.image.DeletedFolder;
+import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TiersImage;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -27,8 +29,18 @@ import java.util.stream.Collectors;
  * Finds each topic's folder for a recovery. Since the metadata was written, topics may have been
  * created, tiered, deleted and restored. Manifests have a topic's name but not its id, so a topic
  * gets another folder only if its logs continue that folder. Blocks.
+ *
+ * @param distrusted the folders that no topic gets only by its offsets
  */
-record FolderOwners(Bucket bucket, Evidence evidence) {
+record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
+
+  /** How a topic's logs continue a folder. */
+  private enum Fit {
+    NONE,
+    /** The logs begin where the uploads end, as they may after a restore of any other folder. */
+    OFFSETS,
+    EQUAL_BATCH
+  }
 
   /**
    * One history's uploads in a folder.
@@ -87,8 +99,11 @@ record FolderOwners(Bucket bucket, Evidence evidence) {
       List<Content> candidates = new ArrayList<>(byName.getOrDefault(topic.name(), List.of()));
       candidates.removeIf(
           it -> !isNew(topic) && (owners.containsKey(it.folder()) || isFromBeforeTheMetadata(it)));
-      candidates.removeIf(it -> !continues(topic, it));
-      Optional.ofNullable(assigned.get(topic.id())).ifPresent(candidates::add);
+      keepBestFits(topic, candidates);
+      // The folder that a topic has left may have another cluster's higher offsets.
+      Optional.ofNullable(assigned.get(topic.id()))
+          .filter(known -> candidates.stream().allMatch(it -> lastRound(it) <= lastRound(known)))
+          .ifPresent(candidates::add);
       long furthest = candidates.stream().mapToLong(Content::sumOfEndOffsets).max().orElse(0);
       candidates.removeIf(it -> it.sumOfEndOffsets() < furthest);
       if (candidates.size() == 1) {
@@ -97,6 +112,27 @@ record FolderOwners(Bucket bucket, Evidence evidence) {
       }
     }
     return assigned;
+  }
+
+  private void keepBestFits(TopicImage topic, List<Content> candidates) {
+    Map<String, Fit> fits = new HashMap<>();
+    candidates.forEach(it -> fits.put(it.folder(), fit(topic, it)));
+    Fit best = fits.containsValue(Fit.EQUAL_BATCH) ? Fit.EQUAL_BATCH : Fit.OFFSETS;
+    candidates.removeIf(it -> fits.get(it.folder()) != best);
+  }
+
+  private long lastRound(Content content) {
+    return content.uploaded().stream()
+        .flatMap(found -> UploadedBatches.of(bucket, found).mark().stream())
+        .mapToLong(Mark::round)
+        .reduce(0, Math::max);
+  }
+
+  /** Whether the metadata or a batch shows that the folder is the topic's. */
+  boolean isProven(TopicImage topic, Content content) {
+    return evidence.image().tiers().topic(topic.id()).stream()
+            .anyMatch(known -> known.folder().equals(content.folder()))
+        || fit(topic, content) == Fit.EQUAL_BATCH;
   }
 
   private boolean isNew(TopicImage topic) {
@@ -113,10 +149,7 @@ record FolderOwners(Bucket bucket, Evidence evidence) {
                 mark -> mark.filter(it -> it.round() < tiers.ownership().lastRound()).isPresent());
   }
 
-  /**
-   * An equal batch proves it. Without a common batch, the logs begin just where the uploads end.
-   */
-  private boolean continues(TopicImage topic, Content content) {
+  private Fit fit(TopicImage topic, Content content) {
     // A restored topic's leader epochs are above the deleted topic's.
     DeletedFolder deleted = evidence.image().tiers().deletedFolders().get(content.folder());
     int firstEpoch = deleted == null ? 0 : deleted.leaderEpoch() + 1;
@@ -129,7 +162,7 @@ record FolderOwners(Bucket bucket, Evidence evidence) {
       for (FirstBatch local : logs.firstBatches()) {
         Optional<Long> crc = batches.crcAt(local.offset());
         if (crc.equals(Optional.of(local.crc()))) {
-          return true;
+          return Fit.EQUAL_BATCH;
         }
         differs |= crc.isPresent();
       }
@@ -140,6 +173,6 @@ record FolderOwners(Bucket bucket, Evidence evidence) {
               || logs.hasEpochBelow(firstEpoch)
               || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset());
     }
-    return adjoins && !differs;
+    return adjoins && !differs && !distrusted.contains(content.folder()) ? Fit.OFFSETS : Fit.NONE;
   }
 }

@@ -57,6 +57,7 @@ final class RecoveredHistory {
   private final Evidence evidence;
   private final History history;
   private final History ofMetadata;
+  private final FolderOwners owners;
   private final SortedMap<String, Content> contents = new TreeMap<>();
   private final SortedMap<UUID, Uploads.Folder> byTopic = new TreeMap<>();
 
@@ -64,11 +65,17 @@ final class RecoveredHistory {
   private final Map<Misfit, TopicIdPartition> misfits = new EnumMap<>(Misfit.class);
 
   /** Reads the bucket. */
-  RecoveredHistory(BucketSearch search, Evidence evidence, History history, Set<String> folders) {
+  RecoveredHistory(
+      BucketSearch search,
+      Evidence evidence,
+      History history,
+      Set<String> folders,
+      Set<String> distrusted) {
     this.search = search;
     this.evidence = evidence;
     this.history = history;
     this.ofMetadata = History.knownTo(evidence.image().tiers());
+    this.owners = new FolderOwners(search.bucket(), evidence, distrusted);
     for (String folder : folders) {
       SortedMap<Integer, FoundPartition> found = new TreeMap<>();
       search
@@ -76,7 +83,7 @@ final class RecoveredHistory {
           .forEach(index -> found.put(index, search.wholePartition(folder, index, history)));
       contents.put(folder, new Content(folder, found));
     }
-    new FolderOwners(search.bucket(), evidence)
+    owners
         .assign(contents)
         .forEach(
             (id, content) ->
@@ -95,10 +102,27 @@ final class RecoveredHistory {
             && ids.stream().allMatch(id -> evidence.logs().apply(id).chosen().isEmpty());
     List<Uploads.Partition> partitions = new ArrayList<>();
     List<Long> restoredEnds = new ArrayList<>();
+    List<String> doubts = new ArrayList<>();
+    boolean isProven = owners.isProven(topic, content);
+    boolean isDistrusted = owners.distrusted().contains(content.folder());
     for (TopicIdPartition id : ids) {
       FoundPartition found =
           content.partitions().getOrDefault(id.partition(), FoundPartition.none(id.partition()));
+      if (isDistrusted) {
+        found = withoutOriginalsUploads(id, known, found);
+      }
       Uploads.Partition taken = partition(id, known, found);
+      if (!isProven && taken.pointer().hasManifest()) {
+        doubts.add(id + ": " + content.folder() + " fits only by its name and offsets");
+      } else if (!isDistrusted
+          && taken.pointer().manifest().equals(found.pointer().manifest())
+          && mayBeOriginals(id, known, found)) {
+        doubts.add(
+            id
+                + ": "
+                + content.folder()
+                + " may end with the original's uploads, if this cluster began as a copy or from a backup");
+      }
       partitions.add(taken);
       if (evidence.source().topic(topic.id()).isEmpty()) {
         restoredEnds.add(restoredEndOffset(id, known, found, taken.pointer()));
@@ -112,7 +136,39 @@ final class RecoveredHistory {
         content.topic().map(Manifest.Topic::replicationFactor).orElse(1),
         content.topic().map(Manifest.Topic::settings),
         partitions,
-        restoredEnds.stream().anyMatch(end -> end > 0) ? restoredEnds : List.of());
+        restoredEnds.stream().anyMatch(end -> end > 0) ? restoredEnds : List.of(),
+        doubts,
+        isDistrusted);
+  }
+
+  /**
+   * A copy's first start looks like a restart, and its original goes on with their shared mark. An
+   * upload with such a mark is in doubt unless it only adds records that have left the logs.
+   */
+  private boolean mayBeOriginals(
+      TopicIdPartition id, TieredTopicImage known, FoundPartition found) {
+    TierPointer committed = known.pointer(id.partition());
+    TierPointer latest = found.tierPointer();
+    return latest.generation() > committed.generation()
+        && (latest.endOffset() > evidence.logs().apply(id).startOffset()
+            || latest.startOffset() > committed.startOffset())
+        && UploadedBatches.of(search.bucket(), found).mark().filter(history::mayShare).isPresent();
+  }
+
+  /** Keeps the uploads up to the start of the logs: this cluster has relied on them. */
+  private FoundPartition withoutOriginalsUploads(
+      TopicIdPartition id, TieredTopicImage known, FoundPartition found) {
+    long logStart = evidence.logs().apply(id).startOffset();
+    FoundPartition kept = found;
+    while (mayBeOriginals(id, known, kept)) {
+      FoundPartition earlier = search.before(known.folder(), kept, history);
+      if (Math.max(earlier.tierPointer().nextOffset(), known.pointer(id.partition()).nextOffset())
+          < logStart) {
+        break;
+      }
+      kept = earlier;
+    }
+    return kept;
   }
 
   /**

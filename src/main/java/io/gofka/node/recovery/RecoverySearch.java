@@ -36,6 +36,7 @@ public final class RecoverySearch {
 
   private final BucketSearch search;
   private final Evidence evidence;
+  private final Set<String> distrusted;
   private final History ofMetadata;
   private final List<History> marked;
 
@@ -47,15 +48,18 @@ public final class RecoverySearch {
 
   /**
    * @param historyId the operator's choice
+   * @param distrusted the folders whose unproven uploads the operator leaves out
    */
-  public static Uploads.Search in(Bucket bucket, Optional<String> historyId) {
+  public static Uploads.Search in(
+      Bucket bucket, Optional<String> historyId, Set<String> distrusted) {
     return evidence -> {
-      var search = new RecoverySearch(new BucketSearch(bucket), evidence);
+      var search = new RecoverySearch(new BucketSearch(bucket), evidence, distrusted);
       return historyId.map(search::chosen).orElseGet(search::own);
     };
   }
 
-  private RecoverySearch(BucketSearch search, Evidence evidence) {
+  private RecoverySearch(BucketSearch search, Evidence evidence, Set<String> distrusted) {
+    this.distrusted = distrusted;
     this.search = search;
     this.evidence = evidence;
     TiersImage tiers = evidence.image().tiers();
@@ -67,11 +71,18 @@ public final class RecoverySearch {
         it ->
             tiers.deletedFolders().containsKey(it) && tiers.deletedFolders().get(it).isEmptying());
     tiers.topics().values().forEach(topic -> folders.add(topic.folder()));
+    for (String folder : distrusted) {
+      if (!folders.contains(folder)) {
+        throw new RecoveryException(
+            "This cluster has no folder '%s' in the bucket. Give --distrust a folder as the plan names it."
+                .formatted(folder));
+      }
+    }
   }
 
   private RecoveredHistory examine(History history) {
     return examined.computeIfAbsent(
-        history, it -> new RecoveredHistory(search, evidence, it, folders));
+        history, it -> new RecoveredHistory(search, evidence, it, folders, distrusted));
   }
 
   private Uploads own() {

@@ -7,6 +7,7 @@ import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.log.tier.format.PieceOrigin;
 import io.gofka.log.tier.restore.FoundPartition;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
@@ -25,7 +26,7 @@ import java.util.zip.CRC32C;
  * The batches that a pointer names. Offsets and leader epochs repeat in a copy of a cluster, and in
  * a topic that is created again, so only the batches' checksums tell such uploads apart. Blocks.
  *
- * @param mark of the manifest
+ * @param mark of the manifest, or of the last piece if the manifest is lost
  */
 record UploadedBatches(Bucket bucket, List<Piece> pieces, Optional<Mark> mark) {
 
@@ -46,7 +47,15 @@ record UploadedBatches(Bucket bucket, List<Piece> pieces, Optional<Mark> mark) {
       return listedBy(bucket, pointer);
     }
     var chain = new PieceChain(bucket, ObjectKey.parse(pointer.manifest()).orElseThrow().folder());
-    return new UploadedBatches(bucket, chain.of(pointer, mark -> false), Optional.empty());
+    List<Piece> pieces = chain.of(pointer, mark -> false);
+    return new UploadedBatches(
+        bucket,
+        pieces,
+        pieces.stream()
+            .reduce((earlier, later) -> later)
+            .flatMap(last -> unlessLost(() -> TierObjects.meta(bucket, last)))
+            .flatMap(PieceMeta::origin)
+            .map(PieceOrigin::mark));
   }
 
   /** Whether the two have different batches at their last common offset. */

@@ -73,6 +73,12 @@ public record BucketSearch(Bucket bucket) {
     return new PartitionSearch(this, topicFolder, index).whole(history);
   }
 
+  /** The whole partition as it was before its last upload. */
+  public FoundPartition before(String topicFolder, FoundPartition last, History history) {
+    return new PartitionSearch(this, topicFolder, last.index())
+        .wholeBefore(last.pointer().generation(), history);
+  }
+
   /** False for a folder into which somebody has copied topics' folders. */
   static boolean isClusterId(String owner) {
     return CLUSTER.matcher(owner).matches();

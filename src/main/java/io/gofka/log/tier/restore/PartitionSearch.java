@@ -53,6 +53,7 @@ final class PartitionSearch {
 
   private final Map<ObjectKey, String> unreadable = new TreeMap<>(HIGHEST_FIRST);
   private final List<String> problems = new ArrayList<>();
+  private long maxGeneration = Long.MAX_VALUE;
   private boolean hasOtherHistory;
   private Optional<Long> manifestStartOffset = Optional.empty();
 
@@ -74,6 +75,12 @@ final class PartitionSearch {
       found.pointer().startOffset(manifestStartOffset.orElseGet(() -> lowestOffset(found)));
     }
     return found;
+  }
+
+  /** As {@link #whole}, without the uploads from this generation on. */
+  FoundPartition wholeBefore(long generation, History history) {
+    maxGeneration = generation - 1;
+    return whole(history);
   }
 
   private long lowestOffset(FoundPartition found) {
@@ -144,6 +151,9 @@ final class PartitionSearch {
     search.objects(
         folder,
         (key, entry) -> {
+          if (key.generation() > maxGeneration) {
+            return;
+          }
           var kept = key.kind() == Kind.MANIFEST ? manifests : uploads;
           kept.put(key, entry);
           if (kept.size() > MAX_KEYS) {
@@ -287,6 +297,7 @@ final class PartitionSearch {
     List<StoredPiece> later =
         chain.stored().stream()
             .filter(StoredPiece::isWhole)
+            .filter(stored -> stored.key().generation() <= maxGeneration)
             .filter(stored -> newest.stream().allMatch(read -> follows(stored, read)))
             .toList();
     hasOtherHistory |= later.stream().anyMatch(stored -> !history.includes(stored.mark()));

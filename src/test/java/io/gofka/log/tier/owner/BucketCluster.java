@@ -17,7 +17,6 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
-import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
@@ -37,6 +36,7 @@ import io.gofka.simulation.World;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +71,9 @@ final class BucketCluster {
   /** How many uploaded records of a topic stay on the disks. */
   int localRecords;
 
-  private TiersImage copiedTiers = TiersImage.EMPTY;
+  /** The manifests that this cluster has restored or begun to upload, also before its copying. */
+  private final Set<String> ownManifests = new HashSet<>();
+
   private final Map<UUID, ModelLog> logs = new HashMap<>();
   private final World world;
   private final MetadataDecisions decisions;
@@ -103,7 +105,7 @@ final class BucketCluster {
     BucketCluster copy = new BucketCluster(bucket, image);
     copy.byFolder.putAll(byFolder);
     copy.logs.putAll(logs);
-    copy.copiedTiers = image.tiers();
+    copy.ownManifests.addAll(ownManifests);
     copy.localRecords = localRecords;
     return copy;
   }
@@ -204,6 +206,7 @@ final class BucketCluster {
             .endOffset(pieces.get(pieces.size() - 1).endOffset());
     decide(new RestoreTopicCommand().name(topic).folder(folder).partitions(List.of(partition)));
     byFolder.put(folder(topic), content);
+    ownManifests.add(content.manifest().toString());
     TopicImage restored = image.topic(topic).orElseThrow();
     logs.put(restored.id(), ModelLog.EMPTY.from(pointer(restored).nextOffset()));
   }
@@ -226,6 +229,7 @@ final class BucketCluster {
             state.leaderEpoch(),
             world.random().nextInt(),
             ObjectKey.Kind.LOG);
+    ownManifests.add(key.as(ObjectKey.Kind.MANIFEST).toString());
     long end = pointer.endOffset() + 1;
     List<Piece> pieces =
         new ArrayList<>(hasUploads(folder) ? byFolder.get(folder).pieces() : List.of());
@@ -332,12 +336,8 @@ final class BucketCluster {
     return byFolder.get(folder);
   }
 
-  boolean isUnchangedSinceTheCopying(TopicImage topic) {
-    return copiedTiers.topics().values().stream()
-        .anyMatch(
-            it ->
-                it.folder().equals(folder(topic.name()))
-                    && it.pointer(0).manifest().equals(pointer(topic).manifest()));
+  boolean isOwn(TierPointer pointer) {
+    return !pointer.hasManifest() || ownManifests.contains(pointer.manifest());
   }
 
   boolean isRunning() {

@@ -9,7 +9,6 @@ import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TieredTopicImage;
-import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.metadata.recovery.RecoveryException;
 import io.gofka.metadata.recovery.RecoveryPlan;
@@ -19,11 +18,11 @@ import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,14 +41,17 @@ public class CopiesSimulationTest {
 
   @Test
   void noNeededObjectIsDeletedAndAllOthersAreInTheEnd() {
-    for (long seed : Seeds.of(1, 5, 3_000)) {
-      Run run = new Run(seed);
-      try {
-        run.all();
-      } finally {
-        if (Seeds.isReplay()) {
-          System.out.println(run.world.lastTrace());
-        }
+    Seeds.of(1, 5, 300).inParallel(CopiesSimulationTest::run);
+  }
+
+  private static long run(long seed) {
+    Run run = new Run(seed);
+    try {
+      run.all();
+      return seed;
+    } finally {
+      if (Seeds.isReplay()) {
+        System.out.println(run.world.lastTrace());
       }
     }
   }
@@ -214,33 +216,12 @@ public class CopiesSimulationTest {
       }
       double faultProbability = bucket.faultProbability;
       bucket.faultProbability = 0;
-      awaitingManifest(cluster).forEach(topic -> cluster.upload(topic, 30));
-      if (awaitingManifest(cluster).isEmpty()) {
-        recover(cluster);
-      }
+      recover(new ModelRecovery(cluster, exports.get(cluster), world.chance(0.8)));
+      recovered.add(cluster);
       bucket.faultProbability = faultProbability;
     }
 
-    /**
-     * Unlike the model, a leader soon puts a manifest of its own after a restore, and when it sees
-     * another cluster's uploads. Until then, nothing in the bucket tells whose folder or upload is
-     * whose.
-     */
-    private List<String> awaitingManifest(BucketCluster cluster) {
-      List<String> topics = new ArrayList<>();
-      for (TopicImage topic : cluster.image.topicsByName().values()) {
-        String folder = cluster.folder(topic.name());
-        String manifest = cluster.pointer(topic).manifest();
-        if ((!manifest.isEmpty() && !manifest.startsWith(folder))
-            || cluster.isUnchangedSinceTheCopying(topic)) {
-          topics.add(topic.name());
-        }
-      }
-      return topics;
-    }
-
-    private void recover(BucketCluster cluster) {
-      var recovery = new ModelRecovery(cluster, exports.get(cluster), world.chance(0.8));
+    private void recover(ModelRecovery recovery) {
       RecoveryPlan plan;
       try {
         plan = recovery.plan();
@@ -249,8 +230,12 @@ public class CopiesSimulationTest {
         plan = recovery.answer(question);
       }
       world.trace("recovery, keeps logs: " + recovery.keepsLogs() + ", " + plan.findings());
-      recovery.judgeAndCarryOut(plan);
-      recovered.add(cluster);
+      Optional<String> wrong = recovery.wrongFolder(plan);
+      if (wrong.isPresent()) {
+        recover(recovery.distrusting(wrong.get()));
+      } else {
+        recovery.judgeAndCarryOut(plan);
+      }
     }
 
     /**

@@ -32,6 +32,7 @@ import io.gofka.node.recovery.RecoverySearch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -44,15 +45,40 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An operator recovers a {@link BucketCluster} from an export, with the real plan. */
-record ModelRecovery(BucketCluster cluster, ClusterImage export, boolean keepsLogs) {
+record ModelRecovery(
+    BucketCluster cluster, ClusterImage export, boolean keepsLogs, Set<String> distrusted) {
   private static final Pattern CHOICE = Pattern.compile("--history (\\d+)-(\\w{16})");
 
+  ModelRecovery(BucketCluster cluster, ClusterImage export, boolean keepsLogs) {
+    this(cluster, export, keepsLogs, Set.of());
+  }
+
+  ModelRecovery distrusting(String folder) {
+    Set<String> folders = new HashSet<>(distrusted);
+    assertTrue(folders.add(folder), folder + " is still in doubt");
+    return new ModelRecovery(cluster, export, keepsLogs, folders);
+  }
+
+  /** The operator checks only the folders that the plan doubts. */
+  Optional<String> wrongFolder(RecoveryPlan plan) {
+    String doubts = findings(plan, Finding.UNPROVEN_UPLOADS).toString();
+    return plan.image().tiers().topics().entrySet().stream()
+        .filter(it -> doubts.contains(it.getValue().folder()))
+        .filter(
+            it ->
+                !cluster.isOwn(it.getValue().pointer(0))
+                    || cluster.image.tiers().topic(it.getKey()).stream()
+                        .anyMatch(own -> !own.folder().equals(it.getValue().folder())))
+        .map(it -> it.getValue().folder())
+        .findFirst();
+  }
+
   RecoveryPlan plan() {
-    return plan(Optional.of(RecoverySearch.in(cluster.bucket, Optional.empty())));
+    return plan(Optional.of(RecoverySearch.in(cluster.bucket, Optional.empty(), distrusted)));
   }
 
   RecoveryPlan plan(String history) {
-    return plan(Optional.of(RecoverySearch.in(cluster.bucket, Optional.of(history))));
+    return plan(Optional.of(RecoverySearch.in(cluster.bucket, Optional.of(history), distrusted)));
   }
 
   RecoveryPlan plan(Optional<Uploads.Search> search) {
@@ -122,6 +148,12 @@ record ModelRecovery(BucketCluster cluster, ClusterImage export, boolean keepsLo
     Map<String, Content> kept = new HashMap<>();
     for (TopicImage topic : cluster.image.topicsByName().values()) {
       String folder = cluster.folder(topic.name());
+      tiers.topic(topic.id()).ifPresent(it -> assertOwn(it.pointer(0)));
+      if (distrusted.contains(folder)
+          && findings(plan, Finding.BORROWED_FOLDERS).contains(folder)) {
+        assertSparedWithoutGap(tiers, topic, folder);
+        continue;
+      }
       tiers
           .topic(topic.id())
           .ifPresent(it -> assertEquals(folder, it.folder(), plan.findings()::toString));
@@ -144,6 +176,21 @@ record ModelRecovery(BucketCluster cluster, ClusterImage export, boolean keepsLo
     cluster.continueFrom(plan.image(), kept);
   }
 
+  private void assertSparedWithoutGap(TiersImage tiers, TopicImage topic, String folder) {
+    assertFalse(
+        tiers.deletedFolders().containsKey(folder)
+            || tiers.topics().values().stream().anyMatch(it -> it.folder().equals(folder)),
+        folder + " is not spared");
+    tiers
+        .pointer(topic.partition(0))
+        .ifPresent(
+            it -> assertTrue(it.nextOffset() >= log(topic).startOffset(), it + " leaves a gap"));
+  }
+
+  private void assertOwn(TierPointer pointer) {
+    assertTrue(cluster.isOwn(pointer), pointer + " is another cluster's upload");
+  }
+
   private void assertNamed(RecoveryPlan plan, TopicImage topic) {
     long start = log(topic).startOffset();
     assertTrue(
@@ -163,6 +210,7 @@ record ModelRecovery(BucketCluster cluster, ClusterImage export, boolean keepsLo
   }
 
   private Content assertHasRecords(TopicImage topic, TierPointer pointer) {
+    assertOwn(pointer);
     Content recovered = content(topic, pointer);
     for (Piece own : cluster.content(cluster.folder(topic.name())).pieces()) {
       if (own.baseOffset() >= cluster.pointer(topic).startOffset()) {

@@ -166,6 +166,67 @@ class RecoveryWithBucketTest {
   }
 
   @Test
+  void recoveredCopyWithoutLogsLeavesOutTheOriginalsUploadsOnRequest() {
+    BucketCluster staging = startCopy();
+    upload(original, "t", 2);
+    passSeconds(200);
+    String folder = staging.folder("t");
+    TopicImage topic = staging.image.topic("t").orElseThrow();
+    ClusterImage fresh = staging.image;
+    var recovery = new ModelRecovery(staging, fresh, false);
+
+    assertEquals(Optional.of(folder), recovery.wrongFolder(recovery.plan()));
+    RecoveryPlan plan = recovery.distrusting(folder).plan();
+
+    var tiered = plan.image().tiers().topic(topic.id()).orElseThrow();
+    assertEquals(staging.pointer(topic), tiered.pointer(0));
+    assertEquals(Set.of(folder), plan.image().tiers().borrowedFolders());
+
+    // The topic's new folder gets the same offsets, and the same export is used again.
+    staging.continueFrom(plan.image(), Map.of(tiered.folder(), staging.content(folder)));
+    passSeconds(200);
+    upload(staging, "t", 2);
+    var second = new ModelRecovery(staging, fresh, true);
+    second.judgeAndCarryOut(second.plan());
+  }
+
+  @Test
+  void folderThatFitsOnlyByOffsetsIsNamedAndCanBeLeftOut() {
+    var other = new BucketCluster(bucket, "other");
+    other.create("t");
+    passSeconds(10);
+    upload(other, "t", 2);
+    String deleted = original.folder("t");
+    original.delete("t");
+    original.restore("t", other, other.folder("t"));
+
+    assertEquals(
+        List.of("t-0: " + deleted + " fits only by its name and offsets"),
+        findings(recovery().plan(), Finding.UNPROVEN_UPLOADS));
+    RecoveryPlan plan = recovery().distrusting(deleted).plan();
+
+    assertEquals(List.of("t-0 begins at offset 2"), findings(plan, Finding.WITHOUT_FOLDER));
+    assertEquals(List.of(deleted), findings(plan, Finding.SPARED_FOLDERS));
+    var refused = assertThrows(RecoveryException.class, recovery().distrusting("typo")::plan);
+    assertTrue(refused.getMessage().contains("no folder 'typo'"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ordinaryUploadsAreNotInDoubt(boolean keepsLogs) {
+    original.localRecords = 1;
+    original.create("created");
+    passSeconds(200);
+    upload(original, "t", 2);
+    upload(original, "created", 2);
+    passSeconds(200);
+
+    RecoveryPlan plan = new ModelRecovery(original, export, keepsLogs).plan();
+
+    assertEquals(List.of(), findings(plan, Finding.UNPROVEN_UPLOADS));
+  }
+
+  @Test
   void claimSparesTheRecordsThatAWrongChoiceLeavesOut() {
     BucketCluster staging = startCopy();
     passSeconds(200);

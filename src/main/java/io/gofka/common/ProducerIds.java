@@ -8,8 +8,9 @@ package io.gofka.common;
  */
 public final class ProducerIds {
   /**
-   * A cluster's first producer ids are far lower, and take decades to get here. With its first
-   * mirror or restored topic, a cluster continues at a random id from here on.
+   * A cluster's first producer ids are far lower, and follow the clock, or skip up to 2³³ at a
+   * quick restart. With its first mirror or restored topic, a cluster continues at a random id from
+   * here on.
    */
   public static final long FIRST_HIGH_ID = 1L << 40;
 

@@ -193,7 +193,7 @@ public final class LogRecovery {
     Proven proven = prove(found, active, recoveryPoint, synced);
     if (leftovers.contains(LogFiles.TRUNCATION)) {
       // Otherwise another crash could bring back the truncated records in the place of new ones.
-      repair(List.of(active), found.provenOffset());
+      repair(List.of(active), Math.max(found.provenOffset(), synced));
     }
     if (cleaned.equals(CleanerCheckpoint.UNKNOWN)) {
       // The possible gaps are known now: the segments found were valid.
@@ -314,7 +314,7 @@ public final class LogRecovery {
       toSync.addAll(toProve);
       toSync.remove(active);
       toSync.add(active);
-      repair(List.copyOf(toSync), found.provenOffset());
+      repair(List.copyOf(toSync), Math.max(found.provenOffset(), syncedOffset));
     }
     recoveryPoint.catchUp(List.copyOf(toProve));
     recoveryPoint.startAt(
@@ -325,7 +325,7 @@ public final class LogRecovery {
     return new Proven(
         found.provenOffset(),
         tail > 0 && syncedOffset < active.endOffset()
-            ? Optional.of(SegmentTail.behind(found.proven(), active.summary()))
+            ? Optional.of(SegmentTail.behind(found.proven(), active.summary(), syncedOffset))
             : Optional.empty());
   }
 
@@ -334,8 +334,8 @@ public final class LogRecovery {
    * the disk doesn't, and another sync would not write it. Therefore the data is written again
    * before it is synced.
    */
-  private void repair(List<Segment> segments, long provenOffset) throws IOException {
-    LogRepair repair = new LogRepair(disk, folder, segments, provenOffset, true, () -> {});
+  private void repair(List<Segment> segments, long durableOffset) throws IOException {
+    LogRepair repair = new LogRepair(disk, folder, segments, durableOffset, true, () -> {});
     try {
       repair.run();
     } finally {

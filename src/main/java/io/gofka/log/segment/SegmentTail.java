@@ -18,19 +18,23 @@ import java.io.IOException;
  * @param hashBefore {@link HeaderHash} of the batches before it
  * @param to end of a batch
  * @param hashAfter {@link HeaderHash} of all batches up to there
+ * @param durableOffset batches below it are only verified, since a power failure could tear a write
  */
-public record SegmentTail(int from, long nextOffset, int hashBefore, int to, int hashAfter) {
+public record SegmentTail(
+    int from, long nextOffset, int hashBefore, int to, int hashAfter, long durableOffset) {
   /** Read and written at a time; a single larger batch may exceed it. */
   private static final int RUN_BYTES = 1 << 20;
 
   /** The part between the proven part of a segment and its end. */
-  public static SegmentTail behind(SegmentSummary proven, SegmentSummary whole) {
+  public static SegmentTail behind(
+      SegmentSummary proven, SegmentSummary whole, long durableOffset) {
     return new SegmentTail(
         proven.sizeBytes(),
         proven.endOffset(),
         proven.headerHash(),
         whole.sizeBytes(),
-        whole.headerHash());
+        whole.headerHash(),
+        durableOffset);
   }
 
   /** The part of a segment that may not be durable, as it is after {@code flushedOffset}. */
@@ -47,11 +51,12 @@ public record SegmentTail(int from, long nextOffset, int hashBefore, int to, int
               offset,
               index.headerHash(i),
               whole.sizeBytes(),
-              whole.headerHash());
+              whole.headerHash(),
+              flushedOffset);
         }
       }
     }
-    return behind(SegmentSummary.empty(base), whole);
+    return behind(SegmentSummary.empty(base), whole, flushedOffset);
   }
 
   /**
@@ -73,6 +78,9 @@ public record SegmentTail(int from, long nextOffset, int hashBefore, int to, int
         }
         hash = HeaderHash.next(hash, scanner.header());
         checkedTo = scanner.nextPosition();
+        if (scanner.header().nextOffset() <= durableOffset) {
+          runStart = checkedTo;
+        }
       }
       if (checkedTo != to || hash != hashAfter) {
         throw new LogCorruptException(

@@ -12,13 +12,17 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Several waiting tasks may each want to write again the tail that recovery has read. */
+/** Records that count as durable aren't written again: a power failure could tear that write. */
 @ExtendWith(QuietRecovery.class)
 class TailRewriteTest {
   private static final long NOW = 1_700_000_000_000L;
@@ -65,6 +69,67 @@ class TailRewriteTest {
 
       assertArrayEquals(records, process.disk.content(SEGMENT), "seed " + seed);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,0", "true,1", "false,0", "false,1"})
+  void syncedRecordsAreNotWrittenAgainAfterAKill(boolean fsync, int unsynced) throws IOException {
+    for (int seed = 0; seed < 50; seed++) {
+      var process = new LogProcess(fsync ? LogConfig.DEFAULT.withFsync() : LogConfig.DEFAULT, NOW);
+      byte[] synced = appendAndSync(process);
+      for (int i = 0; i < unsynced; i++) {
+        append(process.log);
+      }
+      process.kill();
+
+      loseAnyWrite(
+          process,
+          seed,
+          () -> {
+            process.open(NOW);
+            process.log.flush().run();
+          });
+
+      assertArrayEquals(
+          synced, Arrays.copyOf(process.disk.content(SEGMENT), synced.length), "seed " + seed);
+    }
+  }
+
+  @Test
+  void syncedRecordsAreNotWrittenAgainAfterAFailedSync() throws IOException {
+    for (int seed = 0; seed < 50; seed++) {
+      var process = new LogProcess(LogConfig.DEFAULT, NOW);
+      byte[] synced = appendAndSync(process);
+      append(process.log);
+
+      loseAnyWrite(
+          process,
+          seed,
+          () -> {
+            for (DiskTask task : process.log.repair(true)) {
+              task.run();
+            }
+          });
+
+      assertArrayEquals(
+          synced, Arrays.copyOf(process.disk.content(SEGMENT), synced.length), "seed " + seed);
+    }
+  }
+
+  /** The power fails before the first sync of the work. */
+  private static void loseAnyWrite(LogProcess process, int seed, Executable work) {
+    process.disk.dieAfter(1);
+    assertThrows(UncheckedIOException.class, work);
+    process.losePower(new Random(seed));
+  }
+
+  /** Returns the segment's content. */
+  private static byte[] appendAndSync(LogProcess process) throws IOException {
+    process.log.becomeLeader(0);
+    append(process.log);
+    process.pending.add(process.log.flush());
+    process.runAllDiskTasks();
+    return process.disk.content(SEGMENT).clone();
   }
 
   private static void append(PartitionLog log) throws IOException {

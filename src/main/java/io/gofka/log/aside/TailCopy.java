@@ -52,8 +52,16 @@ public final class TailCopy {
     return unfinished;
   }
 
-  /** False, without any change, if the disk has no room for the copy. */
-  public boolean begin() throws IOException {
+  /** How far the copy has come. */
+  public enum Progress {
+    UNFINISHED,
+    /** The disk has no room for the rest. Other writes may have taken the room since the start. */
+    NO_ROOM,
+    /** The folder is complete and durable. */
+    COMPLETE
+  }
+
+  public Progress begin() throws IOException {
     for (String file : disk.list(folder)) {
       long baseOffset = LogFiles.offset(file, LogFiles.SEGMENT).orElse(-1);
       if (baseOffset == cut.baseOffset()) {
@@ -62,11 +70,16 @@ public final class TailCopy {
         add(file, 0, baseOffset);
       }
     }
-    if (disk.refusesWrites(WRITE_BYTES + parts.stream().mapToLong(Part::length).sum())) {
-      return false;
+    if (lacksRoom()) {
+      return Progress.NO_ROOM;
     }
     disk.createFolder(unfinished);
-    return true;
+    return Progress.UNFINISHED;
+  }
+
+  private boolean lacksRoom() {
+    long restBytes = parts.stream().mapToLong(Part::length).sum() - copiedBytes;
+    return disk.refusesWrites(WRITE_BYTES + restBytes);
   }
 
   private void add(String file, int position, long baseOffset) throws IOException {
@@ -77,19 +90,21 @@ public final class TailCopy {
     }
   }
 
-  /** True when the folder is complete and durable. */
-  public boolean step() throws IOException {
+  public Progress step() throws IOException {
+    if (lacksRoom()) {
+      return Progress.NO_ROOM;
+    }
     if (!parts.isEmpty()) {
       copySome(parts.element());
     }
     if (!parts.isEmpty()) {
-      return false;
+      return Progress.UNFINISHED;
     }
     // This also syncs the names of the segments.
     disk.replace(LogFiles.in(unfinished, SetAsideNote.FILE), note.encode());
     disk.rename(unfinished, name);
     disk.syncFolder(Disk.ROOT);
-    return true;
+    return Progress.COMPLETE;
   }
 
   private void copySome(Part part) throws IOException {

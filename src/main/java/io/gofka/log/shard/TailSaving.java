@@ -40,18 +40,18 @@ public final class TailSaving {
   }
 
   public void start() {
-    shard
-        .work()
-        .inOrder(
-            copy::begin,
-            hasRoom -> {
-              if (hasRoom) {
-                step();
-              } else {
-                onNoRoom();
-              }
-            },
-            this::onFailure);
+    shard.work().inOrder(copy::begin, this::onProgress, this::onFailure);
+  }
+
+  private void onProgress(TailCopy.Progress progress) {
+    switch (progress) {
+      case UNFINISHED -> step();
+      case NO_ROOM -> onNoRoom();
+      case COMPLETE -> {
+        shard.setAside().onSetAside(directory, copy.name(), note);
+        done.accept(partition.state().isWhole());
+      }
+    }
   }
 
   private boolean isWanted() {
@@ -59,26 +59,15 @@ public final class TailSaving {
   }
 
   private void step() {
-    if (!isWanted()) {
+    if (isWanted()) {
+      shard.work().inOrder(copy::step, this::onProgress, this::onFailure);
+    } else {
       giveUp();
-      return;
     }
-    shard
-        .work()
-        .inOrder(
-            copy::step,
-            isComplete -> {
-              if (isComplete) {
-                shard.setAside().onSetAside(directory, copy.name(), note);
-                done.accept(partition.state().isWhole());
-              } else {
-                step();
-              }
-            },
-            this::onFailure);
   }
 
   private void onNoRoom() {
+    shard.opening().folders().delete(directory, copy.unfinished());
     boolean isSpare =
         note.reason().kind() == Kind.EXPIRING
             && SetAsideRules.hasEnoughCopies(

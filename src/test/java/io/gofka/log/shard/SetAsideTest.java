@@ -169,12 +169,7 @@ class SetAsideTest {
   void replicaThatIsElectedDuringTheCopyKeepsItsLog() throws IOException {
     shards.divergeAt(3);
     shards.electUncleanly(2);
-    askLeader();
-    cluster.deliver(cluster.broker(2));
-    for (int i = 0; i < 100 && !hasUnfinishedCopy(); i++) {
-      one.host().runSome();
-    }
-    assertTrue(hasUnfinishedCopy());
+    beginCopy();
 
     shards.electUncleanly(1);
     shards.append(1);
@@ -182,6 +177,15 @@ class SetAsideTest {
     assertEquals(8, one.log(shards.id).logEndOffset());
     assertSetAside();
     assertFalse(hasUnfinishedCopy());
+  }
+
+  private void beginCopy() {
+    askLeader();
+    cluster.deliver(cluster.broker(2));
+    for (int i = 0; i < 100 && !hasUnfinishedCopy(); i++) {
+      one.host().runSome();
+    }
+    assertTrue(hasUnfinishedCopy());
   }
 
   private boolean hasUnfinishedCopy() {
@@ -270,6 +274,22 @@ class SetAsideTest {
     shards.checkAfter(0);
     assertSomeFolderHas(branch, "with room");
     assertTrue(shards.state().isr().contains(1));
+  }
+
+  @Test
+  void copyGivesWayWhenOtherWritesTakeItsRoom() throws IOException {
+    byte[] branch = shards.divergeAt(3);
+    shards.electUncleanly(2);
+    beginCopy();
+    shards.freeBytes = 100;
+    cluster.settle();
+    assertSetAside();
+    assertFalse(hasUnfinishedCopy());
+    assertEquals(7, one.log(shards.id).logEndOffset());
+
+    shards.freeBytes = Long.MAX_VALUE;
+    shards.checkAfter(0);
+    assertSomeFolderHas(branch, "with room");
   }
 
   @Test

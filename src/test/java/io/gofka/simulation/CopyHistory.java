@@ -44,9 +44,6 @@ final class CopyHistory {
   /** The committed batches that no election has given up, by base offset. */
   private final TreeMap<Long, Batch> served = new TreeMap<>();
 
-  /** Batches that were given up after a change without a trace: nothing says they are committed. */
-  private final Set<Batch> unsuspected = new HashSet<>();
-
   private final Set<SimulatedBroker> keepers = new LinkedHashSet<>();
 
   // Brokers that haven't been in sync since the fault.
@@ -280,9 +277,6 @@ final class CopyHistory {
       }
     }
     leader.trace("is elected for %s without %s", logs.folder(), lost);
-    if (!changedWithoutTrace.isEmpty()) {
-      unsuspected.addAll(served.tailMap(lost.baseOffset()).values());
-    }
     served.tailMap(lost.baseOffset()).clear();
   }
 
@@ -340,7 +334,7 @@ final class CopyHistory {
     for (Batch batch : left) {
       if (!isServed(batch)) {
         workload.count(LastCopyWorkload.Situation.COMMITTED_BATCH_SET_ASIDE);
-        if (!stray.contains(batch) && !unsuspected.contains(batch)) {
+        if (!stray.contains(batch)) {
           throw violation("a last copy doesn't expire", "no -stray folder has", batch);
         }
       }

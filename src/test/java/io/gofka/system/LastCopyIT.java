@@ -4,12 +4,14 @@ import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.EarlierRelease;
+import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.ReplicaLogs;
 import io.gofka.system.process.TestFolders;
@@ -144,6 +146,55 @@ class LastCopyIT {
       write();
       assertAllReplicasAreWhole(cluster);
     }
+  }
+
+  /** Such snapshots look whole, and no stored high watermark proves the later records committed. */
+  @Test
+  @InLongRuns
+  void recordsAfterTheSnapshotsOfTwoNodesAreKeptByTheThird(@TempDir Path snapshots)
+      throws Exception {
+    BrokerSettings settings =
+        DURABLE.with("replica.high.watermark.checkpoint.interval.ms", "3600000");
+    try (Cluster cluster = Cluster.separate(1, 3, settings)) {
+      startAndFill(cluster, List.of(101, 102, 103));
+      List<Integer> restored = List.of(101, 102);
+      for (int id : restored) {
+        cluster.node(id).pause();
+        TestFolders.copy(cluster.node(id).dataDir(), snapshots.resolve("node-" + id));
+        cluster.node(id).resume();
+      }
+      awaitIsr(Set.of(101, 102, 103));
+      write();
+      killAtOnce(List.copyOf(cluster.nodes()));
+      for (int id : restored) {
+        TestFolders.delete(cluster.node(id).dataDir());
+        TestFolders.copy(snapshots.resolve("node-" + id), cluster.node(id).dataDir());
+      }
+      start(List.of(cluster.node(1), cluster.node(101), cluster.node(102)));
+      awaitIsr(Set.of(101, 102));
+
+      cluster.start();
+
+      awaitIsr(Set.of(101, 102, 103));
+      Path logs = cluster.node(103).dataDir().resolve("logs");
+      for (var partition : acknowledged.entrySet()) {
+        List<Path> kept = new ArrayList<>();
+        try (var folders = Files.newDirectoryStream(logs, partition.getKey() + ".*-stray")) {
+          folders.forEach(kept::add);
+        }
+        assertEquals(1, kept.size(), partition.getKey() + " has " + kept);
+        assertEquals(
+            partition.getValue().subList(RECORDS_PER_WRITE, 2 * RECORDS_PER_WRITE),
+            printSetAside(kept.get(0)));
+      }
+    }
+  }
+
+  private List<String> printSetAside(Path folder) {
+    String[] words = {"set-aside", "print", folder.getFileName().toString(), "-b", bootstrap()};
+    var result = ForkedProcess.run(GofkaProcess.shortLived("64m", List.of(), words), Hang.LIMIT);
+    assertEquals(0, result.exitCode(), result.all());
+    return result.out().lines().toList();
   }
 
   @Test

@@ -77,7 +77,7 @@ final class LogElectionShell {
             result -> {
               if (!result.reply().isEmpty()) {
                 LOG.warn(
-                    "The best available log leads {}, such as {}. No replica could prove that it has all committed records",
+                    "The best available log leads {} without an in-sync replica, such as {}. Replicas set aside any records that this log lacks",
                     Counts.of(result.reply().size(), "partition"),
                     result.reply().get(0));
               }

@@ -58,7 +58,7 @@ public final class LogElections {
   }
 
   /**
-   * The reply has the partitions whose election was unclean.
+   * The reply has the partitions that got a leader.
    *
    * @throws ApiException STALE_BROKER_EPOCH unless the registered process has sent the report
    */
@@ -90,15 +90,15 @@ public final class LogElections {
                           next -> changed.putIfAbsent(topic.partition(log.partition()), next)));
     }
     List<MetadataRecord> records = new ArrayList<>();
-    List<TopicIdPartition> unclean = new ArrayList<>();
+    List<TopicIdPartition> elected = new ArrayList<>();
     changed.forEach(
         (id, next) -> {
           records.add(ToRecord.partitionChange(id.topicId(), id.partition(), next));
           if (next.uncleanLeaderEpoch() == next.leaderEpoch()) {
-            unclean.add(id);
+            elected.add(id);
           }
         });
-    return new Decision<>(records, unclean);
+    return new Decision<>(records, elected);
   }
 
   private static Optional<TopicImage> topicOf(ClusterImage image, UUID topicId, int partition) {

@@ -243,7 +243,6 @@ final class PartitionChange {
   }
 
   private void updateLastKnownElr(boolean hasLeader) {
-
     if (hasLeader && (startsOver || !rules.elr() || isEnoughInSync())) {
       lastKnownElr = List.of();
       return;
@@ -290,10 +289,8 @@ final class PartitionChange {
     }
     if (winner.isPresent()) {
       recovery = LeaderRecoveryState.RECOVERING;
+      uncleanLeaderEpoch = before.leaderEpoch() + 1;
       int id = winner.get().leader();
-      if (winner.get().unclean()) {
-        uncleanLeaderEpoch = before.leaderEpoch() + 1;
-      }
       return winner.get().startsOver() ? electUncleanly(id) : electEligible(id);
     }
     if (!byLogs && rules.elr() && elr.isEmpty()) {

@@ -25,23 +25,25 @@ import java.util.function.IntPredicate;
  * <ul>
  *   <li>An {@linkplain PartitionImage#intactReplicas intact} replica has reported. A disk's
  *       snapshot from the broker's last run looks intact too, so a second log is needed. With
- *       min.insync.replicas=1, the second log is awaited only briefly. Unless a second listed log
- *       confirms it, an election without a listed replica counts as unclean.
+ *       min.insync.replicas=1, the second log is awaited only briefly.
  *   <li>All replicas have reported.
  *   <li>All listed replicas have reported, and the partition has waited long. That risks only
- *       unsynced records, and the election counts as unclean.
+ *       unsynced records.
  * </ul>
+ *
+ * <p>No condition proves that the winner has all committed records: all reported logs may be
+ * snapshots. So every such election sets the {@linkplain PartitionImage#uncleanLeaderEpoch unclean
+ * leader epoch}, and the other replicas keep for good what the winner lacks.
  */
 public final class LogElection {
   /** The result of an election. */
   public sealed interface Outcome {}
 
   /**
-   * @param unclean whether another replica may have committed records that the leader lacks
    * @param startsOver whether the other replicas leave both lists, because their logs may differ
    *     from the leader's
    */
-  public record Elected(int leader, boolean unclean, boolean startsOver) implements Outcome {}
+  public record Elected(int leader, boolean startsOver) implements Outcome {}
 
   /**
    * @param awaited the brokers whose reports are missing, or whose logs contradict the best log
@@ -118,15 +120,14 @@ public final class LogElection {
       outcome = electIfSafe(choice, waited);
     }
     return allowsUnclean && outcome instanceof Waiting
-        ? new Elected(leaderOf(choice), true, true)
+        ? new Elected(leaderOf(choice), true)
         : outcome;
   }
 
   private Outcome electIfSafe(LogChoice choice, Waited waited) {
     List<Integer> missing = replicas(id -> isMissing(id, choice.chosen()));
     List<Integer> missingListed = missing.stream().filter(state::hadAllRecords).toList();
-    long listed = candidates.keySet().stream().filter(state::hadAllRecords).count();
-    boolean hasListed = listed > 0;
+    boolean hasListed = candidates.keySet().stream().anyMatch(state::hadAllRecords);
     boolean isOrdered = state.replicas().stream().anyMatch(givenUp::contains);
     // A new disk confirms nothing.
     boolean hasSecondLog =
@@ -144,21 +145,17 @@ public final class LogElection {
             .anyMatch(id -> candidates.get(id).endOffset() >= choice.chosen().highWatermark());
     if (hasWholeLog && (hasSecondLog || minIsr == 1)) {
       return hasSecondLog || missingListed.isEmpty() || waited != Waited.NOT_YET
-          ? new Elected(
-              leaderOf(choice), isOrdered || (listed < 2 && !missingListed.isEmpty()), isOrdered)
+          ? new Elected(leaderOf(choice), isOrdered)
           : new Waiting(WaitReason.CRASH, missingListed);
     }
     if (missing.isEmpty()) {
-      return new Elected(
-          leaderOf(choice),
-          isOrdered || !hasListed || reports.size() < state.replicas().size(),
-          isOrdered || !hasListed);
+      return new Elected(leaderOf(choice), isOrdered || !hasListed);
     }
     if (!hasListed || !missingListed.isEmpty()) {
       return new Waiting(WaitReason.LAST_COPY, hasListed ? missingListed : missing);
     }
     return isOrdered || waited == Waited.LONG
-        ? new Elected(leaderOf(choice), true, isOrdered)
+        ? new Elected(leaderOf(choice), isOrdered)
         : new Waiting(WaitReason.CRASH, missing);
   }
 

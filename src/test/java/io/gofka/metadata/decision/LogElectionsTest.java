@@ -75,7 +75,7 @@ class LogElectionsTest {
     report(2, log(5));
     assertWaits(WaitReason.REPORTS_DUE, 3);
     report(3, log(5, 5));
-    assertLeads(3, false);
+    assertLeads(3);
     assertEquals(LeaderRecoveryState.RECOVERING, state().leaderRecoveryState());
     assertEquals(List.of(List.of(1), List.of(2)), List.of(state().elr(), state().intactReplicas()));
   }
@@ -91,7 +91,7 @@ class LogElectionsTest {
     assertWaits(WaitReason.LAST_COPY, 3);
     start(Found.DOUBTFUL, 3);
     report(3, log(5, 5));
-    assertLeads(3, false);
+    assertLeads(3);
   }
 
   @Test
@@ -106,7 +106,7 @@ class LogElectionsTest {
     assertWaits(WaitReason.CRASH, 3);
     nowMs++;
     report(1, log(5));
-    assertLeads(2, true);
+    assertLeads(2);
   }
 
   @Test
@@ -140,7 +140,7 @@ class LogElectionsTest {
     disks.remove(1);
     start(Found.WHOLE, 1);
     report(1, log());
-    assertLeads(3, true);
+    assertLeads(3);
   }
 
   @Test
@@ -160,7 +160,7 @@ class LogElectionsTest {
         run(decisions.logElections().elect(request.validateOnly(true), moment())).electedCount());
     assertFalse(state().hasLeader());
     run(decisions.logElections().elect(request.validateOnly(false), moment()));
-    assertLeads(3, true);
+    assertLeads(3);
     assertFalse(state().hadAllRecords(1));
   }
 
@@ -185,7 +185,7 @@ class LogElectionsTest {
     loseSoleInSyncReplica();
     set("unclean.leader.election.enable", "true");
     report(2, log(5));
-    assertLeads(3, true);
+    assertLeads(3);
   }
 
   @Test
@@ -195,7 +195,7 @@ class LogElectionsTest {
         decisions.steps(
             Commands.ELECT_LEADERS,
             new ElectLeadersRequest().electionType((byte) 1).topicPartitions(null)));
-    assertLeads(3, true);
+    assertLeads(3);
   }
 
   @Test
@@ -207,7 +207,7 @@ class LogElectionsTest {
     report(1, log(5, 5, 5).readable(false));
     assertWaits(WaitReason.LAST_COPY, 1);
     report(1, log(5, 5).readable(false));
-    assertLeads(3, true);
+    assertLeads(3);
   }
 
   @Test
@@ -218,7 +218,7 @@ class LogElectionsTest {
     start(Found.WHOLE, 1, 3);
     report(1, log(5, 5, 5));
     report(3, log(5, 6));
-    assertLeads(1, true);
+    assertLeads(1);
   }
 
   @Test
@@ -254,7 +254,7 @@ class LogElectionsTest {
     report(1, log().startOffset(2).endOffset(2).highWatermark(2));
     report(2, log().startOffset(2).endOffset(2).highWatermark(2));
     report(3, log(4, 4, 4).highWatermark(1));
-    assertLeads(1, false);
+    assertLeads(1);
   }
 
   @Test
@@ -281,7 +281,7 @@ class LogElectionsTest {
     fence(2, 3);
     fence(1);
     start(Found.DOUBTFUL, 1);
-    assertLeads(1, true);
+    assertLeads(1);
 
     disks.remove(1);
     start(Found.WHOLE, 1);
@@ -309,7 +309,7 @@ class LogElectionsTest {
     assertWaits(WaitReason.CRASH, 1, 3);
     nowMs += BRIEF_MS;
     report(2, log(5));
-    assertLeads(2, true);
+    assertLeads(2);
   }
 
   @Test
@@ -319,7 +319,7 @@ class LogElectionsTest {
     start(Found.WHOLE, 1, 2);
     report(1, log(5, 6, 6).continuesBucket(false));
     report(2, log(5, 5));
-    assertLeads(2, true);
+    assertLeads(2);
   }
 
   @Test
@@ -353,7 +353,7 @@ class LogElectionsTest {
     start(Found.WHOLE, 2, 3);
     report(2, log(5));
     report(3, log(5, 5));
-    assertLeads(3, false);
+    assertLeads(3);
     assertEquals(List.of(), state().lastKnownElr());
   }
 
@@ -454,9 +454,10 @@ class LogElectionsTest {
     return image.topic(TOPIC).orElseThrow().partitions().get(0);
   }
 
-  private void assertLeads(int id, boolean unclean) {
+  /** The epoch's mark makes the other replicas keep the records that the leader lacks. */
+  private void assertLeads(int id) {
     assertEquals(id, state().leader());
-    assertEquals(unclean ? state().leaderEpoch() : -1, state().uncleanLeaderEpoch());
+    assertEquals(state().leaderEpoch(), state().uncleanLeaderEpoch());
   }
 
   private void assertWaits(WaitReason reason, Integer... awaited) {

@@ -28,6 +28,18 @@ import java.util.function.Function;
  * <p><b>Rebalances.</b> Before a partition moves to another member, its running handlers finish,
  * for at most 30 seconds. A record that takes longer comes again at the next member.
  *
+ * <p>With {@code concurrency}, a finished record comes again after a rebalance if an earlier record
+ * of its partition had not begun. A member that can't reach its coordinator goes on with its
+ * partitions. If the group has given them to others meanwhile, some records are handled twice, the
+ * member's commits are refused, and {@code Revoked} reports the lost partitions.
+ *
+ * <p>In a classic group, a new member votes for the assignor that the group uses, if that is {@code
+ * range}, {@code roundrobin}, {@code sticky} or {@code cooperative-sticky}. If the members share
+ * none of these assignors, or the broker can't convert a running group to the consumer protocol,
+ * the member is {@code Refused}. If the broker switches the consumer protocol off, the group pauses
+ * for one session timeout. In the consumer protocol, the session timeout is the brokers' {@code
+ * group.consumer.session.timeout.ms}, or the group's {@code consumer.session.timeout.ms}.
+ *
  * @param <T> what a handler gets: a record, or with {@link #batches} a list of records
  */
 public interface ConsumerBuilder<T> {
@@ -42,6 +54,10 @@ public interface ConsumerBuilder<T> {
    * partitions. Its topic is then read from the beginning if no record's timestamp is older than an
    * hour; otherwise records may be skipped. Brokers forget a group without offsets and members
    * within ten minutes ({@code offsets.retention.check.interval.ms}), and it then counts as new.
+   *
+   * <p>A topic whose offsets you delete while other topics of the pattern keep theirs is read from
+   * its beginning; to skip records, use {@code planReset}. A topic that you add to the consumer's
+   * list is read from {@code ifNoOffset}.
    *
    * @param ifNoOffset where to start in a partition for which the group has no offset, or one that
    *     no longer exists. {@link Position#latest()} skips only what was there when the group began:
@@ -77,6 +93,11 @@ public interface ConsumerBuilder<T> {
    *   <li>When the leader changes or the connection breaks, the record comes again. If it was
    *       handled, {@code onEvent} gets {@code Failed} with a {@code NotAcknowledged} as the cause.
    * </ul>
+   *
+   * <p>A delivery also ends when its consumer closes, stops or crashes, when the leader changes,
+   * and when the lock expires on Kafka 4.1, which renews no locks. If a record's last delivery ends
+   * in such a way, the broker gives the record up without your policy. So if you need every dead
+   * letter, don't lower the delivery limit to 2.
    */
   default ConsumerBuilder<T> queue(String name) {
     throw new UnsupportedOperationException("this builder has no queues");
@@ -160,6 +181,10 @@ public interface ConsumerBuilder<T> {
    *   <li>The cluster's feature {@code transaction.version} selects the protocol. A cluster without
    *       transactions gives {@code Refused}.
    * </ul>
+   *
+   * <p>This needs Kafka 2.5 or later. The transactional id is the group's name, a dash, and the
+   * {@code instanceId} or else a random UUID. After a crash, readers of the output wait for {@code
+   * transaction.timeout.ms}, or until a member with the same {@code instanceId} starts.
    */
   RunningConsumer startTransactional(BiFunction<? super T, Sender, ? extends Uni<?>> handler);
 

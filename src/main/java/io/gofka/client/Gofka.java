@@ -240,6 +240,10 @@ public interface Gofka extends Sender, AutoCloseable {
    * <p>{@code work} runs once per subscription. Subscribing again after a failure is safe, unless
    * {@link GofkaException.Unavailable#outcomeUnknown()}.
    *
+   * <p>A transaction is also aborted when 90 % of {@code transaction.timeout.ms} have passed since
+   * its first record. Each id keeps its own connections and buffer until the client is closed.
+   * Consumers may see the records a moment after the answer.
+   *
    * @param id the transactional id: the same after a restart, and used by one process at a time. A
    *     process that begins to use it ends open transactions of its predecessor, which then fails
    *     with {@link GofkaException.Fenced}. Transactions with one id wait for each other.

@@ -4,7 +4,14 @@ import io.gofka.client.observe.MicrometerMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Objects;
 
-/** Metrics of client and Streams; needs {@code io.micrometer:micrometer-core} 1.12 or later. */
+/**
+ * Metrics of client and Streams; needs {@code io.micrometer:micrometer-core} 1.12 or later.
+ *
+ * <p>Bytes count keys and values, before compression. Sent records include the records of aborted
+ * transactions. For a queue, its name is the {@code group}, {@code release()} counts as a retry,
+ * and {@code reject()} as skipped. A consumer's lag reaches to the last stable offset; it grows
+ * while the consumer is stuck or paused, but not while the leader can't be reached.
+ */
 public final class MicrometerMetrics {
   private MicrometerMetrics() {}
 

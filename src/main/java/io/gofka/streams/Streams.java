@@ -53,6 +53,10 @@ public interface Streams {
 
   /**
    * A table that deletes a row when time is {@code timeToLive} past the latest record of its key.
+   *
+   * <p>The expiry is a change like any other. A stream that joins the table sees a row exactly
+   * until it expires. Queries and derived tables lose the row when the table's time has passed the
+   * expiry. A new version may change the duration.
    */
   default <K, V> Table<K, V> table(Topic<K, V> topic, Duration timeToLive) {
     throw OwnTypes.refuse("Streams", "Streams.named");
@@ -64,6 +68,10 @@ public interface Streams {
   /**
    * A table that each instance has in full, and loads before it processes anything. Its topic may
    * be read as a stream or a table, too.
+   *
+   * <p>The topic must keep tombstones for a day, as it does by default ({@code
+   * delete.retention.ms}). A row that can't be decoded lets the task wait, whatever the failure
+   * policy, until its key gets a new value or a tombstone.
    */
   <K, V> GlobalTable<K, V> globalTable(Topic<K, V> topic);
 
@@ -85,6 +93,12 @@ public interface Streams {
    *   <li>Anything else in or after {@code aggregateBy}, such as an overflow, or a bad row that was
    *       stored before you set the policy: the instance stops until you fix the function.
    * </ul>
+   *
+   * <p>A failed record's changes and outputs are undone, back to the last {@code keyBy} or {@code
+   * mapAsync}. The instance waits until the dead-letter topic exists. After a {@code keyBy} or
+   * {@code sorted}, a dead letter has the record as it was at that operator, and the headers {@code
+   * dead-letter-input-topic}, {@code -partition} and {@code -offset} name the input record. Results
+   * of windows and timers have no input record.
    */
   Streams onFailure(FailurePolicy policy);
 
@@ -116,6 +130,11 @@ public interface Streams {
    * <p>An idle application writes to its repartition topics when a window can close, and otherwise
    * every 30 seconds to 10 minutes. After ten minutes without a record, timers after a {@code
    * keyBy} may fire up to 30 seconds late.
+   *
+   * <p>With the default, a partition's only producer can pause for two minutes, its default {@code
+   * delivery.timeout.ms}, and its records aren't late. If another producer writes to the partition
+   * meanwhile, only {@code grace} helps. Time doesn't go on before the application has read its
+   * first record.
    */
   Streams idleAfter(Duration duration);
 

@@ -24,6 +24,9 @@ public interface Windows {
   /**
    * Each timestamp of a key ends a window that reaches so far back, both ends included. Needs a
    * {@linkplain Aggregate#mergeable mergeable} aggregate.
+   *
+   * <p>A record that is behind the time ends no window. It counts in the open and later windows
+   * that cover it, or else begins a window. It is late if it is more than {@code size} behind.
    */
   static Windows sliding(Duration size) {
     return WindowShape.sliding(size);

@@ -39,5 +39,41 @@
  * <p>The metadata of a committed offset has its format and the input's time, such as {@code
  * gofka-streams/1 1767258000000}. Later releases read all these formats. An instance that meets an
  * unknown format stops, and never skips the record.
+ *
+ * <p>State, global tables and repartition topics keep no headers, so a codec sees only the headers
+ * of inputs and outputs.
+ *
+ * <h2>A new version of an application</h2>
+ *
+ * <p>Tasks with new inputs or new state run on new instances only. If {@code app.table} takes the
+ * place of {@code app.stream}, the topic is read from its beginning.
+ *
+ * <p>Before you change a join, let the old version catch up, if necessary with the producers
+ * paused. While records wait for the join, a new version refuses to start if it drops the join,
+ * changes the operators right before it, adds or drops a second join of the same stream and table,
+ * adds or removes {@code withCodec}, or changes the records' codec to or from {@code string},
+ * {@code int32} or {@code int64}. The start doesn't check the following rules:
+ *
+ * <ul>
+ *   <li>After any other change of the codec, the new codec must decode the waiting records.
+ *   <li>If the waiting values are instances of a Java record class without a codec, keep the name
+ *       and the components of that class.
+ *   <li>If two branches of a stream differ only in their functions, don't swap them in the program.
+ *       Each branch finds its waiting records by its position.
+ * </ul>
+ *
+ * <p>While two versions with different joins run together, a join can miss records that wait in the
+ * other version, or pause for 30 seconds. To rule that out, stop all instances first.
+ *
+ * <p>A join of tables, an {@code aggregateBy} or a {@code repartition} that is added to an old
+ * table gets each stored row once, with the time of the task's input, or else of the wall clock. A
+ * stream that joins the new table waits for these rows. A row that fails is never skipped. If you
+ * roll back and an old instance processes records, the new version stops until you rename the new
+ * table.
+ *
+ * <p>If records are left in the topic of a removed {@code keyBy}, the new version stops about a
+ * minute after the last old instance. A version that you roll back may leave records in its own new
+ * topic. The old instances then go on, name the topic in {@code status().problem()}, and refuse
+ * their next start.
  */
 package io.gofka.streams;

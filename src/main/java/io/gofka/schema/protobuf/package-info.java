@@ -44,5 +44,46 @@
  *       Go-http-client} or {@code axios}. Give a tool that copies schemas another {@code
  *       User-Agent}.
  * </ul>
+ *
+ * <p>So if only a config has {@code normalize}, set {@code normalize.schemas} in Java's
+ * serializers. If a file is registered with {@code map<…>}, a Java or Python serializer that
+ * doesn't register needs {@code normalize.schemas} or {@code use.latest.version}.
+ *
+ * <h2>Compatibility</h2>
+ *
+ * <p>Fields are matched by number, also in imported messages. A reader's schema can read a writer's
+ * unless:
+ *
+ * <ul>
+ *   <li>the package differs, or a message of the writer's file is missing;
+ *   <li>a field's type changes, other than within {@code int32}, {@code int64}, {@code uint32},
+ *       {@code uint64}, {@code bool} and enums; {@code sint32} and {@code sint64}; {@code fixed32}
+ *       and {@code sfixed32}; {@code fixed64} and {@code sfixed64}; {@code string} and {@code
+ *       bytes}. A narrower type cuts large values off;
+ *   <li>a field's message gets another name. An imported message may move to another package;
+ *   <li>a repeated number, {@code bool} or enum stops being repeated. Of repeated strings, the
+ *       reader keeps the last, and messages are merged;
+ *   <li>the reader requires a field that the writer doesn't;
+ *   <li>a {@code oneof} stays and loses a field, or holds two fields that the writer can set
+ *       together.
+ * </ul>
+ *
+ * <p>Confluent's registry is stricter: it also refuses a reader that drops a {@code required}
+ * field, or changes the label of a number, as from {@code optional} to {@code repeated}.
+ *
+ * <h2>Texts and JSON</h2>
+ *
+ * <p>A schema is {@code .proto} text, or a {@code FileDescriptorProto} in Base64. Both are stored
+ * as text, without comments. {@code normalize} also sorts imports, fields and enums, but not
+ * messages, whose index is in each record. An import needs a reference of its name, except the
+ * files of protobuf-java in {@code google/protobuf}, the files in {@code google/type} and {@code
+ * confluent/type}, and {@code confluent/meta.proto}. A custom option needs the import that declares
+ * it. Editions are refused. So are groups that are extensions, have options, or hold more than
+ * plain fields.
+ *
+ * <p>JSON follows Protobuf's mapping, with the schema's field names and with default values. What
+ * the schema doesn't know is under {@code "@unknown"} in Base64, and can be sent again. A
+ * well-known type that the mapping can't express, such as a {@code Value} with NaN, is under {@code
+ * "@bytes"}.
  */
 package io.gofka.schema.protobuf;

@@ -42,5 +42,12 @@
  *   <li>A string needs no quotes, unless it looks like a number and the schema allows numbers.
  *       Blank lines are skipped, except with a schema for strings.
  * </ul>
+ *
+ * <h2>Filters and CSV</h2>
+ *
+ * <p>A filter has at most 4,000 characters and 100 conditions. Numbers are compared without
+ * rounding, and texts by their characters. CSV is UTF-8 with a byte order mark. A text that would
+ * run as a formula gets an apostrophe in front, and a text that would become another number or a
+ * date is written as {@code ="007"}.
  */
 package io.gofka.tools.inspect;

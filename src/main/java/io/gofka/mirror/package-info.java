@@ -33,5 +33,24 @@
  *
  * <p>{@code TopicWriters} tells a shard who may write to a partition: clients, the mirror, the
  * promotion, or nobody. The shard checks that when an append arrives, and again before the write.
+ *
+ * <h2>Rules</h2>
+ *
+ * <ul>
+ *   <li>The source's quotas see the client id {@code gofka-mirror-NAME}.
+ *   <li>Topics get the source's defaults for retention, cleanup, timestamps and message size. Not
+ *       copied are {@code min.insync.replicas}, {@code unclean.leader.election.enable}, {@code
+ *       gofka.durability}, {@code gofka.remote.upload.ms} and the throttled replicas. All settings
+ *       of a stopped topic can be changed.
+ *   <li>After the first promotion, an ACL follows the source only if it covers a mirrored topic and
+ *       no promoted topic.
+ *   <li>After its wait, a promotion lets each replica fsync its log. A replica that is down delays
+ *       that until it leaves the ISR, or, below {@code min.insync.replicas}, until it is back. From
+ *       this step on, the promotion continues even if the command is interrupted.
+ *   <li>The command then checks the source again. If the source has new records ({@code
+ *       SOURCE_CHANGED}) or can't be read, the exit code is 1, although the topics are promoted.
+ *   <li>Promoted topics refuse producer ids from Apache Kafka, and ids that this cluster gave
+ *       before its first mirror.
+ * </ul>
  */
 package io.gofka.mirror;

@@ -3,5 +3,20 @@
  * with the mechanisms of {@code io.gofka.platform.security.sasl}, the users in the metadata and the
  * keys that it fetches from issuers. {@link io.gofka.node.login.FirstUserSetup} creates the users
  * of the configuration file.
+ *
+ * <h2>JAAS texts</h2>
+ *
+ * <p>For each listener, the first of these texts counts; for OAUTHBEARER, with {@code oauthbearer}
+ * in the place of {@code plain}:
+ *
+ * <ul>
+ *   <li>{@code listener.name.NAME.plain.sasl.jaas.config}
+ *   <li>the section {@code name.KafkaServer}, or else {@code KafkaServer}, of the JAAS file
+ *   <li>{@code listener.name.NAME.sasl.jaas.config}, or else {@code sasl.jaas.config}
+ * </ul>
+ *
+ * <p>The options {@code ssl.truststore.*}, {@code ssl.keystore.*} and {@code ssl.key.password} of
+ * {@code OAuthBearerLoginModule} set TLS to the issuer, and take precedence over {@code
+ * login.oauth.truststore}.
  */
 package io.gofka.node.login;

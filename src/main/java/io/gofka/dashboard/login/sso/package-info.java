@@ -9,5 +9,11 @@
  * nodes ask the owner about the session.
  *
  * <p>All classes are confined to the loop of the HTTP server.
+ *
+ * <p>The owner renews the token after half of its lifetime, and at least every 5 minutes; changed
+ * groups take effect then. While the provider is down, a session lasts until its token expires.
+ * When the owner stops, or is unreachable for 30 seconds, the user logs in again. A logout ends the
+ * session at all nodes, and revokes the refresh token. An answer of the token endpoint may take 10
+ * s, and have 1 MiB plus three times {@code sasl.server.max.receive.size}.
  */
 package io.gofka.dashboard.login.sso;

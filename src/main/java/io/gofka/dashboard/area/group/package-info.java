@@ -11,5 +11,11 @@
  *
  * <p>{@link io.gofka.dashboard.area.group.OwnLagsShell} calculates the same lag for the metrics,
  * without reports.
+ *
+ * <p>A group has lost its members if its last member left at least 10 seconds ago, and records have
+ * arrived since, one of them in the last hour. That doesn't apply to a group that never had
+ * members, has committed without members in the last 10 minutes, or has a name that is generated
+ * for one run. Unread partitions aren't reported in the first minute of a rebalance, and for 10
+ * seconds after it.
  */
 package io.gofka.dashboard.area.group;

@@ -7,5 +7,15 @@
  * read with {@code TopicReads}, as the caller, and leave out partitions without a leader. {@code
  * TopicSchemas} gives them the caller's schemas, and {@code BucketWaits} says why records of the
  * bucket don't arrive.
+ *
+ * <p>All searches at a node together read at most 20 MB a second, or 200 MB while clients send the
+ * cluster less than 1 MB a second. A record that is sent again with its key and topic goes to the
+ * same partition. Values of up to 512 KiB can be edited.
+ *
+ * <p>A dead letter names its topic in the header {@code dead-letter-topic}, {@code
+ * kafka_dlt-original-topic}, {@code kafka_original-topic} or {@code __connect.errors.topic}. It
+ * goes back to the partition where it failed first, without the headers about the failure. Only the
+ * letters of the preview are sent, so a letter that fails again isn't sent a second time. Sending
+ * stops after a failure.
  */
 package io.gofka.dashboard.area.message;

@@ -32,5 +32,17 @@
  * <p>For other grants, get the token yourself. While the source of a credential fails, the client
  * uses the last credential until that expires; then consumers wait, and other calls fail with
  * {@code Unavailable}.
+ *
+ * <h2>Kerberos</h2>
+ *
+ * <p>The client also makes the broker prove its principal. With a keytab, a renewal reads the file
+ * again and gets a new ticket. With a ticket cache, it reads the cache again, and renews the ticket
+ * in memory for as long as the KDC allows. While the KDC is away, the client still logs in at the
+ * brokers for which it has a valid ticket.
+ *
+ * <p>A ticket is renewed after {@code sasl.kerberos.ticket.renew.window.factor} (0.8) of its life,
+ * plus up to {@code sasl.kerberos.ticket.renew.jitter} (0.05). A failed renewal is repeated after
+ * {@code sasl.kerberos.min.time.before.relogin} (60000 ms). {@code sasl.kerberos.service.name}
+ * defaults to the JAAS option {@code serviceName}, or else {@code kafka}.
  */
 package io.gofka.client.security;

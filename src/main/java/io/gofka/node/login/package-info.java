@@ -18,5 +18,13 @@
  * <p>The options {@code ssl.truststore.*}, {@code ssl.keystore.*} and {@code ssl.key.password} of
  * {@code OAuthBearerLoginModule} set TLS to the issuer, and take precedence over {@code
  * login.oauth.truststore}.
+ *
+ * <h2>Kerberos</h2>
+ *
+ * <p>While a node can't read its keytab, it closes the connections that log in by GSSAPI, so that
+ * their clients try again. The options of {@code Krb5LoginModule} for prompts, passwords and
+ * renewal are accepted without effect, as are {@code storeKey} and {@code isInitiator}. A listener
+ * also ignores {@code debug}, {@code refreshKrb5Config} and the ticket cache. Unknown options are
+ * refused. So is a user's name that is empty, or still has a slash or an at sign.
  */
 package io.gofka.node.login;

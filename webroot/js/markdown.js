@@ -21,10 +21,11 @@ const SPANS = [
   [/&(?:lt|gt|amp);/, ([entity]) => ENTITIES[entity]],
 ];
 
-/** A node has only the manual's pages, so a link to another file of the repository becomes text. */
+/** A node has only the manual's pages, so a link to another file of the repository becomes text, with its path as a tip. */
 function link(content, target) {
   const page = /^([a-z-]+)\.md(#.*)?$/.exec(target);
   if (page) return html`<a href=${`/manual/${page[1]}${page[2] ?? ''}`}>${content}</a>`;
+  if (target.startsWith('../')) return html`<abbr title=${`${target.slice(3)} in Gofka’s archive`}>${content}</abbr>`;
   return /^(#|https?:)/.test(target) ? html`<a href=${target}>${content}</a>` : content;
 }
 
@@ -42,13 +43,19 @@ function spans(text) {
   return [text.slice(0, match.index), draw(match), ...spans(text.slice(match.index + match[0].length))];
 }
 
-function heading(line) {
+/** A heading's level, text and anchor. */
+function parseHeading(line) {
   const [, level, text] = /^(#+) *(.*)/.exec(line);
   // The same anchor as on GitHub.
   const id = text
     .toLowerCase()
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
+  return { level, text, id };
+}
+
+function heading(line) {
+  const { level, text, id } = parseHeading(line);
   if (level === '#') return html`<h1 id=${id}>${spans(text)}</h1>`;
   return level === '##' ? html`<h2 id=${id}>${spans(text)}</h2>` : html`<h3 id=${id}>${spans(text)}</h3>`;
 }
@@ -98,4 +105,28 @@ function block(text) {
       </ol>`;
 }
 
-export const markdown = text => (text.replaceAll('\r', '').match(BLOCK) ?? []).map(block);
+const blocks = text => text.replaceAll('\r', '').match(BLOCK) ?? [];
+
+export const markdown = text => blocks(text).map(block);
+
+/** Leaves out what a reader doesn't see: comments, pictures, the targets of links, and marks. */
+const plain = text =>
+  text
+    .replace(/<!--[^]*?-->|!\[[^\]]*\]\([^)]+\)|^```.*|^\|[-| ]+\|$/gm, '')
+    .replace(/\[([^\]]+)\]\([^)\s]+\)/g, '$1')
+    .replace(/\*\*|`|\\(?=[^\w\s])/g, '')
+    .replace(/<br>|\||\s/g, ' ')
+    .replace(/ +/g, ' ')
+    .trim();
+
+/** A page's sections, each with its heading's `level` and `id`, and with `title` and `text` as plain text. */
+export function sections(text) {
+  const found = [];
+  for (const each of blocks(text)) {
+    if (/^#+ /.test(each)) {
+      const { level, text: title, id } = parseHeading(each);
+      found.push({ level: level.length, id, title: plain(title), text: '' });
+    } else if (found.length) found.at(-1).text += `${plain(each)} `;
+  }
+  return found;
+}

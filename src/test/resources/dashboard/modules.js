@@ -4,6 +4,7 @@ const [format, changes, steady, traffic, parts] = await Promise.all(
 const lit = await import('/lib/lit-html/lit-html.js');
 
 const { markdown } = await import('/js/markdown.js');
+const { index, find } = await import('/js/manual-search.js');
 
 const tests = {};
 const plain = value => typeof value === 'string' ? value.replaceAll('\u00a0', ' ') : value;
@@ -144,6 +145,16 @@ tests['a link to a script stays text, and so do a number sign and code in two ba
   const box = document.createElement('div');
   lit.render(markdown('#4f2a [a](javascript:b) [c](data:d) ``e`f`` `g`\n## h'), box);
   equal(['P #4f2a a c e`f g', 'CODE e`f', 'CODE g', 'H2 h'], [...box.querySelectorAll('*')].map(each => `${each.tagName} ${each.textContent.trim()}`));
+};
+
+tests['the search of the manual finds the sections with all words, and prefers headings'] = () => {
+  const all = [
+    ...index('a', '# Quotas\n\nA **rate** for [each user](rate.md).\n\n## Users\n\n```sh\n# no heading\n```\n<!-- hidden -->'),
+    ...index('b', '# Other\n\n## User rate\n\n| `a.b` | c |\n| --- | --- |')];
+  const found = query => find(all, query).map(hit => `${hit.address} ${hit.title}: ${hit.excerpt}`);
+  equal(['/manual/b#user-rate Other › User rate: a.b c', '/manual/a Quotas: A rate for each user.'], found(' RATE user '));
+  equal(['/manual/a#users Quotas › Users: # no heading'], found('quotas heading'));
+  equal([[], [], []], ['rate.md', 'hidden', ' '].map(found));
 };
 
 const results = {};

@@ -2,6 +2,7 @@ package io.gofka.system.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.BrokerFixture;
@@ -60,6 +61,24 @@ class ModulesIT {
     assertEquals(
         true,
         BROWSER.run("return document.querySelector('.manual img').decode().then(() => true)"));
+  }
+
+  @Test
+  void searchOfTheManualLeadsToASection() {
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/manual/glossary");
+    BROWSER.type("Search the manual", "IP_LOCAL_RESERVED_PORTS");
+    BROWSER.see("1 section has all these words.");
+    BROWSER.reload();
+    BROWSER.click(Kind.LINK, "Deploy › Ports from 32768 on");
+    BROWSER.see("Run nodes in containers");
+    assertTrue(BROWSER.url().endsWith("/manual/deploy#ports-from-32768-on"), BROWSER.url());
+  }
+
+  @Test
+  void longPageOfTheManualListsItsSections() {
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/manual/deploy");
+    BROWSER.click(Kind.LINK, "Sizing");
+    assertTrue(BROWSER.url().endsWith("/manual/deploy#sizing"), BROWSER.url());
   }
 
   private static String script() throws IOException {

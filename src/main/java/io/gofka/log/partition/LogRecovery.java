@@ -315,6 +315,11 @@ public final class LogRecovery {
       toSync.remove(active);
       toSync.add(active);
       repair(List.copyOf(toSync), Math.max(found.provenOffset(), syncedOffset));
+      if (toProve.isEmpty()) { // No index tells the next start of this sync.
+        new SyncedOffsetFile(disk, folder, partition, syncedOffset)
+            .advanceTo(active.endOffset())
+            .run();
+      }
     }
     recoveryPoint.catchUp(List.copyOf(toProve));
     recoveryPoint.startAt(

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
@@ -74,7 +75,7 @@ class TailRewriteTest {
   @ParameterizedTest
   @CsvSource({"true,0", "true,1", "false,0", "false,1"})
   void syncedRecordsAreNotWrittenAgainAfterAKill(boolean fsync, int unsynced) throws IOException {
-    for (int seed = 0; seed < 50; seed++) {
+    for (int seed = 0; seed < 300; seed++) {
       var process = new LogProcess(fsync ? LogConfig.DEFAULT.withFsync() : LogConfig.DEFAULT, NOW);
       byte[] synced = appendAndSync(process);
       for (int i = 0; i < unsynced; i++) {
@@ -97,7 +98,7 @@ class TailRewriteTest {
 
   @Test
   void syncedRecordsAreNotWrittenAgainAfterAFailedSync() throws IOException {
-    for (int seed = 0; seed < 50; seed++) {
+    for (int seed = 0; seed < 300; seed++) {
       var process = new LogProcess(LogConfig.DEFAULT, NOW);
       byte[] synced = appendAndSync(process);
       append(process.log);
@@ -116,11 +117,29 @@ class TailRewriteTest {
     }
   }
 
+  @Test
+  void recordsThatAStartHasSyncedAreNotWrittenAgain() throws IOException {
+    for (int seed = 0; seed < 300; seed++) {
+      var process = new LogProcess(LogConfig.DEFAULT.withFsync(), NOW);
+      process.log.becomeLeader(0);
+      append(process.log);
+      process.kill();
+      process.open(NOW);
+      byte[] synced = process.disk.content(SEGMENT).clone();
+      process.kill();
+
+      loseAnyWrite(process, seed, () -> process.open(NOW));
+
+      assertArrayEquals(synced, process.disk.content(SEGMENT), "seed " + seed);
+    }
+  }
+
   /** The power fails before the first sync of the work. */
   private static void loseAnyWrite(LogProcess process, int seed, Executable work) {
     process.disk.dieAfter(1);
     assertThrows(UncheckedIOException.class, work);
-    process.losePower(new Random(seed));
+    // The first draws of Random hardly differ between small seeds.
+    process.losePower(new Random(new SplittableRandom(seed).nextLong()));
   }
 
   /** Returns the segment's content. */

@@ -5,7 +5,6 @@ import io.gofka.metadata.image.PartitionImage;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -106,19 +105,20 @@ public final class LogElection {
       return new Waiting(WaitReason.NO_LOG, replicas(id -> true));
     }
     LogChoice choice = choose(continuations());
-    Outcome outcome;
-    if (isContradicted(choice)) {
+    List<Integer> rivals = rivalsOf(choice);
+    if (!rivals.isEmpty()) {
       LogChoice best = choose(candidates);
-      outcome =
-          new Waiting(
-              WaitReason.DIVERGED,
-              replicas(
-                  id ->
-                      candidates.containsKey(id) && !candidates.get(id).isPrefixOf(best.chosen())));
-      choice = best;
-    } else {
-      outcome = electIfSafe(choice, waited);
+      List<Integer> others =
+          replicas(
+              id -> candidates.containsKey(id) && !candidates.get(id).isPrefixOf(best.chosen()));
+      // Otherwise a rival only seems to continue all logs, because records are deleted.
+      if (!others.isEmpty()) {
+        choice = best;
+        rivals = others;
+      }
     }
+    Outcome outcome =
+        rivals.isEmpty() ? electIfSafe(choice, waited) : new Waiting(WaitReason.DIVERGED, rivals);
     return allowsUnclean && outcome instanceof Waiting
         ? new Elected(leaderOf(choice), true)
         : outcome;
@@ -193,8 +193,12 @@ public final class LogElection {
   }
 
   private boolean mayBeAnotherBranch(InspectedLog log, InspectedLog best) {
-    boolean hasMissedDeletion = best.lastEpoch() < 0 && log.highWatermark() < best.endOffset();
-    return isAbandoned(log, best) || (hasMissedDeletion && hasIntactLog());
+    if (best.lastEpoch() >= 0) {
+      return log.lastEpoch() < best.lastEpoch();
+    }
+    boolean hasMissedDeletion = log.highWatermark() < best.endOffset() && hasIntactLog();
+    boolean mayBeGivenUp = best.endOffset() > 0 && log.lastEpoch() < state.uncleanLeaderEpoch();
+    return hasMissedDeletion || mayBeGivenUp;
   }
 
   /** Whether only the other log has records from after the last unclean election. */
@@ -208,25 +212,23 @@ public final class LogElection {
     return LogChoice.of(logs, new LogChoice.Context(state, minIsr, state.replicas().size()));
   }
 
-  /** Whether another log may have committed records that differ from the chosen log's. */
-  private boolean isContradicted(LogChoice choice) {
+  /** The brokers whose logs may have committed records that differ from the chosen log's. */
+  private List<Integer> rivalsOf(LogChoice choice) {
+    return replicas(id -> candidates.containsKey(id) && contradicts(id, choice));
+  }
+
+  private boolean contradicts(int id, LogChoice choice) {
+    InspectedLog log = candidates.get(id);
     InspectedLog chosen = choice.chosen();
-    for (Map.Entry<Integer, InspectedLog> each : candidates.entrySet()) {
-      InspectedLog log = each.getValue();
-      long fork = log.commonEndOffset(chosen);
-      // An unclean election has given that branch up, or compaction has removed its last epoch from
-      // the chosen log.
-      boolean isSuperseded =
-          isAbandoned(log, chosen)
-              || (log.lastEpoch() < chosen.lastEpoch() && chosen.highWatermark() > fork);
-      boolean mayBeCommitted =
-          log.highWatermark() > fork
-              || (choice.diverged().contains(each.getKey()) && !hasIntactLog());
-      if (mayBeCommitted && !isSuperseded) {
-        return true;
-      }
-    }
-    return false;
+    long fork = log.commonEndOffset(chosen);
+    // An unclean election has given that branch up, or compaction has removed its last epoch from
+    // the chosen log.
+    boolean isSuperseded =
+        isAbandoned(log, chosen)
+            || (log.lastEpoch() < chosen.lastEpoch() && chosen.highWatermark() > fork);
+    boolean mayBeCommitted =
+        log.highWatermark() > fork || (choice.diverged().contains(id) && !hasIntactLog());
+    return mayBeCommitted && !isSuperseded;
   }
 
   /**

@@ -167,9 +167,7 @@ class LogElectionsTest {
   @ParameterizedTest
   @ValueSource(longs = {10, 20})
   void givenUpLogThatBeginsAfterTheBestLogDoesNotContinueIt(long startOffset) {
-    loseSoleInSyncReplica();
-    var request = new ElectByLogsRequest().withoutBrokers(List.of(1));
-    run(decisions.logElections().elect(request, moment()));
+    giveUpSoleInSyncReplica();
     int epoch = state().leaderEpoch();
     start(Found.WHOLE, 3, 1);
     var givenUp = startOffset < 20 ? log(5) : log();
@@ -178,6 +176,39 @@ class LogElectionsTest {
     report(2, log(5));
     report(3, log(5, 5, epoch));
     assertEquals(3, state().leader());
+  }
+
+  @Test
+  void givenUpLogDoesNotWinAfterAnotherElection() {
+    giveUpSoleInSyncReplica();
+    int epoch = state().leaderEpoch();
+    start(Found.WHOLE, 3);
+    report(2, log(5, 5, epoch));
+    report(3, log(5, 5, epoch));
+    nowMs += BRIEF_MS;
+    report(3, log(5, 5, epoch));
+    assertLeads(3);
+
+    start(Found.WHOLE, 3, 1);
+    var givenUp = log(5).startOffset(10).endOffset(20).highWatermark(20);
+    givenUp.epochs().get(0).startOffset(10);
+    report(1, givenUp);
+    report(2, log(5, 5, epoch));
+    report(3, log(5, 5, epoch));
+
+    assertWaits(WaitReason.DIVERGED, 1);
+  }
+
+  @Test
+  void givenUpLogDoesNotContinueALogWhoseRecordsAreDeleted() {
+    giveUpSoleInSyncReplica();
+    start(Found.WHOLE, 3, 1);
+
+    report(1, log(5).endOffset(20).highWatermark(20));
+    report(2, log().startOffset(10).endOffset(10).highWatermark(10));
+    report(3, log().startOffset(10).endOffset(10).highWatermark(10));
+
+    assertWaits(WaitReason.DIVERGED, 1);
   }
 
   @Test
@@ -365,6 +396,12 @@ class LogElectionsTest {
     report(2, log(5));
     nowMs += LONG_MS;
     report(3, log(5, 5));
+  }
+
+  private void giveUpSoleInSyncReplica() {
+    loseSoleInSyncReplica();
+    var request = new ElectByLogsRequest().withoutBrokers(List.of(1));
+    run(decisions.logElections().elect(request, moment()));
   }
 
   /** A log with one record for each leader epoch that is given. */

@@ -8,9 +8,8 @@ package io.gofka.common;
  */
 public final class ProducerIds {
   /**
-   * A cluster's first producer ids are far lower, and follow the clock, or skip up to 2³³ at a
-   * quick restart. With its first mirror or restored topic, a cluster continues at a random id from
-   * here on.
+   * A cluster's first producer ids are lower. It continues at a random id from here on with its
+   * first mirror or restored topic, or when it has used up the lower ids.
    */
   public static final long FIRST_HIGH_ID = 1L << 40;
 
@@ -27,11 +26,13 @@ public final class ProducerIds {
   }
 
   /**
-   * Whether the id is from before the cluster's first mirror, and must not be given to a producer.
+   * Whether promoted or restored topics refuse the id, so that it must not be given to a producer.
    *
    * @param nextProducerId the first id that the cluster has not allocated
    */
   public static boolean isOutdated(long producerId, long nextProducerId) {
-    return producerId < FIRST_HIGH_ID && nextProducerId >= FIRST_HIGH_ID;
+    return nextProducerId >= FIRST_HIGH_ID
+        && producerId < nextProducerId
+        && !isOwnHighId(producerId, nextProducerId);
   }
 }

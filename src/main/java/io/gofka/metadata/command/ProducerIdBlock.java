@@ -7,6 +7,6 @@ package io.gofka.metadata.command;
  * @param count the number of ids
  */
 public record ProducerIdBlock(long first, int count) {
-  /** Number of ids in a block from the controller. */
+  /** Number of ids in a full block from the controller. */
   public static final int SIZE = 1000;
 }

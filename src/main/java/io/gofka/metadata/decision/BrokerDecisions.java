@@ -5,7 +5,6 @@ import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
 import io.gofka.common.ApiException;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -19,7 +18,6 @@ import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.ControllerRemovalRecord;
 import io.gofka.protocol.message.MetadataRecord;
-import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterBrokerResponse;
 import io.gofka.protocol.message.UnregisterControllerResponse;
@@ -27,16 +25,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 
 /**
- * Decisions about nodes: cluster id, registrations, states of brokers, producer ids. The {@link
- * PartitionSweep} that follows updates the partitions.
+ * Decisions about nodes: cluster id, registrations, states of brokers. The {@link PartitionSweep}
+ * that follows updates the partitions.
  */
 public final class BrokerDecisions {
-  /** Producer ids stay exact in programs that keep numbers as doubles. */
-  private static final long END_OF_FIRST_HIGH_IDS = 1L << 52;
-
   private BrokerDecisions() {}
 
   /**
@@ -156,20 +150,5 @@ public final class BrokerDecisions {
                 new ApiException(
                     ErrorCode.BROKER_ID_NOT_REGISTERED,
                     "no broker " + brokerId + " is registered"));
-  }
-
-  /** For a cluster that gets another one's batches ({@link ProducerIds}); needed only once. */
-  static List<MetadataRecord> continuingAtHighProducerId(
-      ClusterImage image, RandomGenerator random) {
-    if (image.nextProducerId() >= ProducerIds.FIRST_HIGH_ID) {
-      return List.of();
-    }
-    return List.of(
-        new ProducerIdsRecord().brokerId(-1).nextProducerId(firstHighProducerId(random)));
-  }
-
-  /** Random, because the other cluster may have made the same jump. */
-  public static long firstHighProducerId(RandomGenerator random) {
-    return random.nextLong(ProducerIds.FIRST_HIGH_ID, END_OF_FIRST_HIGH_IDS);
   }
 }

@@ -47,7 +47,7 @@ public final class MetadataDecisions {
   private final ReassignmentDecisions reassignments;
   private final FeatureDecisions features;
   private final UserDecisions users;
-  private final ProducerIdBlocks producerIds = new ProducerIdBlocks();
+  private final ProducerIdBlocks producerIds;
   private final RandomGenerator random;
   private final Map<Command<?, ?>, Function<?, ?>> byCommand = new HashMap<>();
 
@@ -67,6 +67,7 @@ public final class MetadataDecisions {
     features = new FeatureDecisions(topicRules);
     users = new UserDecisions(topicIds);
     this.random = random;
+    producerIds = new ProducerIdBlocks(random);
     bindCommands();
   }
 

@@ -135,7 +135,7 @@ public final class MirrorDecisions {
             MirrorImage.NO_THROTTLE,
             0);
     List<MetadataRecord> records = new ArrayList<>(FeatureDecisions.allowing(image, "mirrors"));
-    records.addAll(BrokerDecisions.continuingAtHighProducerId(image, random));
+    records.addAll(ProducerIdBlocks.continuingAtHighId(image, random));
     records.add(changed(image, defaults, request));
     return records;
   }

@@ -2,12 +2,15 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
+import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * Allocates the blocks of producer ids for one controller process.
@@ -15,8 +18,9 @@ import java.util.List;
  * <p>A controller can't tell a restart from a start on a backup, or on the emptied disks of an
  * earlier cluster. Producers may then still run with ids that its metadata doesn't know. So its
  * first block begins at the next id that equals the wall clock in milliseconds, modulo {@link
- * #PERIOD}. That id is past the forgotten ids, unless they were allocated faster than a block a
- * second. If they are older than a period, or the clock was set back, they are met only by chance.
+ * #PERIOD}. That id is past the forgotten ids, unless they were ahead of the clock. Blocks are
+ * therefore small until the clock has caught up. If the forgotten ids are older than a period, or
+ * the clock was set back, they are met only by chance.
  *
  * <p>The rule stores nothing, and so also holds for the metadata of earlier releases, and after the
  * jumps for mirrors and recoveries. A wrong clock skips less than a period.
@@ -25,8 +29,26 @@ public final class ProducerIdBlocks {
   /** As milliseconds, 99 days. */
   public static final long PERIOD = 1L << 33;
 
+  /** Just enough that a broker doesn't request its next block at once. */
+  private static final int SMALL_SIZE = 128;
+
+  /** Ids that are further ahead of the clock count as behind it, as after a random jump. */
+  private static final long MAX_LEAD = 60_000;
+
+  /** The margin is for the small steps that have no random jump, also of earlier releases. */
+  private static final long END_OF_LOW_IDS = ProducerIds.FIRST_HIGH_ID - PERIOD;
+
+  /** Producer ids stay exact in programs that keep numbers as doubles. */
+  private static final long END_OF_FIRST_HIGH_IDS = 1L << 52;
+
+  private final RandomGenerator random;
+
   /** Where this process has skipped to. The proposal of that block may have failed. */
   private long skippedTo = Long.MAX_VALUE;
+
+  public ProducerIdBlocks(RandomGenerator random) {
+    this.random = random;
+  }
 
   /**
    * @param timestampMs wall clock
@@ -45,13 +67,34 @@ public final class ProducerIdBlocks {
       first += Math.floorMod(timestampMs - first, PERIOD);
       skippedTo = first;
     }
+    first = skip(image.nextProducerId(), first, random);
+    long lead = Math.floorMod(first + ProducerIdBlock.SIZE - timestampMs, PERIOD);
+    int size = lead < MAX_LEAD ? SMALL_SIZE : ProducerIdBlock.SIZE;
     return new Decision<>(
-        List.of(
-            new ProducerIdsRecord()
-                .brokerId(request.brokerId())
-                .nextProducerId(first + ProducerIdBlock.SIZE)),
-        new AllocateProducerIdsResponse()
-            .producerIdStart(first)
-            .producerIdLen(ProducerIdBlock.SIZE));
+        List.of(new ProducerIdsRecord().brokerId(request.brokerId()).nextProducerId(first + size)),
+        new AllocateProducerIdsResponse().producerIdStart(first).producerIdLen(size));
+  }
+
+  /**
+   * Where a cluster continues that wants to skip to an id. It reaches the high ids only by a random
+   * jump, because a mirror makes no further jump ({@link ProducerIds}).
+   */
+  public static long skip(long nextProducerId, long wanted, RandomGenerator random) {
+    return nextProducerId < ProducerIds.FIRST_HIGH_ID && wanted >= END_OF_LOW_IDS
+        ? firstHighId(random)
+        : wanted;
+  }
+
+  /** For a cluster that gets another cluster's batches ({@link ProducerIds}); needed only once. */
+  static List<MetadataRecord> continuingAtHighId(ClusterImage image, RandomGenerator random) {
+    if (image.nextProducerId() >= ProducerIds.FIRST_HIGH_ID) {
+      return List.of();
+    }
+    return List.of(new ProducerIdsRecord().brokerId(-1).nextProducerId(firstHighId(random)));
+  }
+
+  /** Random, because the other cluster may have made the same jump. */
+  public static long firstHighId(RandomGenerator random) {
+    return random.nextLong(ProducerIds.FIRST_HIGH_ID, END_OF_FIRST_HIGH_IDS);
   }
 }

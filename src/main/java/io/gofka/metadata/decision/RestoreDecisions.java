@@ -80,7 +80,7 @@ final class RestoreDecisions {
       }
     }
     records.addAll(pointers);
-    records.addAll(BrokerDecisions.continuingAtHighProducerId(image, random));
+    records.addAll(ProducerIdBlocks.continuingAtHighId(image, random));
     return new Decision<>(records, null);
   }
 

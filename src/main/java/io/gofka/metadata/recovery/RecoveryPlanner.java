@@ -4,7 +4,6 @@ import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
 import io.gofka.common.ProducerIds;
 import io.gofka.common.Uuids;
-import io.gofka.metadata.decision.BrokerDecisions;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.NodeIds;
 import io.gofka.metadata.decision.ProducerIdBlocks;
@@ -307,7 +306,7 @@ public final class RecoveryPlanner {
     if (producerId < ProducerIds.FIRST_HIGH_ID
         && uploads.filter(Uploads::hasRestoredTopic).isPresent()) {
       // A restored topic accepts only high ids, and the restore's jump to them is lost.
-      producerId = BrokerDecisions.firstHighProducerId(random);
+      producerId = ProducerIdBlocks.firstHighId(random);
     }
     if (epoch > Integer.MAX_VALUE - 3L * EPOCH_GAP) {
       throw new RecoveryException(
@@ -317,7 +316,7 @@ public final class RecoveryPlanner {
         generation + 1,
         new UUID(random.nextLong(), random.nextLong()),
         (int) above(epoch, EPOCH_GAP),
-        above(producerId, PRODUCER_ID_GAP),
+        ProducerIdBlocks.skip(producerId, above(producerId, PRODUCER_ID_GAP), random),
         above(offset, ID_GAP),
         above(term, EPOCH_GAP));
   }

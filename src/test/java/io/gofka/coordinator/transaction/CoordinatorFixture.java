@@ -175,8 +175,13 @@ final class CoordinatorFixture implements CoordinatorHost {
 
   /** The first mirror is created; so many low ids are still given out after that. */
   void jumpToHighIds(int lateLowIds) {
-    nextProducerId = ProducerIds.FIRST_HIGH_ID - lateLowIds;
-    var jump = new ProducerIdsRecord().nextProducerId(ProducerIds.FIRST_HIGH_ID);
+    skipTo(ProducerIds.FIRST_HIGH_ID);
+    nextProducerId -= lateLowIds;
+  }
+
+  void skipTo(long producerId) {
+    nextProducerId = producerId;
+    var jump = new ProducerIdsRecord().nextProducerId(producerId);
     change(ImageUpdate.apply(image, image.metadataOffset() + 1, List.of(jump)).image());
   }
 

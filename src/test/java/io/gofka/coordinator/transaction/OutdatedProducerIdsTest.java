@@ -34,6 +34,16 @@ class OutdatedProducerIdsTest extends TransactionsTestBase {
     assertEquals(producer(FIRST_HIGH_ID, 1), init().get().producer());
   }
 
+  /** Restored topics refuse such an id, and advise a restart of the producer. */
+  @Test
+  void highIdThatTheClusterHasLeftFarBehindIsReplaced() {
+    world.jumpToHighIds(0);
+    init();
+    world.skipTo(3 * FIRST_HIGH_ID);
+
+    assertEquals(producer(3 * FIRST_HIGH_ID, 0), init().get().producer());
+  }
+
   @Test
   void openTransactionIsAbortedUnderTheLowIdAndItsProducerStaysOut() {
     ProducerIdAndEpoch zombie = begun();

@@ -135,7 +135,7 @@ class MetadataReplayTest {
         case 0 -> BrokerDecisions.createCluster(image, "c", BrokerConfig.DEFAULTS);
         case 1 -> registered(image);
         case 2 ->
-            new ProducerIdBlocks()
+            new ProducerIdBlocks(random)
                 .allocate(
                     image, new AllocateProducerIdsRequest().brokerId(1 + random.nextInt(4)), 0);
         case 3 -> topics.delete(image, Requests.delete(name));

@@ -2,6 +2,7 @@ package io.gofka.metadata.decision;
 
 import static io.gofka.metadata.decision.ProducerIdBlocks.PERIOD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import java.util.HashSet;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,26 +25,29 @@ class ProducerIdBlocksTest {
   private static final long TODAY_MS = 1_800_000_000_000L;
   private static final long DAY_MS = 86_400_000;
 
+  private final Random random = new Random(1);
   private ClusterImage image = Images.cluster(1);
-  private ProducerIdBlocks blocks = new ProducerIdBlocks();
+  private ProducerIdBlocks blocks = new ProducerIdBlocks(random);
 
   private long allocate(long timestampMs) {
     var block = blocks.allocate(image, new AllocateProducerIdsRequest().brokerId(1), timestampMs);
     image = ImageUpdate.apply(image, image.metadataOffset() + 1, block.records()).image();
-    assertEquals(1000, block.reply().producerIdLen());
+    assertEquals(
+        image.nextProducerId(), block.reply().producerIdStart() + block.reply().producerIdLen());
     return block.reply().producerIdStart();
   }
 
   private void startFrom(ClusterImage stored) {
     image = stored;
-    blocks = new ProducerIdBlocks();
+    blocks = new ProducerIdBlocks(random);
   }
 
   @Test
   void blocksOfOneProcessFollowEachOther() {
     long first = allocate(TODAY_MS);
-    assertEquals(first + 1000, allocate(TODAY_MS + DAY_MS));
-    assertEquals(first + 2000, allocate(0));
+    assertEquals(first + 128, allocate(TODAY_MS + DAY_MS));
+    assertEquals(first + 1128, allocate(0));
+    assertEquals(first + 2128, image.nextProducerId());
   }
 
   @Test
@@ -64,7 +69,7 @@ class ProducerIdBlocksTest {
       for (int block = 0; block < 5; block++) {
         long first = allocate(TODAY_MS + laterMs);
         assertTrue(first >= nextProducerId && first < nextProducerId + PERIOD + 5_000);
-        for (long id = first; id < first + 1000; id++) {
+        for (long id = first; id < image.nextProducerId(); id++) {
           assertTrue(given.add(id));
         }
       }
@@ -85,5 +90,46 @@ class ProducerIdBlocksTest {
       startFrom(image);
       assertTrue(allocate(TODAY_MS + day * DAY_MS) < ProducerIds.FIRST_HIGH_ID);
     }
+  }
+
+  private void startWithBrokers(ClusterImage stored, int brokers, long timestampMs) {
+    startFrom(stored);
+    for (int broker = 0; broker < brokers; broker++) {
+      allocate(timestampMs);
+    }
+  }
+
+  @Test
+  void restoreThreeSecondsAfterAStartOfTwentyBrokersContinuesPastTheirIds() {
+    ClusterImage backup = image;
+    startWithBrokers(backup, 20, TODAY_MS);
+    long forgottenEnd = image.nextProducerId();
+    startFrom(backup);
+    assertTrue(allocate(TODAY_MS + 3_000) >= forgottenEnd);
+  }
+
+  @Test
+  void restartsOnceASecondStayBelowTheIdsForMirrors() {
+    for (int second = 0; second < 1_000; second++) {
+      startWithBrokers(image, 3, TODAY_MS + second * 1_000L);
+    }
+    assertTrue(image.nextProducerId() < 2 * PERIOD, "at " + image.nextProducerId());
+  }
+
+  /** A mirror makes no jump then, so a source with the same history must have other ids. */
+  @Test
+  void clustersThatUseUpTheirLowIdsContinueFarApart() {
+    ClusterImage empty = image;
+    long ofSource = firstHighIdWithAStoppedClock(empty);
+    long ofTarget = firstHighIdWithAStoppedClock(empty);
+    assertFalse(ProducerIds.isOwnHighId(ofSource, ofTarget), ofSource + " and " + ofTarget);
+  }
+
+  private long firstHighIdWithAStoppedClock(ClusterImage stored) {
+    image = stored;
+    while (image.nextProducerId() < ProducerIds.FIRST_HIGH_ID) {
+      startWithBrokers(image, 1, TODAY_MS);
+    }
+    return allocate(TODAY_MS);
   }
 }

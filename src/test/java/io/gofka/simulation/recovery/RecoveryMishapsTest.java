@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.common.OffsetAndEpoch;
+import io.gofka.common.ProducerIds;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.election.InspectedLog;
@@ -109,6 +110,14 @@ class RecoveryMishapsTest {
   private ClusterImage imageWith(MetadataRecord record) {
     return ImageUpdate.apply(cluster.image, cluster.image.metadataOffset(), List.of(record))
         .image();
+  }
+
+  @Test
+  void recoveriesThatUseUpTheLowProducerIdsContinueFarApart() {
+    ClusterImage exported = imageWith(ToRecord.lostEpochs(ProducerIds.FIRST_HIGH_ID / 10 * 9));
+    long first = plan(inspections, exported).image().nextProducerId();
+    long second = plan(inspections, exported).image().nextProducerId();
+    assertTrue(Math.abs(first - second) > ProducerIds.FIRST_HIGH_ID, first + " and " + second);
   }
 
   private ClusterImage imageWithElr(int level) {

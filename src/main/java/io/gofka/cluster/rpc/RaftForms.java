@@ -125,7 +125,8 @@ public final class RaftForms {
             .setPrevIndex(append.prevIndex())
             .setPrevTerm(append.prevTerm())
             .setCommitIndex(append.commitIndex())
-            .setRound(append.round());
+            .setRound(append.round())
+            .addAllPrevChecksums(append.prevChecksums());
     for (LogEntry entry : append.entries()) {
       out.addEntries(
           Entry.newBuilder()
@@ -211,6 +212,12 @@ public final class RaftForms {
               entry.getTerm(), ++index, kind(entry.getKind()), Forms.bytes(entry.getPayload())));
     }
     return new RaftMessage.AppendRequest(
-        term, in.getPrevIndex(), in.getPrevTerm(), entries, in.getCommitIndex(), in.getRound());
+        term,
+        in.getPrevIndex(),
+        in.getPrevTerm(),
+        entries,
+        in.getCommitIndex(),
+        in.getRound(),
+        in.getPrevChecksumsList());
   }
 }

@@ -163,7 +163,7 @@ class RaftFormsTest {
           });
     }
     return new RaftMessage.AppendRequest(
-        term, prevIndex, prevTerm, entries, number() - 1, number());
+        term, prevIndex, prevTerm, entries, number() - 1, number(), List.of(random.nextInt()));
   }
 
   private RaftMessage chunk(long term) {

@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.core;
 
+import io.gofka.metadata.raft.KnownEntry;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.Snapshot;
@@ -63,6 +64,7 @@ final class LogReceiver {
     if (log.termAt(prev).isPresent() && !log.hasTermAt(prev, request.prevTerm()) && prev >= 0) {
       throw contradiction(prev, request.prevTerm());
     }
+    compare(prev, request.prevChecksums());
     take(request.entries());
     proven = Math.max(proven, request.lastIndex());
     state.commitUpTo(Math.min(request.commitIndex(), proven));
@@ -72,6 +74,14 @@ final class LogReceiver {
       acknowledge(leader);
     } else {
       acknowledgementOwed = true;
+    }
+  }
+
+  /** The leader's entries up to an index have these checksums, and the terms of both logs agree. */
+  private void compare(long index, List<Integer> ofLeader) {
+    List<Integer> own = state.log.checksumsUpTo(index, ofLeader.size());
+    if (!own.equals(ofLeader.subList(ofLeader.size() - own.size(), ofLeader.size()))) {
+      throw contradiction(index, state.log.termAt(index).orElseThrow());
     }
   }
 
@@ -91,6 +101,8 @@ final class LogReceiver {
         state.out.truncate(index);
         log.append(entry);
         state.out.persist(entry);
+      } else {
+        compare(index, List.of(KnownEntry.of(entry).checksum()));
       }
     }
   }
@@ -103,9 +115,11 @@ final class LogReceiver {
     return new IllegalStateException(
         String.format(
             Locale.ROOT,
-            "%s has entry %d of term %s, is committed up to %d and proven up to %d; %s has one of"
-                + " term %d. Other controllers may have started from old copies of their disks:"
-                + " see docs/cluster.md",
+            "The controllers have lost metadata: %s has entry %d of term %s, is committed up to %d"
+                + " and proven up to %d; %s has another log, with an entry of term %d there."
+                + " A controller has probably started from an old copy of its disk."
+                + " To keep all records, stop all nodes and recover the cluster:"
+                + " see \"A node starts from an old snapshot\" in docs/cluster.md",
             state.self(),
             index,
             state.log.termAt(index),

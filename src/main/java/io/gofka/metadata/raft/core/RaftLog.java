@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.core;
 
+import io.gofka.metadata.raft.KnownEntry;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.Snapshot;
@@ -13,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * The log of one replica in memory: the entries after a base entry, of which only index and term
@@ -140,6 +142,13 @@ final class RaftLog {
 
   private LogEntry at(long index) {
     return entries.get((int) (index - baseIndex - 1));
+  }
+
+  /** Of the last entries up to an index, oldest first; fewer if a snapshot has replaced some. */
+  List<Integer> checksumsUpTo(long index, int count) {
+    return LongStream.rangeClosed(Math.max(firstIndex(), index - count + 1), index)
+        .mapToObj(each -> KnownEntry.of(at(each)).checksum())
+        .toList();
   }
 
   /** Entries from an index up to, not including, another. */

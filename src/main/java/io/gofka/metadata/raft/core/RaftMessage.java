@@ -1,6 +1,7 @@
 package io.gofka.metadata.raft.core;
 
 import io.gofka.common.HostPort;
+import io.gofka.metadata.raft.KnownEntry;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.SnapshotMeta;
 import io.netty.buffer.ByteBuf;
@@ -56,6 +57,9 @@ public sealed interface RaftMessage {
    * @param commitIndex last index that the sender knows to be committed, -1 for none
    * @param round number of the heartbeat round; never decreases within a term, and is returned in
    *     the reply
+   * @param prevChecksums in a probe, the checksums of the last entries up to prevIndex, as in
+   *     {@link KnownEntry}. A voter that starts from an old copy of its disk can elect a second
+   *     leader in a term; equal index and term then don't prove equal logs.
    */
   record AppendRequest(
       long term,
@@ -63,9 +67,21 @@ public sealed interface RaftMessage {
       long prevTerm,
       List<LogEntry> entries,
       long commitIndex,
-      long round)
+      long round,
+      List<Integer> prevChecksums)
       implements RaftMessage {
+    public AppendRequest(
+        long term,
+        long prevIndex,
+        long prevTerm,
+        List<LogEntry> entries,
+        long commitIndex,
+        long round) {
+      this(term, prevIndex, prevTerm, entries, commitIndex, round, List.of());
+    }
+
     public AppendRequest {
+      prevChecksums = List.copyOf(prevChecksums);
       requireTerm(term);
       requireIndex(prevIndex, prevTerm);
       entries = List.copyOf(entries);

@@ -20,6 +20,9 @@ final class Sender {
   /** Heartbeats without an answer after which a chunk is sent again. */
   private static final int CHUNK_RETRY_HEARTBEATS = 3;
 
+  /** Several, because different logs can end with equal entries, such as the start of a term. */
+  private static final int COMPARED_ENTRIES = 16;
+
   private final ReplicaState state;
   private final Replicas replicas;
   private long round;
@@ -124,7 +127,10 @@ final class Sender {
             state.log.termAt(prev).orElseThrow(),
             entries,
             state.commitIndex(),
-            round);
+            round,
+            progress.mode() == Progress.Mode.PROBE
+                ? state.log.checksumsUpTo(prev, COMPARED_ENTRIES)
+                : List.of());
     state.out.send(progress.nodeId, request);
     progress.onSent(request);
   }

@@ -413,4 +413,22 @@ class ReplicationTest {
     effects = a.from("c", new AppendRejected(2, 3, 0, 0, 0, true));
     assertEquals(List.of(), sent(effects, "c", AppendRequest.class));
   }
+
+  /** A voter on an old copy of its disk has voted again in term 1, so two leaders have used it. */
+  @Test
+  void replicaStopsIfItsEntryDiffersFromTheLeadersInTheSameTerm() {
+    var lost = new LogEntry(1, 0, OneReplica.bytes("of the first leader"));
+    OneReplica b = new OneReplica(with(1, voters("a", "b", "c"), lost, data(1, 1)), "b");
+    OneReplica a = new OneReplica(with(1, voters("a", "b", "c"), data(1, 0), data(1, 1)));
+    AppendRequest probe = only(a.win("c"), "b", AppendRequest.class);
+
+    var failure = assertThrows(IllegalStateException.class, () -> b.from("a", probe));
+    assertTrue(failure.getMessage().contains("recover the cluster"), failure::getMessage);
+  }
+
+  @Test
+  void replicaStopsIfItIsSentAnotherEntryWithTheSameIndexAndTerm() {
+    OneReplica a = follower(new LogEntry(1, 0, OneReplica.bytes("of the first leader")));
+    assertThrows(IllegalStateException.class, () -> a.append("b", 2, -1, 0, -1, data(1, 0)));
+  }
 }

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -68,6 +70,18 @@ public class ConnectionOptions extends CommandOutput {
       String addresses = checked(login()::bootstrap).text();
       out().println("Profile '" + login().profile().get() + "': " + addresses);
     }
+  }
+
+  /**
+   * Adds the options that have chosen this cluster to each {@code 'gofka …'} in the text. Otherwise
+   * a pasted command would use the default cluster.
+   */
+  public final String withClusterOptions(String text) {
+    String options =
+        LoginOptions.CLUSTER_OPTIONS.stream()
+            .flatMap(name -> option(name).map(value -> " " + name + " " + value).stream())
+            .collect(Collectors.joining());
+    return text.replaceAll("('gofka [^']+)'", "$1" + Matcher.quoteReplacement(options) + "'");
   }
 
   /** TLS and login. The first call may ask for the password. */

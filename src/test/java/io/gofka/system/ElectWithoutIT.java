@@ -134,7 +134,11 @@ class ElectWithoutIT {
 
   private void follow(String diagnosis) throws Exception {
     String command = find("'gofka (cluster elect-leaders[^']+)'", diagnosis);
-    assertHas("Elected the leaders of 1 partition.", gofka(0, command + " --yes"));
+    var calls = new CommandLineCalls();
+    List<String> pasted = List.of((command + " --yes --timeout 600").split(" ", -1));
+    assertTrue(command.endsWith(" --bootstrap " + behind.bootstrap()), command);
+    assertEquals(0, calls.run(pasted), () -> calls.out + " " + calls.err);
+    assertHas("Elected the leaders of 1 partition.", calls.out.toString());
     KafkaClients.send(behind.bootstrap(), ORDERS, List.of("afterwards"));
   }
 

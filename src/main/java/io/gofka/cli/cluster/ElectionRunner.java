@@ -188,6 +188,8 @@ final class ElectionRunner {
     String separator = connection.json() ? " " : System.lineSeparator();
     return obstacles.isEmpty()
         ? 0
-        : connection.fail(new CommandError("NO_LEADER", String.join(separator, obstacles)));
+        : connection.fail(
+            new CommandError(
+                "NO_LEADER", connection.withClusterOptions(String.join(separator, obstacles))));
   }
 }

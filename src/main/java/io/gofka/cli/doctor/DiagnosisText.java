@@ -8,6 +8,7 @@ import io.gofka.tools.doctor.cluster.ClusterChecks;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A diagnosis for people: a line for each finding, and its remedy below it. */
 final class DiagnosisText {
@@ -15,7 +16,10 @@ final class DiagnosisText {
 
   private DiagnosisText() {}
 
-  static String of(Diagnosis diagnosis) {
+  /**
+   * @param forCluster completes the commands in the remedies for the cluster
+   */
+  static String of(Diagnosis diagnosis, UnaryOperator<String> forCluster) {
     List<String> lines = new ArrayList<>(List.of("Connection"));
     List<String> skipped = new ArrayList<>();
     boolean isInCluster = false;
@@ -34,6 +38,7 @@ final class DiagnosisText {
               word(finding.status()), finding.check().title(), Printable.of(finding.text())));
       finding
           .remedy()
+          .map(it -> finding.check().isOfCluster() ? forCluster.apply(it) : it)
           .ifPresent(it -> lines.add(LINE.formatted("", "", "Remedy: " + Printable.of(it))));
     }
     lines.add("");

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -110,7 +111,7 @@ public final class DoctorCommand implements Callable<Integer> {
       findings.addAll(ClusterChecks.skipped());
     }
     Diagnosis diagnosis = new Diagnosis(findings);
-    connection.print(DiagnosisText.of(diagnosis), diagnosis.json());
+    connection.print(DiagnosisText.of(diagnosis, connection::withClusterOptions), diagnosis.json());
     connection.out().flush();
     if (bundleFile == null) {
       return exitCode(diagnosis);
@@ -130,7 +131,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private int write(Bundle bundle, Diagnosis diagnosis) {
-    bundle.add("findings.txt", DiagnosisText.of(diagnosis) + "\n");
+    bundle.add("findings.txt", DiagnosisText.of(diagnosis, UnaryOperator.identity()) + "\n");
     bundle.add("findings.json", diagnosis.json().encodePrettily() + "\n");
     bundle.add(
         "command-line.txt",

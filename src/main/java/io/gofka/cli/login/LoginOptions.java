@@ -43,6 +43,10 @@ public final class LoginOptions {
   static final String CONFIG = "--command-config";
   private static final String PASSWORD_VARIABLE = "GOFKA_PASSWORD";
 
+  /** The options that can choose a cluster. */
+  public static final List<String> CLUSTER_OPTIONS =
+      List.of(BOOTSTRAP, ProfileOption.OPTION, CONFIG);
+
   @Option(names = USER, paramLabel = "USER", description = "Log in as this user.")
   private String user;
 

@@ -91,6 +91,10 @@ class DoctorRemediesTest {
 
     String command = "metadata end-hold";
     assertTrue(Doctor.at(node.address()).remedy("disks").contains("'gofka " + command + "'"));
+    var calls = new CommandLineCalls();
+    calls.run(List.of("doctor", "-b", node.address(), "--timeout", "600"));
+    String forPasting = "'gofka %s --bootstrap %s'".formatted(command, node.address());
+    assertTrue(calls.out.toString().contains(forPasting), calls.out::toString);
     gofka(command + " --yes");
     Await.until("no warning", () -> !Doctor.at(node.address()).problems().contains(warning));
   }

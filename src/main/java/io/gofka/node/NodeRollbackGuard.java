@@ -1,15 +1,11 @@
 package io.gofka.node;
 
 import io.gofka.metadata.node.RollbackGuardVerticle;
-import io.gofka.node.config.NodeConfig;
 import io.gofka.node.recovery.FileRecoveryMarks;
 import io.vertx.core.Future;
-import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * Runs the {@link RollbackGuardVerticle} on a broker whose metadata may get older than its logs.
- */
+/** Runs the {@link RollbackGuardVerticle} on a broker. */
 final class NodeRollbackGuard {
   private final NodeContext node;
   private final NodeDirectories directories;
@@ -22,7 +18,7 @@ final class NodeRollbackGuard {
 
   /** Before the node gets any metadata. */
   Future<Void> start() {
-    if (!node.config().server().isBroker() || isAllInOneDirectory(node.config())) {
+    if (!node.config().server().isBroker()) {
       return Future.succeededFuture();
     }
     guard =
@@ -42,13 +38,6 @@ final class NodeRollbackGuard {
             .loops()
             .callOnControlLoop(() -> guard.get().onRegistered(brokerEpoch))
             .recover(NodeRollbackGuard::refusal);
-  }
-
-  private static boolean isAllInOneDirectory(NodeConfig config) {
-    Path data = config.server().dataDir().toAbsolutePath().normalize();
-    return !config.opensNodePort()
-        && config.server().logDirs().stream()
-            .allMatch(logs -> logs.toAbsolutePath().normalize().equals(data));
   }
 
   private static Future<Void> refusal(Throwable cause) {

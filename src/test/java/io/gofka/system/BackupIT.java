@@ -196,6 +196,38 @@ class BackupIT {
 
   @Test
   @InLongRuns
+  void brokerThatARestoreHasLeftOutStopsAlthoughASnapshotHasReplacedItsEntry() throws Exception {
+    BrokerSettings settings =
+        CLUSTER.with("metadata.log.max.record.bytes.between.snapshots", "1").allowingInLog(LOST);
+    try (Cluster cluster = Cluster.separate(1, 2, settings)) {
+      Broker controller = cluster.node(1);
+      Broker restored = cluster.node(Cluster.FIRST_BROKER_ID);
+      Broker leftOut = cluster.node(Cluster.FIRST_BROKER_ID + 1);
+      bootstrap = restored.bootstrap();
+      start(cluster.nodes());
+      restored.stop();
+      controller.stop();
+      TestFolders.copy(restored.dataDir(), backupOf(restored));
+      TestFolders.copy(controller.dataDir(), backupOf(controller));
+      start(List.of(controller, restored));
+      create(LATER, 2);
+      send(bootstrap, LATER, List.of("kept"));
+      leftOut.stop();
+
+      restore(List.of(controller, restored));
+      for (int i = 0; i < 50; i++) {
+        create(new TopicPartition("more-" + i, 0), 1);
+      }
+      controller.stop();
+      start(List.of(controller));
+      leftOut.launch();
+
+      assertStopsForLostMetadata(leftOut);
+    }
+  }
+
+  @Test
+  @InLongRuns
   void nodeStopsWhenALaggingNodeAndAnOldSnapshotHaveFormedTheMajority() throws Exception {
     try (Cluster cluster = Cluster.combined(3, CLUSTER.allowingInLog(LOST))) {
       bootstrap = cluster.bootstrap();

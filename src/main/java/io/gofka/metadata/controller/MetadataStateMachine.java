@@ -3,6 +3,7 @@ package io.gofka.metadata.controller;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
+import io.gofka.metadata.image.QuorumHistory;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayDeque;
@@ -82,8 +83,7 @@ public final class MetadataStateMachine {
               foreign,
               next.index));
     }
-    ImageChange change = withController(ImageUpdate.apply(committed, index, foreign));
-    committed = change.image();
+    ImageChange change = commit(ImageUpdate.apply(committed, index, foreign), foreign.isEmpty());
     if (next == null) {
       decided = committed;
     } // Otherwise it is an entry of the log itself, such as a configuration, between two proposals.
@@ -95,7 +95,20 @@ public final class MetadataStateMachine {
     if (own.index != index) {
       throw new IllegalStateException("entry " + index + " is committed before entry " + own.index);
     }
-    ImageChange change = withController(own.change);
+    return commit(own.change, false);
+  }
+
+  /**
+   * @param isOfRaft whether the entry begins a term or changes the voters; no proposal is empty
+   */
+  private ImageChange commit(ImageChange applied, boolean isOfRaft) {
+    ClusterImage image = applied.image();
+    QuorumHistory history = committed.quorumHistory();
+    boolean isEvent = isOfRaft || !image.controllers().equals(committed.controllers());
+    if (isEvent && !image.clusterId().isEmpty()) {
+      history = history.with(image.metadataOffset(), image.controllers().values());
+    }
+    ImageChange change = withController(applied.with(image.withQuorumHistory(history)));
     committed = change.image();
     return change;
   }

@@ -38,6 +38,7 @@ import org.pcollections.TreePVector;
  * @param deletedTopicIds of the latest deletions that this node has seen, oldest first. They tell a
  *     deleted topic from a topic that older metadata lacks. Nodes may differ: no decision of a
  *     controller may depend on them.
+ * @param quorumHistory complete only in committed images
  */
 public record ClusterImage(
     String clusterId,
@@ -59,7 +60,8 @@ public record ClusterImage(
     MirrorsImage mirrors,
     TiersImage tiers,
     PSortedMap<String, PSortedSet<String>> groupsByUser,
-    PVector<UUID> deletedTopicIds) {
+    PVector<UUID> deletedTopicIds,
+    QuorumHistory quorumHistory) {
   public static final int MAX_DELETED_TOPIC_IDS = 1_000;
 
   /** Before the first record. */
@@ -96,23 +98,29 @@ public record ClusterImage(
         MirrorsImage.EMPTY,
         TiersImage.EMPTY,
         TreePMap.empty(),
-        TreePVector.empty());
+        TreePVector.empty(),
+        QuorumHistory.EMPTY);
   }
 
   /** A copy with another active controller. */
   public ClusterImage withControllerId(int brokerId) {
-    return with(brokerId, tiers, deletedTopicIds);
+    return with(brokerId, tiers, deletedTopicIds, quorumHistory);
   }
 
   public ClusterImage withTiers(TiersImage other) {
-    return with(controllerId, other, deletedTopicIds);
+    return with(controllerId, other, deletedTopicIds, quorumHistory);
   }
 
   public ClusterImage withDeletedTopicIds(List<UUID> ids) {
-    return with(controllerId, tiers, TreePVector.from(ids));
+    return with(controllerId, tiers, TreePVector.from(ids), quorumHistory);
   }
 
-  private ClusterImage with(int brokerId, TiersImage otherTiers, PVector<UUID> deleted) {
+  public ClusterImage withQuorumHistory(QuorumHistory history) {
+    return with(controllerId, tiers, deletedTopicIds, history);
+  }
+
+  private ClusterImage with(
+      int brokerId, TiersImage otherTiers, PVector<UUID> deleted, QuorumHistory history) {
     return new ClusterImage(
         clusterId,
         metadataOffset,
@@ -133,7 +141,8 @@ public record ClusterImage(
         mirrors,
         otherTiers,
         groupsByUser,
-        deleted);
+        deleted,
+        history);
   }
 
   public Optional<TopicImage> topic(String name) {

@@ -1,6 +1,8 @@
 package io.gofka.metadata.node;
 
 import io.gofka.common.Loggers;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.QuorumHistory.Event;
 import io.gofka.metadata.raft.KnownEntry;
 import io.gofka.metadata.raft.Recovery;
 import io.gofka.platform.disk.Disk;
@@ -13,7 +15,8 @@ import org.slf4j.Logger;
 
 /**
  * The file {@code .metadata-entry} beside a broker's partitions. Its lines are the quorum, the
- * index and the checksum of a {@link KnownEntry}, and {@code applied} or {@code lost}.
+ * index and the checksum of a {@link KnownEntry}, and {@code applied} or {@code lost}. The two
+ * numbers of an {@link Event} may follow.
  *
  * <p>The first log directory that works gets the file. The shards report failing directories. All
  * methods block.
@@ -28,8 +31,18 @@ final class FileKnownEntry {
   /**
    * @param quorum see {@link #quorum}
    * @param isLost whether the quorum was found to lack the entry
+   * @param lastEvent of the quorum's history up to the entry; empty if unknown
    */
-  record Content(String quorum, KnownEntry entry, boolean isLost) {}
+  record Content(String quorum, KnownEntry entry, boolean isLost, Optional<Event> lastEvent) {
+    /** Whether the image is known to come from a log that lacks the entry. */
+    boolean contradicts(ClusterImage image) {
+      Optional<Event> other = image.quorumHistory().lastUpTo(entry.index());
+      return image.metadataOffset() >= entry.index()
+          && lastEvent.isPresent()
+          && other.isPresent()
+          && !other.equals(lastEvent);
+    }
+  }
 
   private final List<Disk> disks;
 
@@ -67,17 +80,25 @@ final class FileKnownEntry {
   private static Content parse(byte[] file) {
     List<String> lines = new String(file, StandardCharsets.UTF_8).lines().toList();
     var entry = new KnownEntry(Long.parseLong(lines.get(1)), Integer.parseInt(lines.get(2)));
-    return new Content(lines.get(0), entry, lines.get(3).equals(LOST));
+    Optional<Event> lastEvent =
+        lines.size() > 4
+            ? Optional.of(new Event(Long.parseLong(lines.get(4)), Long.parseLong(lines.get(5))))
+            : Optional.empty();
+    return new Content(lines.get(0), entry, lines.get(3).equals(LOST), lastEvent);
   }
 
   void write(Content content) {
     String text =
-        "%s\n%s\n%s\n%s\n"
+        "%s\n%s\n%s\n%s\n%s"
             .formatted(
                 content.quorum(),
                 content.entry().index(),
                 content.entry().checksum(),
-                content.isLost() ? LOST : "applied");
+                content.isLost() ? LOST : "applied",
+                content
+                    .lastEvent()
+                    .map(it -> it.index() + "\n" + it.processes() + "\n")
+                    .orElse(""));
     for (Disk disk : disks) {
       try {
         if (!disk.isFull()) { // The reserve is for more urgent files.

@@ -22,22 +22,23 @@ import java.util.Optional;
  * of their disks. With their leaders, retention times and topics, the broker would delete records.
  *
  * <p>The broker stores the last entry that it has applied. The entry is lost if another entry is
- * committed at its index, if a later registration has no higher index, or if the controller that
- * sends the metadata says so. The finding is stored too, because an entry can't be compared once a
- * snapshot has replaced it.
+ * committed at its index, if a later registration has no higher index, if the quorum's history up
+ * to that index differs, or if the controller that sends the metadata says so. The finding is
+ * stored too.
+ *
+ * <p>A write begins at once, and changes that arrive meanwhile share the next write. The metadata
+ * doesn't wait for the write, because a slow disk would then delay each failover.
  */
 public final class RollbackGuardVerticle extends ImageVerticle {
-  /** From a change to its write, so that a series of changes is written once. */
-  private static final long DELAY_MS = 1_000;
-
   private final FileKnownEntry file;
   private final Promise<Void> caughtUp = Promise.promise();
   private String quorum;
   private Optional<KnownEntry> known = Optional.empty();
+  private Optional<Content> stored = Optional.empty();
+  private ClusterImage applied = ClusterImage.EMPTY;
   private long indexAtStart = -1;
   private boolean isLost;
   private boolean isUnwritten;
-  private long timer = -1;
   private Future<Void> written = Future.succeededFuture();
 
   /**
@@ -56,7 +57,8 @@ public final class RollbackGuardVerticle extends ImageVerticle {
     return vertx.executeBlocking(() -> file.read(quorum), false).compose(this::begin);
   }
 
-  private Future<?> begin(Optional<Content> stored) {
+  private Future<?> begin(Optional<Content> found) {
+    stored = found;
     known = stored.map(Content::entry);
     indexAtStart = knownIndex();
     if (stored.filter(Content::isLost).isPresent()) {
@@ -88,6 +90,11 @@ public final class RollbackGuardVerticle extends ImageVerticle {
     if (quorum.isEmpty()) {
       quorum = FileKnownEntry.quorum(image.clusterId(), RecoverySetting.in(image));
     }
+    applied = image;
+    if (stored.filter(content -> content.contradicts(image)).isPresent()) {
+      onLost();
+    }
+    maybeWrite();
     if (image.metadataOffset() >= indexAtStart) {
       caughtUp.tryComplete();
     }
@@ -100,9 +107,10 @@ public final class RollbackGuardVerticle extends ImageVerticle {
         onLost();
       } else if (entry.index() > knownIndex() && entry.isData() && !isLost) {
         known = Optional.of(KnownEntry.of(entry));
-        scheduleWrite();
+        isUnwritten = true;
       }
     }
+    maybeWrite();
   }
 
   private long knownIndex() {
@@ -122,19 +130,17 @@ public final class RollbackGuardVerticle extends ImageVerticle {
     return ("The controllers have lost metadata: their log lacks entry %s, which this broker has applied."
             + " A controller has probably started from an old copy of its disk."
             + " To keep all records, stop all nodes and recover the cluster: see \"A node starts from an old snapshot\" in docs/cluster.md."
-            + " To accept the controllers' metadata as it is, delete the file %s in %s")
+            + " Only if you have put the right disk back, delete the file %s in %s")
         .formatted(knownIndex(), FileKnownEntry.NAME, file.directories());
   }
 
-  private void scheduleWrite() {
-    if (!isUnwritten) {
-      isUnwritten = true;
-      timer = vertx.setTimer(DELAY_MS, due -> written.onComplete(idle -> maybeWrite()));
-    }
+  /** The history up to the entry is known once its image is. */
+  private boolean isWriteDue() {
+    return isUnwritten && applied.metadataOffset() >= knownIndex();
   }
 
   private void maybeWrite() {
-    if (isUnwritten) {
+    if (isWriteDue() && written.isComplete()) {
       write();
     }
   }
@@ -142,8 +148,12 @@ public final class RollbackGuardVerticle extends ImageVerticle {
   private void write() {
     isUnwritten = false;
     if (!quorum.isEmpty()) {
-      Content content = new Content(quorum, known.orElseThrow(), isLost);
+      var content =
+          new Content(
+              quorum, known.orElseThrow(), isLost, applied.quorumHistory().lastUpTo(knownIndex()));
+      stored = Optional.of(content);
       written = written.transform(before -> store(content));
+      written.onComplete(done -> maybeWrite());
     }
   }
 
@@ -158,8 +168,9 @@ public final class RollbackGuardVerticle extends ImageVerticle {
 
   @Override
   public Future<?> stop() {
-    vertx.cancelTimer(timer);
-    maybeWrite();
+    if (isWriteDue()) {
+      write();
+    }
     return super.stop().eventually(() -> written.otherwiseEmpty());
   }
 }

@@ -13,6 +13,7 @@ import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirrorsImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.PersistentList;
+import io.gofka.metadata.image.QuorumHistory;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.TierPointer;
@@ -102,6 +103,7 @@ public final class ImageUpdate {
   private TiersImage tiers;
   private PSortedMap<String, PSortedSet<String>> groupsByUser;
   private PVector<UUID> deletedTopicIds;
+  private QuorumHistory quorumHistory;
 
   /** A topic with new or changed partitions. */
   private static final class TopicUpdate {
@@ -149,6 +151,7 @@ public final class ImageUpdate {
     tiers = image.tiers();
     groupsByUser = image.groupsByUser();
     deletedTopicIds = image.deletedTopicIds();
+    quorumHistory = image.quorumHistory();
   }
 
   /**
@@ -208,6 +211,7 @@ public final class ImageUpdate {
       require(clusterId.isEmpty(), record, "the cluster has the id " + clusterId);
       clusterId = cluster.clusterId();
       deletedTopicIds = deletedTopicIds.plusAll(cluster.deletedTopicIds());
+      quorumHistory = ToImage.quorumHistory(cluster);
     } else {
       applyToSecurity(record);
     }
@@ -530,7 +534,8 @@ public final class ImageUpdate {
             mirrors,
             tiers,
             groupsByUser,
-            deletedTopicIds);
+            deletedTopicIds,
+            quorumHistory);
     return new ImageChange(
         image,
         changed,

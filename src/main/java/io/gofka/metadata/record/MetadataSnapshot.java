@@ -3,6 +3,7 @@ package io.gofka.metadata.record;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.ClusterRecord.QuorumEvent;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.NodeIdRecord;
@@ -46,7 +47,11 @@ public final class MetadataSnapshot {
       records.add(
           new ClusterRecord()
               .clusterId(image.clusterId())
-              .deletedTopicIds(List.copyOf(image.deletedTopicIds())));
+              .deletedTopicIds(List.copyOf(image.deletedTopicIds()))
+              .quorumEvents(
+                  image.quorumHistory().events().stream()
+                      .map(it -> new QuorumEvent().index(it.index()).processes(it.processes()))
+                      .toList()));
     }
     image
         .featureLevels()

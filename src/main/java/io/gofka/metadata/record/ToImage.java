@@ -14,6 +14,7 @@ import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.QuorumHistory;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.TierPointer;
@@ -23,6 +24,7 @@ import io.gofka.protocol.message.AclRecord;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.BrokerRecord.BrokerRecordFeature;
 import io.gofka.protocol.message.ClientQuotaRecord;
+import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.ControllerRecord;
 import io.gofka.protocol.message.ControllerRecord.ControllerRecordFeature;
@@ -212,5 +214,12 @@ public final class ToImage {
         record.host(),
         record.operation(),
         record.permissionType());
+  }
+
+  static QuorumHistory quorumHistory(ClusterRecord record) {
+    return new QuorumHistory(
+        record.quorumEvents().stream()
+            .map(event -> new QuorumHistory.Event(event.index(), event.processes()))
+            .toList());
   }
 }

@@ -99,7 +99,8 @@ public final class ScriptedCluster {
         ClusterImage.EMPTY.mirrors(),
         ClusterImage.EMPTY.tiers(),
         ClusterImage.EMPTY.groupsByUser(),
-        ClusterImage.EMPTY.deletedTopicIds());
+        ClusterImage.EMPTY.deletedTopicIds(),
+        ClusterImage.EMPTY.quorumHistory());
   }
 
   private static BrokerImage broker(int id, boolean fenced) {

@@ -85,7 +85,8 @@ class StopPermitsTest {
         ClusterImage.EMPTY.mirrors(),
         ClusterImage.EMPTY.tiers(),
         ClusterImage.EMPTY.groupsByUser(),
-        ClusterImage.EMPTY.deletedTopicIds());
+        ClusterImage.EMPTY.deletedTopicIds(),
+        ClusterImage.EMPTY.quorumHistory());
   }
 
   private QuorumState quorum() {

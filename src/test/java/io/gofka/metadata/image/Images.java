@@ -122,7 +122,8 @@ public final class Images {
         mirrors,
         tiers,
         image.groupsByUser(),
-        image.deletedTopicIds());
+        image.deletedTopicIds(),
+        image.quorumHistory());
   }
 
   private static PSortedMap<ConfigResource, PMap<String, String>> configs(

@@ -225,7 +225,8 @@ final class ReplicatingNode implements AutoCloseable {
         ClusterImage.EMPTY.mirrors(),
         ClusterImage.EMPTY.tiers(),
         ClusterImage.EMPTY.groupsByUser(),
-        ClusterImage.EMPTY.deletedTopicIds());
+        ClusterImage.EMPTY.deletedTopicIds(),
+        ClusterImage.EMPTY.quorumHistory());
   }
 
   /** It hears of this image. */

@@ -129,6 +129,7 @@ final class CommittedRecords {
     seen.highWatermark = highWatermark;
     if (leads != seen.leadsInEpoch) {
       seen.leadsInEpoch = leads;
+      // A leader that is replaced already may lack what its successor has committed.
       if (leads >= 0 && leads == newestEpoch) {
         requireWhole(broker, shard, partition, "leads in epoch " + leads);
       }

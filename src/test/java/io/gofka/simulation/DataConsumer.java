@@ -182,6 +182,8 @@ final class DataConsumer {
       return;
     }
     if (result.error() != ErrorCode.NONE) {
+      // A follower may lag, or have records that it has yet to truncate. So only a leader must know
+      // each position of a consumer.
       boolean fine =
           DataClients.RETRIABLE.contains(result.error())
               || (result.error() == ErrorCode.OFFSET_OUT_OF_RANGE && !fromLeader);

@@ -119,6 +119,7 @@ final class DataProducer {
       nextSequence = 0;
       acknowledgedUpTo = 0;
     }
+    // Overtaken first batches are left to SHORT_LIVED, which has a first batch again and again.
     int most = everAcknowledged || kind == Kind.SHORT_LIVED ? MOST_CONNECTIONS * maxInFlight : 1;
     if (!clients.isStopped() && unacknowledged.size() < (maxInFlight == 1 ? 1 : most)) {
       unacknowledged.add(build());

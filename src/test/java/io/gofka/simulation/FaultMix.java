@@ -129,7 +129,11 @@ record FaultMix(
     return ofReplication(random, 1, 1);
   }
 
-  /** With timeouts and a time of faults that are so many times as long. */
+  /**
+   * With timeouts and a time of faults that are so many times as long. The disks and voters of the
+   * controllers are left to {@link RaftSimulation}: to a broker, their faults look like a crash or
+   * a pause.
+   */
   static FaultMix ofReplication(SplittableRandom random, int timeouts, int faultPhase) {
     long timeoutMs = timeouts * (random.nextBoolean() ? 500L : 1000L);
     int nodes = random.nextInt(3) == 0 ? 3 : 1;

@@ -55,6 +55,7 @@ final class LateCalls {
   }
 
   private <R> Future<R> onArrival(SimulatedBroker at, Supplier<Future<R>> question) {
+    // No delay reaches beyond the healing, since progress is timed from then on.
     long leftMicros = workload.cluster().mix().faultPhaseMicros() - world.nowMicros();
     if (leftMicros <= 0 || !world.chance(3 * probability)) {
       return question.get();

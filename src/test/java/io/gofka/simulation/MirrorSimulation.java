@@ -88,6 +88,7 @@ public final class MirrorSimulation {
     liveness.requireConvergence("after the promotion");
     for (MirroredTopicImage topic : workload.mirrored()) {
       workload.invariants().requirePromoted(topic);
+      // After a power failure, the source may have deleted or compacted what the copy has lost.
       if (workload.operator().isPlanned(topic.topicId())
           && !workload.invariants().hasFallen(topic)) {
         workload.count(Situation.PLANNED_AND_COMPARED);

@@ -74,6 +74,8 @@ final class MirrorSource {
     }
     create(EVENTS);
     create(TABLE);
+    // Not both in one seed: the invariants know a divergence by a copied batch that the source has
+    // lost, and a gap at the end has no batch.
     if (!faults.contains(Fault.TRUNCATION)) {
       current(TABLE).get(0).cleanLastBatch();
     }

@@ -94,6 +94,7 @@ final class Operator {
 
   /** Whether the disk of a node may be lost without more than a promise of Raft being lost. */
   boolean mayLoseDisk(SimulatedNode node) {
+    // The disks that a majority needs are known only when the voters don't change.
     if (isPending()) {
       return false;
     }

@@ -72,7 +72,8 @@ final class TransactionalProducer {
   private final Map<Integer, Integer> leaderEpochs = new HashMap<>();
 
   /**
-   * The first batch to a log is sent alone. {@link DataProducer.Kind#SHORT_LIVED} sends several.
+   * The first batch to a log is sent alone, because these requests overtake each other, unlike
+   * those of one connection. {@link DataProducer.Kind#SHORT_LIVED} sends several.
    */
   private final Set<Writer> knownIn = new HashSet<>();
 
@@ -116,6 +117,7 @@ final class TransactionalProducer {
 
   private Void use(ProducerIdAndEpoch given, String request) {
     workload.transactions().onGiven(this, given, request);
+    // The history doesn't follow logs that may lose committed batches.
     if (!workload.isLossy()) {
       workload.transactions().requireStored(job.id(), given);
     }
@@ -355,6 +357,7 @@ final class TransactionalProducer {
           case TRANSACTION_ABORTABLE, INVALID_TXN_STATE -> job.allowsLateEnds();
           default -> false;
         };
+    // A log that has lost its end may have lost the epoch or the transaction of any producer.
     if (!justified && !workload.isLossy()) {
       throw new Violation(
           "producers fail only when they are fenced",

@@ -101,6 +101,8 @@ final class SendSimulation {
       at(begunMs + FAULTY_MS, () -> faulty = false);
       runUntilAnswered();
       nowMs += SILENCE_MS;
+      // Only between the rounds: no producer can prevent a duplicate if a broker forgets it while a
+      // batch is repeated.
       if (random.nextBoolean()) {
         partitions.forEach(SimulatedPartition::forgetProducers);
       }

@@ -63,6 +63,7 @@ final class BalancingRules {
 
   /** A replica has caught up, which may have completed a move. */
   void checkCatchUp(TopicPartition partition, PartitionImage before) {
+    // An operator may choose a move that shrinks the ISR.
     if (!ofOperator.contains(partition)) {
       checkIsr(partition, before, cluster.state(partition));
     }
@@ -164,6 +165,7 @@ final class BalancingRules {
         && cluster.partitions().entrySet().stream()
             .filter(it -> !ofOperator.contains(it.getKey()))
             .map(Map.Entry::getValue)
+            // A cancellation must not drop an eligible leader replica.
             .filter(it -> it.isReassigning() && it.hasLeader() && it.elr().isEmpty())
             .anyMatch(
                 it ->
@@ -182,6 +184,7 @@ final class BalancingRules {
       PartitionImage state = entry.getValue();
       if (state.isReassigning() && !operatorMoves.contains(entry.getKey())) {
         isMoving = true;
+        // The balancer touches no partition without a leader, and may wait during an outage.
         require(!state.hasLeader() || down.size() > maxDead, "left the move %s", entry);
       } else if (replaces && state.hasLeader() && state.isUnderReplicated()) {
         for (int id : cluster.activeBrokers()) {

@@ -105,6 +105,7 @@ public class CopiesSimulationTest {
     void all() {
       while (world.nowMicros() < 12 * DELAY_MICROS) {
         pass(world.about(20 * World.SECONDS));
+        // A recovered cluster may not know its own last marks, and then waits for a claim.
         BucketCluster cluster = any(clusters);
         assertTrue(
             hasCopies || recovered.contains(cluster) || !cluster.hasConflict(),
@@ -281,6 +282,8 @@ public class CopiesSimulationTest {
       Set<String> garbage = bucket.uploads();
       garbage.removeAll(last.needed());
       for (TieredTopicImage topic : last.image.tiers().topics().values()) {
+        // An object of a later generation may be an upload that is yet to be committed, so it
+        // stays.
         assertTrue(topic.history(0).commits().size() <= 7, topic::toString);
         assertEquals(
             List.of(),

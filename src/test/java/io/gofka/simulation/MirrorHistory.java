@@ -160,6 +160,7 @@ final class MirrorHistory {
 
   void onOffset(TopicIdPartition id, long offset) {
     Log log = logs.get(id);
+    // An offset that was copied before a power failure may lie beyond the shortened log.
     if (log != null) {
       log.require(
           offset <= log.committedEnd || log.hasFallen,
@@ -195,10 +196,7 @@ final class MirrorHistory {
           requireNothingUndecided(log, broker, shard, here);
         }
         log.require(
-            here.logStartOffset() <= log.source.logStartOffset()
-                || !workload.source().has(topic.sourceTopicId()),
-            "nothing is omitted",
-            () -> here);
+            here.logStartOffset() <= log.source.logStartOffset(), "nothing is omitted", () -> here);
       }
     }
   }
@@ -255,8 +253,9 @@ final class MirrorHistory {
         boolean omits =
             log.source.batches().stream()
                 .anyMatch(it -> it.baseOffset() >= from && it.nextOffset() <= batch.baseOffset());
+        // A source that has lost this batch may have written other batches into the gap since.
         log.require(
-            !omits || log.source.hasLostAny(), "nothing is omitted", () -> from + " to " + batch);
+            !omits || log.source.hasLost(batch), "nothing is omitted", () -> from + " to " + batch);
       } else if (batch.recordsCount() == 0) {
         workload.count(Situation.GAP_AT_THE_END);
         boolean omits =

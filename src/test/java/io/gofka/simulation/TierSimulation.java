@@ -86,7 +86,6 @@ public final class TierSimulation {
     nemesis.start();
     world.runUntil(cluster.mix().faultPhaseMicros());
     Remains amidFaults = remains();
-    boolean wasWhole = workload.lostObject().isEmpty();
     world.trace("=== heal");
     nemesis.stop();
     new Liveness(cluster).healAll();
@@ -100,7 +99,8 @@ public final class TierSimulation {
         "at rest, the bucket has only what manifests name",
         () -> workload.missing().or(this::orphan));
     requireNoLeak();
-    if (wasWhole && amidFaults.batches().stream().noneMatch(List::isEmpty) && world.chance(0.6)) {
+    // A restore may have fewer partitions if one has no upload, and the workload needs them all.
+    if (amidFaults.batches().stream().noneMatch(List::isEmpty) && world.chance(0.6)) {
       workload.count(Situation.RESTORED_AMID_UPLOADS);
       return amidFaults;
     }
@@ -178,6 +178,7 @@ public final class TierSimulation {
   private Optional<String> orphan() {
     List<String> keys = new ArrayList<>(workload.bucket().objects().keys());
     keys.removeIf(key -> key.contains("/check-")); // One for each broker at most.
+    // CopiesSimulationTest counts the marks.
     keys.removeIf(key -> key.contains("/marks/"));
     for (int i = 0; i < PARTITIONS; i++) {
       keys.removeAll(workload.history(i).named());
@@ -200,6 +201,7 @@ public final class TierSimulation {
     return new Remains(copy, workload.folder(), batches.toList());
   }
 
+  /** Without faults: after the restore, the new cluster runs the same code as the first. */
   private void restore(Remains remains) {
     cluster.nodes().forEach(SimulatedNode::start);
     workload.start();

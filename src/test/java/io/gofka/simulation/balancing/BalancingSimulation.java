@@ -157,6 +157,7 @@ public final class BalancingSimulation {
   }
 
   private void createTopic(String name) {
+    // The controller refuses replicas on a cordoned broker, and a topic needs enough brokers.
     if (BrokerDirectories.openBrokers(cluster.image()).size() < cluster.image().brokers().size()) {
       return;
     }
@@ -206,6 +207,7 @@ public final class BalancingSimulation {
     if (processes.values().stream().filter(ModelBroker::acts).count() > 1) {
       reach("two actors");
     }
+    // A balancer with old metadata or delayed commands can't cancel in time.
     boolean isPrompt = frozenViews.isEmpty() && second > delaysUntil;
     secondsCopying = isPrompt && rules.copiesDuringARestart(nowMs()) ? secondsCopying + 1 : 0;
     require(secondsCopying <= MAX_SECONDS_TO_CANCEL, "goes on moving while a broker is down");
@@ -413,7 +415,9 @@ public final class BalancingSimulation {
         random.nextInt(4) == 0
             ? BalancingImage.targetOf(state)
             : someBrokers(state.replicationFactor());
-    if (target.size() < state.replicationFactor() || !cluster.activeBrokers().containsAll(target)) {
+    // The controller refuses a throttle for a broker that is not registered.
+    if (target.size() < state.replicationFactor()
+        || !cluster.image().brokers().keySet().containsAll(target)) {
       return;
     }
     if (random.nextBoolean()) {

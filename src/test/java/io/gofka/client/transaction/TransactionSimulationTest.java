@@ -235,6 +235,9 @@ class TransactionSimulationTest {
 
       /** The request arrives in time, never, or when later ones have been answered. */
       private void lose(Request request, String offset) {
+        // Only EndTxn arrives late. A late first InitProducerId looks like a successor, and the
+        // model fences a producer that renews its epoch after a late request has opened a
+        // transaction.
         int fate = random.nextInt(3);
         if (fate == 0) {
           coordinator.handle(request, offset);

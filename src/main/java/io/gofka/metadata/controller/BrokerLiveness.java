@@ -490,7 +490,9 @@ public final class BrokerLiveness {
             && contact.epoch == known.epoch()
             && contact.lastHeardMs != NEVER
             && nowMs < contact.lastHeardMs + sessionTimeoutMs;
-    boolean maybe = heard || (!known.fenced() && nowMs < activeSinceMs + gracePeriodMs);
+    // The process may have a lease from the previous controller, however short the grace period is.
+    long doubtMs = Math.max(gracePeriodMs, leaseMs(sessionTimeoutMs));
+    boolean maybe = heard || (!known.fenced() && nowMs < activeSinceMs + doubtMs);
     if (!maybe) {
       return Predecessor.GONE;
     }

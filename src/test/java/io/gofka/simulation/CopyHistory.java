@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -329,16 +330,20 @@ final class CopyHistory {
                 .formatted(logs.folder(), broker.name(), log(broker), served.values()));
       }
     }
+    if (!left.stream().allMatch(this::isServed)) {
+      workload.count(LastCopyWorkload.Situation.COMMITTED_BATCH_SET_ASIDE);
+    }
+  }
+
+  /** A committed batch that is neither served nor in a folder that stays for good. */
+  Optional<String> expiringLastCopy() {
+    requireLastCopies();
     Set<Batch> stray = new HashSet<>();
     workload.brokers().forEach(broker -> stray.addAll(logs.stray(workload.disk(broker))));
-    for (Batch batch : left) {
-      if (!isServed(batch)) {
-        workload.count(LastCopyWorkload.Situation.COMMITTED_BATCH_SET_ASIDE);
-        if (!stray.contains(batch)) {
-          throw violation("a last copy doesn't expire", "no -stray folder has", batch);
-        }
-      }
-    }
+    return left.stream()
+        .filter(batch -> !isServed(batch) && !stray.contains(batch))
+        .findFirst()
+        .map(batch -> describe("no -stray folder has", batch));
   }
 
   private boolean isServed(Batch batch) {
@@ -346,9 +351,11 @@ final class CopyHistory {
   }
 
   private Violation violation(String invariant, String what, Batch batch) {
-    return new Violation(
-        invariant,
-        "%s: %s offset %d of epoch %d; %s"
-            .formatted(logs.folder(), what, batch.baseOffset(), batch.leaderEpoch(), state()));
+    return new Violation(invariant, describe(what, batch));
+  }
+
+  private String describe(String what, Batch batch) {
+    return "%s: %s offset %d of epoch %d; %s"
+        .formatted(logs.folder(), what, batch.baseOffset(), batch.leaderEpoch(), state());
   }
 }

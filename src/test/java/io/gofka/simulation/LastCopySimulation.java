@@ -271,6 +271,10 @@ public final class LastCopySimulation {
     workload.passSessions(0.5);
     await("all replicas get in sync", workload::missing);
     workload.histories().forEach(CopyHistory::requireServedOrSetAside);
+    // A broker keeps an expiring folder for good only at its next check of these folders.
+    for (CopyHistory history : workload.histories()) {
+      await("a last copy doesn't expire", history::expiringLastCopy);
+    }
     isSettled = true;
   }
 

@@ -196,9 +196,10 @@ public final class LogElection {
     if (best.lastEpoch() >= 0) {
       return log.lastEpoch() < best.lastEpoch();
     }
-    boolean hasMissedDeletion = log.highWatermark() < best.endOffset() && hasIntactLog();
+    boolean hasMissedDeletion = log.highWatermark() < best.endOffset();
     boolean mayBeGivenUp = best.endOffset() > 0 && log.lastEpoch() < state.uncleanLeaderEpoch();
-    return hasMissedDeletion || mayBeGivenUp;
+    // Otherwise a power failure may have emptied the best log.
+    return hasIntactLog() && (hasMissedDeletion || mayBeGivenUp);
   }
 
   /** Whether only the other log has records from after the last unclean election. */

@@ -63,24 +63,24 @@ final class LossyTransactions {
   private void onMarked(TopicPartition partition, RecordBatch batch, EndTxnMarker.Type type) {
     ClientTransaction transaction = workload.transactions().of(partition, batch);
     boolean isOutput = partition.topic().equals(TransactionWorkload.OUTPUT);
-    if (!workload.transactions().hasOwnEpoch(transaction) || !isOutput) {
+    if (!workload.transactions().hasOwnEpoch(transaction)) {
       return;
     }
-    if (isAfterBlackouts(transaction)) {
-      transaction.onMarked(type, batch.recordsCount());
+    if (isAfterLosses(transaction)) {
+      transaction.onMarked(type, isOutput ? batch.recordsCount() : 0);
     } else if (type == EndTxnMarker.Type.COMMIT
         && !transaction.requested().equals(Optional.of(type))) {
       throw new Violation("only its producer commits a transaction", transaction.toString());
     }
   }
 
-  private boolean isAfterBlackouts(ClientTransaction transaction) {
-    return transaction.beganMicros() > workload.lastBlackoutMicros();
+  private boolean isAfterLosses(ClientTransaction transaction) {
+    return transaction.beganMicros() > workload.lastLossMicros();
   }
 
   void requireLaterOnesAreWhole() {
     workload.transactions().all().stream()
-        .filter(each -> workload.transactions().hasOwnEpoch(each) && isAfterBlackouts(each))
+        .filter(each -> workload.transactions().hasOwnEpoch(each) && isAfterLosses(each))
         .forEach(ClientTransaction::requireWholeIfCommitted);
   }
 }

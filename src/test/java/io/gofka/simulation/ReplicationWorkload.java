@@ -236,6 +236,7 @@ class ReplicationWorkload extends MetadataWorkload {
     return world.about(slow ? 100 * World.MILLIS : onDisk ? 1000 : 100);
   }
 
+  /** Only commands that arrive before the healing, since progress is timed from then on. */
   @Override
   boolean holdsBack() {
     long longest = 10 * sessionTimeoutMs() * World.MILLIS;
@@ -466,7 +467,7 @@ class ReplicationWorkload extends MetadataWorkload {
    * Whether a partition is on no other broker as a whole: the others are back, but out of sync
    * still, or another replica has been moved away since.
    */
-  private boolean hasTheLastCopy(SimulatedBroker broker) {
+  final boolean hasTheLastCopy(SimulatedBroker broker) {
     int id = agreed().image().numericId(broker.name()).orElse(-1);
     return topics().stream()
         .flatMap(topic -> topic.partitions().stream())

@@ -16,6 +16,7 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
+import io.gofka.log.shard.SimulatedShard;
 import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -85,7 +86,7 @@ final class TransactionWorkload extends ReplicationWorkload {
   private final List<CommittedReader> readers = new ArrayList<>();
   private boolean prepared;
   private int steps;
-  private long lastBlackoutMicros;
+  private long lastLossMicros;
 
   /**
    * @param killAtStep if present, there is one producer, and no fault but this
@@ -136,15 +137,30 @@ final class TransactionWorkload extends ReplicationWorkload {
     return blackouts == Blackouts.WITHOUT_FSYNC || blackouts.hasTakeovers();
   }
 
-  long lastBlackoutMicros() {
-    return lastBlackoutMicros;
+  /** When a fault may last have destroyed committed batches. */
+  long lastLossMicros() {
+    return lastLossMicros;
+  }
+
+  /** Not before {@link #prepare} has seen its record committed: no client starts until then. */
+  @Override
+  boolean mayLoseLastCopies() {
+    return isLossy() && prepared;
   }
 
   @Override
-  void onTouched(SimulatedBroker broker) {
-    if (!isLossy() || !prepared) {
-      super.onTouched(broker);
+  void checkLogs(SimulatedBroker broker, SimulatedShard shard) {
+    if (!mayLoseLastCopies()) {
+      super.checkLogs(broker, shard);
     }
+  }
+
+  @Override
+  void losePower(SimulatedBroker broker) {
+    if (mayLoseLastCopies() && hasTheLastCopy(broker)) {
+      lastLossMicros = world.nowMicros();
+    }
+    super.losePower(broker);
   }
 
   int calmVersion() {
@@ -229,6 +245,7 @@ final class TransactionWorkload extends ReplicationWorkload {
   void strike() {
     if (!isCalm()) {
       super.strike();
+      // Until the clients start, the invariants allow no loss, and there is no transaction to lose.
       if (blackouts != Blackouts.NONE && prepared && !isHealed() && world.chance(0.3)) {
         if (blackouts.hasTakeovers()) {
           blackOutAfterTakeovers();
@@ -243,7 +260,7 @@ final class TransactionWorkload extends ReplicationWorkload {
   }
 
   private void blackOut() {
-    lastBlackoutMicros = world.nowMicros();
+    lastLossMicros = world.nowMicros();
     losePowerEverywhere();
   }
 
@@ -406,6 +423,7 @@ final class TransactionWorkload extends ReplicationWorkload {
   private void onPrepared() {
     prepared = true;
     jobs.forEach(TransactionalJob::start);
+    // The readers compare with the history, which doesn't follow logs that may lose batches.
     if (!isLossy()) {
       readers.forEach(CommittedReader::poll);
     }

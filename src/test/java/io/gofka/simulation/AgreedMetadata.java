@@ -206,7 +206,7 @@ final class AgreedMetadata {
                 .formatted(process, image.metadataOffset(), image().metadataOffset()));
   }
 
-  /** All brokers being well, each partition of which a replica is in sync or eligible is led. */
+  /** When all brokers are well, each partition has a leader. */
   Optional<String> missingLeader() {
     for (BrokerImage broker : image().brokers().values()) {
       if (!broker.isActive()) {
@@ -215,8 +215,7 @@ final class AgreedMetadata {
     }
     for (TopicImage topic : image().topicsByName().values()) {
       for (PartitionImage partition : topic.partitions()) {
-        boolean electable = !partition.isr().isEmpty() || !partition.elr().isEmpty();
-        if (electable && !partition.hasLeader()) {
+        if (!partition.hasLeader()) {
           return Optional.of("nobody leads a partition of " + topic.name() + ": " + partition);
         }
       }

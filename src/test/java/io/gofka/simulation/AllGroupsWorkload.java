@@ -49,7 +49,6 @@ final class AllGroupsWorkload extends ReplicationWorkload {
   private final DataAdmin admin;
   private final double killProbability;
   private final boolean hasBlackouts;
-  private boolean started;
 
   /**
    * @param hasBlackouts as {@link Blackouts#WITH_FSYNC}, for the queue and its dead letters
@@ -125,7 +124,7 @@ final class AllGroupsWorkload extends ReplicationWorkload {
   @Override
   void strike() {
     super.strike();
-    if (hasBlackouts && started && !isHealed() && world.chance(0.2)) {
+    if (hasBlackouts && !isHealed() && world.chance(0.2)) {
       losePowerEverywhere();
     }
   }
@@ -226,7 +225,6 @@ final class AllGroupsWorkload extends ReplicationWorkload {
     for (int partition = 0; partition < AllGroups.QUEUE_PARTITIONS; partition++) {
       dataClients().produce(partition, DataProducer.Kind.IDEMPOTENT, 100 + partition, 1);
     }
-    started = true;
     groups.start();
   }
 }

@@ -29,6 +29,7 @@ public enum Need {
   IDENTITY_PROVIDER("Node.js and npm's oidc-provider. Run .ci/install"),
   IPROUTE(debian("iproute2")),
   JQ(debian("jq")),
+  KAFKA_PYTHON(debian("python3-kafka python3-gssapi")),
   KCAT(debian("kcat")),
   KERBEROS(debian("krb5-kdc, krb5-admin-server, krb5-user and libsasl2-modules-gssapi-mit")),
   KUBECTL(condaForge("kubernetes-client")),
@@ -132,6 +133,8 @@ public enum Need {
           isOnPath("node") && Files.isDirectory(IDENTITY_PROVIDER_MODULES.resolve("oidc-provider"));
       case IPROUTE -> isOnPath("ip");
       case JQ -> isOnPath("jq");
+      case KAFKA_PYTHON ->
+          Files.isExecutable(Path.of(PYTHON)) && succeeds(PYTHON, "-c", "import gssapi, kafka");
       case KCAT -> isOnPath("kcat");
       case KERBEROS -> isOnPath("kinit") && Files.isExecutable(Path.of("/usr/sbin/kadmin.local"));
       case KUBECTL -> isOnPath("kubectl");

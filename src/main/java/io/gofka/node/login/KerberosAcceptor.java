@@ -109,10 +109,8 @@ final class KerberosAcceptor {
     private final Subject subject = new Subject();
     private SaslServer server;
 
-    /** The principal that the ticket has proved, and the principal that the client asks for. */
+    /** The principal that the ticket has proved. */
     private String proved = "";
-
-    private String claimed = "";
 
     Exchange() {
       principal().ifPresent(subject.getPrincipals()::add);
@@ -143,11 +141,11 @@ final class KerberosAcceptor {
       return server;
     }
 
+    /** Ignores the authorization id, as Kafka does: kafka-python sends the service's name there. */
     private void authorize(Callback[] callbacks) {
       AuthorizeCallback names = (AuthorizeCallback) callbacks[0];
       proved = names.getAuthenticationID();
-      claimed = names.getAuthorizationID();
-      names.setAuthorized(proved.equals(claimed));
+      names.setAuthorized(true);
     }
 
     private LoginResult user() {
@@ -165,10 +163,6 @@ final class KerberosAcceptor {
     }
 
     private Refused refusal(Exception failure) {
-      if (!proved.equals(claimed)) {
-        return Refused.because(
-            proved, "the authorization id must be empty or the ticket's own principal");
-      }
       String detail = KerberosError.detail(failure);
       String reason =
           switch (KerberosError.of(failure)) {

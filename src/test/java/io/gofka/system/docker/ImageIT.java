@@ -190,6 +190,7 @@ class ImageIT {
             List.of(
                 "java.security.jgss",
                 "java.security.sasl",
+                "jdk.naming.dns",
                 "jdk.security.auth",
                 "jdk.security.jgss")),
         "Kerberos needs its modules");

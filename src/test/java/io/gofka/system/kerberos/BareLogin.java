@@ -18,6 +18,8 @@ import java.util.Map;
 import javax.security.auth.Subject;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 
@@ -74,6 +76,19 @@ final class BareLogin implements AutoCloseable {
   /** Fails if the broker has answered the last message of the login, too. */
   boolean isServed() throws IOException {
     return !wire.apiVersions().apiKeys().isEmpty();
+  }
+
+  void createTopic(String name) throws IOException {
+    var request = new CreateTopicsRequestData().setTimeoutMs(LIMIT_MS);
+    request
+        .topics()
+        .add(
+            new CreateTopicsRequestData.CreatableTopic()
+                .setName(name)
+                .setNumPartitions(1)
+                .setReplicationFactor((short) 1));
+    assertEquals(
+        0, wire.ask(request, 5, CreateTopicsResponseData.class).topics().find(name).errorCode());
   }
 
   boolean isClosedWithoutAnswer() throws IOException {

@@ -237,7 +237,7 @@ class KerberosIT {
   }
 
   @Test
-  void bareMessagesLogInOnceAndOnlyAsTheTicketsPrincipal() throws Exception {
+  void bareMessagesLogInOnce() throws Exception {
     byte[] first;
     try (BareLogin honest = new BareLogin(PORT)) {
       first = honest.logIn("Ann", annKeytab, null);
@@ -251,11 +251,36 @@ class KerberosIT {
     }
     awaitLog("its Kerberos message has been used before");
     awaitLog("no valid Kerberos login for kafka/localhost@SHOP.TEST");
-    try (BareLogin other = new BareLogin(PORT)) {
-      other.logIn("Ann", annKeytab, "admin@SHOP.TEST");
-      assertTrue(other.isClosedWithoutAnswer());
+  }
+
+  /** librdkafka on Windows ends the name with a NUL. */
+  @ParameterizedTest
+  @CsvSource({"admin@SHOP.TEST,other-id", "Ann@SHOP.TEST#,id-with-nul"})
+  void userIsTheTicketsPrincipalWhateverTheAuthorizationId(String id, String topic)
+      throws Exception {
+    try (BareLogin login = new BareLogin(PORT)) {
+      login.logIn("Ann", annKeytab, id.replace('#', '\0'));
+      login.createTopic(topic);
     }
-    awaitLog("Ann@SHOP.TEST.*the authorization id must be empty or");
+    awaitLog("principal=\"User:ann\" .* action=\"CreateTopics\" target=\"" + topic + "\"");
+  }
+
+  @Test
+  @Needs(Need.KAFKA_PYTHON)
+  void kafkaPythonLogsInWithTheServiceAsItsAuthorizationId() {
+    String program =
+        """
+        from kafka.admin import KafkaAdminClient, NewTopic
+        KafkaAdminClient(
+            bootstrap_servers="127.0.0.1:%d", security_protocol="SASL_PLAINTEXT",
+            sasl_mechanism="GSSAPI", sasl_kerberos_domain_name="localhost",
+            request_timeout_ms=%d, api_version_auto_timeout_ms=%<d,
+        ).create_topics([NewTopic("from-python", 1, 1)])
+        """
+            .formatted(PORT, LIMIT.toMillis());
+    output(
+        ended(ForkedProcess.start(List.of(Need.PYTHON, "-c", program), kdc.environment(), null)));
+    awaitLog("principal=\"User:ann\" .* action=\"CreateTopics\" target=\"from-python\"");
   }
 
   @Test

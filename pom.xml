@@ -57,6 +57,7 @@
 
     <!-- libraries -->
     <vertx.version>5.2.3</vertx.version>
+    <guava.version>33.8.0-jre</guava.version>
     <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.32.1</protobuf.version>
     <jackson.version>2.22.4</jackson.version>
@@ -153,6 +154,12 @@
         <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- The version that gRPC's libraries bring has an advisory. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
       <!-- Later patches than the AWS SDK brings. Check them at each update of the SDK. -->
       <dependency>

@@ -1,6 +1,9 @@
 package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -8,6 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.node.login.TestIssuer;
+import io.gofka.platform.security.oauth.TestKey;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.vertx.core.json.JsonArray;
@@ -19,17 +23,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** An operator learns when the groups of the identity provider don't count. */
+/** Tokens that could escape an ACL or name another user are refused, or the operator is warned. */
 @InCi
 class GroupsClaimTest {
   private static final String CLAIM = "login.oauth.groups_claim";
+  private static final String REQUIRED = "login.oauth.groups_required";
 
   private final TestIssuer issuer = new TestIssuer();
   private final TestNode node = new TestNode().without("kafka.listeners");
@@ -119,6 +126,83 @@ class GroupsClaimTest {
                 + " groups, correct login.oauth.groups_claim, or let the provider send the claim."
                 + " Further such tokens are not logged."),
         loggedWith("has no claim"));
+  }
+
+  private void assertRefused(String reason, JsonObject claims) {
+    Throwable refusal = assertThrows(ExecutionException.class, () -> logIn("eve", claims));
+    assertInstanceOf(SaslAuthenticationException.class, refusal.getCause());
+    assertTrue(refusal.getMessage().contains(reason), refusal.getMessage());
+  }
+
+  @Test
+  void requiredClaimRefusesATokenWithoutItAndTheDoctorAsksForThat() throws Exception {
+    node.with(CLAIM, "groups").start();
+    gofka(0, "acls allow Group:staff read --topic cards");
+    assertFalse(gofka(0, "doctor").contains(REQUIRED));
+    gofka(0, "acls deny Group:guests all --topic cards");
+    assertTrue(gofka(0, "doctor").contains(REQUIRED));
+
+    node.with(REQUIRED, true).restart();
+
+    assertRefused("the token has no claim groups", JsonObject.of());
+    logIn("ann", JsonObject.of("groups", JsonArray.of()));
+    assertFalse(gofka(0, "doctor").contains(REQUIRED));
+  }
+
+  @Test
+  void requiredClaimNeedsItsName() {
+    node.with(REQUIRED, true);
+
+    String refusal = assertThrows(RuntimeException.class, node::start).getMessage();
+
+    assertTrue(refusal.contains(REQUIRED) && refusal.contains(CLAIM), refusal);
+  }
+
+  @Test
+  void unverifiedAddressNamesNobodyUnlessASettingAllowsIt() throws Exception {
+    String setting = "gofka.oauthbearer.allow.unverified.name";
+    JsonObject address = JsonObject.of("email", "ops@example.com");
+    node.with("login.oauth.claim", "email").start();
+
+    assertRefused(setting, address.copy().put("email_verified", false));
+    assertRefused(setting, address.copy().put("email_verified", "false"));
+    logIn("ann", address.copy().put("email_verified", true));
+    logIn("ann", address);
+    assertTrue(gofka(0, "doctor").contains("login.oauth.claim"));
+
+    node.with("kafka." + setting, true).restart();
+    logIn("eve", address.copy().put("email_verified", false));
+  }
+
+  @Test
+  void idTokenIsNoAccessTokenUnlessASettingAllowsIt() throws Exception {
+    String setting = "gofka.oauthbearer.allow.id.tokens";
+    node.start();
+
+    assertRefused(setting, JsonObject.of("typ", "ID"));
+    logIn("ann", JsonObject.of("typ", "Bearer", "email_verified", false));
+    assertFalse(gofka(0, "doctor").contains("login.oauth."));
+
+    node.with("kafka." + setting, true).restart();
+    logIn("eve", JsonObject.of("typ", "ID"));
+  }
+
+  @Test
+  void doctorAsksForAnIssuer() throws IOException {
+    Path keys =
+        Files.writeString(
+            folder.resolve("keys.json"), TestKey.keySet(TestKey.create("ec", "EC", 256)).encode());
+    node.withYaml(
+            """
+            login.users.admin: admin-pw
+            kafka:
+              listeners: SASL_PLAINTEXT://127.0.0.1:0
+              sasl.oauthbearer.jwks.endpoint.url: "file:%s"
+            """
+                .formatted(keys.toUri().getRawPath()))
+        .start();
+
+    assertTrue(gofka(0, "doctor").contains("login.oauth.issuer"));
   }
 
   @Test

@@ -62,6 +62,12 @@ public final class LoginKeys {
           "The claim of a token with the user's groups, such as `groups` or realm_access.roles."
               + " The same as kafka.gofka.oauthbearer.groups.claim.name.");
 
+  static final ConfigKey<String> GROUPS_REQUIRED =
+      KEYS.add(
+          ofText("login.oauth.groups_required", "true or false"),
+          "Whether a token without that claim is refused; by default `false`. The same as"
+              + " kafka.gofka.oauthbearer.groups.claim.required.");
+
   static final ConfigKey<String> TRUSTSTORE =
       KEYS.add(
           ofText("login.oauth.truststore", "a path, or a list of paths"),
@@ -84,6 +90,7 @@ public final class LoginKeys {
           "sasl.oauthbearer.expected.issuer", ISSUER,
           "sasl.oauthbearer.expected.audience", AUDIENCE,
           "gofka.oauthbearer.groups.claim.name", GROUPS_CLAIM,
+          "gofka.oauthbearer.groups.claim.required", GROUPS_REQUIRED,
           "sasl.oauthbearer.sub.claim.name", CLAIM);
 
   private LoginKeys() {}

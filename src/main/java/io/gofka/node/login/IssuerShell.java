@@ -58,6 +58,7 @@ final class IssuerShell {
             settings.claim(),
             settings.skewMs(),
             settings.groupsClaim(),
+            settings.demands(),
             this::warnOfMissingGroups,
             true);
     this.download = new KeyDownload(vertx, settings, tls, KeyDownload.TIMEOUT_MS);

@@ -121,6 +121,24 @@ public final class BrokerSaslKeys {
           "The claim with the user's groups, which ACLs name as `Group:NAME`. Dots lead into"
               + " objects, as in realm_access.roles. Must be the same on all nodes.");
 
+  static final ConfigKey<Boolean> GROUPS_CLAIM_REQUIRED =
+      BEARER_TOKEN_KEYS.add(
+          ofBoolean("gofka.oauthbearer.groups.claim.required", false),
+          "Whether a token without the claim for groups is refused. Otherwise such a token escapes"
+              + " the ACLs that deny a group.");
+
+  public static final ConfigKey<Boolean> ALLOW_UNVERIFIED_NAME =
+      BEARER_TOKEN_KEYS.add(
+          ofBoolean("gofka.oauthbearer.allow.unverified.name", false),
+          "Whether a token is accepted that calls the user's name unverified, as by"
+              + " `email_verified: false`. People can then take the names of other users.");
+
+  public static final ConfigKey<Boolean> ALLOW_ID_TOKENS =
+      BEARER_TOKEN_KEYS.add(
+          ofBoolean("gofka.oauthbearer.allow.id.tokens", false),
+          "Whether a token with the claim `typ: ID` is accepted. Keycloak's ID tokens lack the"
+              + " user's roles.");
+
   public static final ConfigKey<Integer> SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS =
       BEARER_TOKEN_KEYS.add(
           ofInt("sasl.oauthbearer.clock.skew.seconds", 30, ANY),

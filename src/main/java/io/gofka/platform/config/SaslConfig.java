@@ -18,10 +18,12 @@ import static io.gofka.platform.config.BrokerSaslKeys.SASL_SERVER_MAX_RECEIVE_SI
 
 import io.gofka.common.kerberos.KerberosOptions;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The SASL settings of one listener. Immutable; {@link BrokerSaslKeys} explains the settings. */
 public final class SaslConfig {
@@ -43,6 +45,7 @@ public final class SaslConfig {
       boolean anyAudience,
       String claim,
       Optional<String> groupsClaim,
+      Set<TokenDemand> demands,
       long skewMs,
       Optional<String> keysUrl,
       long refreshMs,
@@ -118,11 +121,26 @@ public final class SaslConfig {
         acceptsAnyAudience(),
         text(SASL_OAUTHBEARER_SUB_CLAIM_NAME).orElse("sub"),
         text(BrokerSaslKeys.GROUPS_CLAIM_NAME),
+        demands(),
         oauth.get(SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * 1000L,
         text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL),
         oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
         oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
         oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS));
+  }
+
+  private Set<TokenDemand> demands() {
+    Set<TokenDemand> demands = EnumSet.noneOf(TokenDemand.class);
+    if (!oauth.get(BrokerSaslKeys.ALLOW_UNVERIFIED_NAME)) {
+      demands.add(TokenDemand.VERIFIED_NAME);
+    }
+    if (!oauth.get(BrokerSaslKeys.ALLOW_ID_TOKENS)) {
+      demands.add(TokenDemand.ACCESS_TOKEN);
+    }
+    if (oauth.get(BrokerSaslKeys.GROUPS_CLAIM_REQUIRED)) {
+      demands.add(TokenDemand.GROUPS_CLAIM);
+    }
+    return Set.copyOf(demands);
   }
 
   /** The JAAS options for TLS to the issuer, by names such as {@code ssl.truststore.location}. */
@@ -180,6 +198,7 @@ public final class SaslConfig {
     }
     return usersOfAnotherMechanism()
         .or(this::bearerMistake)
+        .or(this::groupsMistake)
         .or(() -> offersGssapi() ? KerberosConfig.mistake(listener) : Optional.empty());
   }
 
@@ -228,6 +247,16 @@ public final class SaslConfig {
             oauth,
             SASL_OAUTHBEARER_EXPECTED_ISSUER,
             "set together with login.oauth.audience, the audience of the tokens for this cluster")
+        : Optional.empty();
+  }
+
+  private Optional<ConfigError> groupsMistake() {
+    return oauth.get(BrokerSaslKeys.GROUPS_CLAIM_REQUIRED)
+            && text(BrokerSaslKeys.GROUPS_CLAIM_NAME).isEmpty()
+        ? mistake(
+            oauth,
+            BrokerSaslKeys.GROUPS_CLAIM_REQUIRED,
+            "set together with login.oauth.groups_claim, the claim that tokens must have")
         : Optional.empty();
   }
 

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.platform.config.SaslConfig;
+import io.gofka.platform.config.TokenDemand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +73,7 @@ class LoginSettingsTest {
             false,
             "email",
             Optional.empty(),
+            Set.of(TokenDemand.VERIFIED_NAME, TokenDemand.ACCESS_TOKEN),
             30_000,
             Optional.empty(),
             3_600_000,
@@ -120,6 +123,7 @@ class LoginSettingsTest {
             false,
             "sub",
             Optional.empty(),
+            Set.of(TokenDemand.VERIFIED_NAME, TokenDemand.ACCESS_TOKEN),
             1_000,
             Optional.of("https://127.0.0.1/keys"),
             7,

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class IssuerKeysTest {
         false,
         "sub",
         Optional.empty(),
+        Set.of(),
         0,
         Optional.of(url),
         LONG_MS,

@@ -2,6 +2,7 @@ package io.gofka.system.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.dashboard.web.SecuredNode;
 import io.gofka.support.Hang;
@@ -14,7 +15,12 @@ import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.MavenJars;
 import io.gofka.system.process.Ports;
 import io.gofka.system.process.TestFolders;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard's single sign-on at Keycloak, set up as in docs/security.md. */
+/** The dashboard's single sign-on at Keycloak, set up as in docs/security.md, and its tokens. */
 @InLongRuns
 @Needs(Need.UNIX)
 class KeycloakIT {
@@ -43,7 +49,7 @@ class KeycloakIT {
   @TempDir Path folder;
 
   @Test
-  void userOfAGroupLogsInIsRenewedAndLogsOutAtEitherSide() throws IOException {
+  void userOfAGroupLogsInIsRenewedAndLogsOutAtEitherSide() throws Exception {
     ForkedProcess keycloak = startKeycloak();
     try {
       Await.until(
@@ -57,6 +63,7 @@ class KeycloakIT {
         node.done("admin", "POST", acl, "");
         usePage(keycloak);
       }
+      assertTokensNameOnlyVerifiedUsers();
     } finally {
       keycloak.killWithChildren();
     }
@@ -76,6 +83,52 @@ class KeycloakIT {
             client_secret: "hush +one%%"
         """
         .formatted(pagePort, issuer);
+  }
+
+  /** The audience is the client's id, which Keycloak also puts into ID tokens. */
+  private void assertTokensNameOnlyVerifiedUsers() throws Exception {
+    String settings =
+        """
+        kafka.sasl.oauthbearer.clock.skew.seconds: 3600
+        login.oauth: {issuer: "%s", audience: scripts, claim: email}
+        """
+            .formatted(issuer);
+    Path data = Files.createDirectory(folder.resolve("by-email"));
+    try (SecuredNode node = new SecuredNode(data, SecuredNode.LOCKED + settings)) {
+      JsonObject verified = tokensOf("bob");
+      assertEquals(200, topicsWith(node, verified.getString("access_token")).statusCode());
+      assertRefused("is an ID token", topicsWith(node, verified.getString("id_token")));
+      assertRefused(
+          "hasn't verified the token's email",
+          topicsWith(node, tokensOf("alice").getString("access_token")));
+    }
+  }
+
+  private static void assertRefused(String reason, HttpResponse<String> answer) {
+    assertEquals(401, answer.statusCode(), answer.body());
+    assertTrue(answer.body().contains(reason), answer.body());
+  }
+
+  private JsonObject tokensOf(String user) throws Exception {
+    String form =
+        "grant_type=password&client_id=scripts&scope=openid&username=%s&password=password-of-%<s"
+            .formatted(user);
+    return new JsonObject(
+        send(HttpRequest.newBuilder(URI.create(issuer + "/protocol/openid-connect/token"))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString(form)))
+            .body());
+  }
+
+  private static HttpResponse<String> topicsWith(SecuredNode node, String token) throws Exception {
+    return send(
+        HttpRequest.newBuilder(node.page().resolve("/api/topics"))
+            .header("Authorization", "Bearer " + token));
+  }
+
+  private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+    return HttpClient.newHttpClient()
+        .send(request.timeout(Hang.LIMIT).build(), HttpResponse.BodyHandlers.ofString());
   }
 
   private void usePage(ForkedProcess keycloak) {

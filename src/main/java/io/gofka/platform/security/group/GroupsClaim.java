@@ -58,8 +58,20 @@ public final class GroupsClaim {
   }
 
   /**
-   * A warning for the operator if a token lacks the claim. Such a token isn't refused, because
-   * providers leave the claim out for a user without groups.
+   * @throws IllegalArgumentException if the token lacks the claim
+   */
+  public static void require(JsonObject claims, String claim) {
+    if (find(claims, claim, claim) == null) {
+      throw new IllegalArgumentException(
+          ("the token has no claim %s, which login.oauth.groups_required demands; ask for the scope"
+                  + " that gives this claim, or let the provider send it to every user")
+              .formatted(claim));
+    }
+  }
+
+  /**
+   * A warning for the operator if a token lacks the claim. By default such a token isn't refused,
+   * because providers leave the claim out for a user without groups.
    */
   public static Optional<String> warningIfMissing(JsonObject claims, String claim, String user) {
     if (find(claims, claim, claim) != null) {

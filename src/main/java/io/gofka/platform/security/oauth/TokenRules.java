@@ -4,6 +4,8 @@ import static io.gofka.platform.security.oauth.SigningKeys.text;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.gofka.common.Principal;
+import io.gofka.platform.config.BrokerSaslKeys;
+import io.gofka.platform.config.TokenDemand;
 import io.gofka.platform.security.group.GroupsClaim;
 import io.gofka.platform.security.sasl.LoginResult;
 import io.gofka.platform.security.sasl.LoginResult.Accepted;
@@ -18,6 +20,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -42,6 +45,7 @@ public record TokenRules(
     String claim,
     long skewMs,
     Optional<String> groupsClaim,
+    Set<TokenDemand> demands,
     Consumer<String> onMissingGroups,
     boolean fromSettings) {
   /** The result for a token whose key isn't known; the issuer may have a new one. */
@@ -53,6 +57,7 @@ public record TokenRules(
 
   public TokenRules {
     audiences = List.copyOf(audiences);
+    demands = Set.copyOf(demands);
   }
 
   /** Fixed rules for tokens that give no groups. */
@@ -62,7 +67,16 @@ public record TokenRules(
       boolean anyAudience,
       String claim,
       long skewMs) {
-    this(issuer, audiences, anyAudience, claim, skewMs, Optional.empty(), warning -> {}, false);
+    this(
+        issuer,
+        audiences,
+        anyAudience,
+        claim,
+        skewMs,
+        Optional.empty(),
+        Set.of(),
+        warning -> {},
+        false);
   }
 
   /**
@@ -129,6 +143,22 @@ public record TokenRules(
       return Refused.because(
           user, "the token is not valid before " + Instant.ofEpochMilli(ms(begins)));
     }
+    // A client's own id may be the audience of both tokens, but only the access token has the
+    // roles.
+    if (demands.contains(TokenDemand.ACCESS_TOKEN) && text(claims, "typ").equals("ID")) {
+      return Refused.because(
+          user,
+          "the token is an ID token; send the access token, or set the node's %s=true"
+              .formatted(BrokerSaslKeys.ALLOW_ID_TOKENS.name()));
+    }
+    // Some providers send the boolean as a text.
+    if (demands.contains(TokenDemand.VERIFIED_NAME)
+        && String.valueOf(claims.getValue(claim + "_verified")).equalsIgnoreCase("false")) {
+      return Refused.because(
+          user,
+          "the provider hasn't verified the token's %s; verify it there, or set the node's %s=true"
+              .formatted(claim, BrokerSaslKeys.ALLOW_UNVERIFIED_NAME.name()));
+    }
     return user.isBlank()
         ? Refused.because(
             "",
@@ -148,6 +178,9 @@ public record TokenRules(
     }
     try {
       Principal principal = user.withTokenGroups(GroupsClaim.read(claims, groupsClaim.get()));
+      if (demands.contains(TokenDemand.GROUPS_CLAIM)) {
+        GroupsClaim.require(claims, groupsClaim.get());
+      }
       GroupsClaim.warningIfMissing(claims, groupsClaim.get(), user.name())
           .ifPresent(onMissingGroups);
       return new Accepted(principal, expiresMs, false, "");

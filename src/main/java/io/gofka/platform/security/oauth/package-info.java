@@ -9,6 +9,7 @@
  * sasl.oauthbearer.jwks.endpoint.url}, a node doesn't check {@code iss}, and refuses tokens that
  * have an {@code aud}, unless {@code sasl.oauthbearer.allow.unverified.audience} is {@code true}. A
  * node fetches the keys every hour, and when a token has an unknown key. While the issuer is down,
- * connections with such tokens are closed, so that their clients try again.
+ * connections with such tokens are closed, so that their clients try again. {@link
+ * io.gofka.platform.config.TokenDemand} lists the further checks.
  */
 package io.gofka.platform.security.oauth;

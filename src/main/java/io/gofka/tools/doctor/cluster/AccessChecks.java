@@ -14,12 +14,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Judges who can get into the nodes. A port counts as reachable from other machines unless it is
  * bound to a loopback address; firewalls are unknown here.
  */
 final class AccessChecks {
+  /** The standard claims of OpenID Connect that a user's own profile page may change. */
+  private static final Set<String> EDITABLE_CLAIMS =
+      Set.of(
+          "email",
+          "preferred_username",
+          "name",
+          "given_name",
+          "family_name",
+          "nickname",
+          "phone_number");
+
   /** The nodes of each problem. Nodes with the same settings share one finding. */
   private final Map<Finding, List<String>> problems = new LinkedHashMap<>();
 
@@ -54,6 +66,7 @@ final class AccessChecks {
     if (reachable.stream().anyMatch(port -> port.kind() == PortKind.LISTENER.code())) {
       ofAuthorizer(node).ifPresent(found::add);
     }
+    found.addAll(ofTokens(node));
     if (node.allowsChaos()) {
       found.add(
           warning(
@@ -138,6 +151,35 @@ final class AccessChecks {
                   + " has no TLS, so it refuses logins from other machines.",
               "Set http.tls, or http.behind_proxy if a proxy does TLS.");
     };
+  }
+
+  private static List<Finding> ofTokens(DescribedNode node) {
+    List<Finding> found = new ArrayList<>();
+    for (String claim : node.userClaims()) {
+      if (EDITABLE_CLAIMS.contains(claim)) {
+        found.add(
+            warning(
+                Cause.EDITABLE_USER_CLAIM,
+                "a token's claim %s names the user. Many providers let people change that claim, and so take another user's rights."
+                    .formatted(claim),
+                "Set login.oauth.claim to a claim that only the provider sets, such as sub, and name users by it in ACLs and super.users."));
+      }
+    }
+    if (node.acceptsAnyIssuer()) {
+      found.add(
+          warning(
+              Cause.ANY_ISSUER,
+              "the issuer of tokens isn't checked, so other tenants of the provider may get in.",
+              "Set login.oauth.issuer."));
+    }
+    if (node.tokensEscapeDenials()) {
+      found.add(
+          warning(
+              Cause.GROUPS_CLAIM_OPTIONAL,
+              "a token without the claim for groups escapes the ACLs that deny a user group.",
+              "Let the provider send the claim to every user, and set login.oauth.groups_required."));
+    }
+    return found;
   }
 
   private static Optional<Finding> ofAuthorizer(DescribedNode node) {

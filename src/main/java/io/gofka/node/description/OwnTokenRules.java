@@ -1,0 +1,35 @@
+package io.gofka.node.description;
+
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+
+import io.gofka.dashboard.login.LoginRule;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.SaslConfig;
+import io.gofka.platform.config.SaslConfig.Bearer;
+import io.gofka.platform.config.TokenDemand;
+import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
+import java.util.List;
+
+/** Describes which bearer tokens a node's listeners accept. */
+final class OwnTokenRules {
+  private OwnTokenRules() {}
+
+  static void addTo(DescribedNode node, LoginRule logins) {
+    BrokerConfig kafka = logins.config();
+    List<Bearer> all =
+        kafka.get(LISTENERS).stream()
+            .filter(listener -> kafka.securityProtocolOf(listener.name()).isPresent())
+            .map(listener -> kafka.listener(listener.name()))
+            .filter(listener -> listener.securityProtocol().sasl())
+            .flatMap(listener -> new SaslConfig(listener).bearer().stream())
+            .toList();
+    node.userClaims(all.stream().map(Bearer::claim).distinct().toList())
+        .acceptsAnyIssuer(all.stream().anyMatch(bearer -> bearer.issuer().isEmpty()))
+        .tokensEscapeDenials(
+            all.stream().anyMatch(OwnTokenRules::hasOptionalGroups) && logins.deniesAnyGroup());
+  }
+
+  private static boolean hasOptionalGroups(Bearer bearer) {
+    return bearer.groupsClaim().isPresent() && !bearer.demands().contains(TokenDemand.GROUPS_CLAIM);
+  }
+}

@@ -108,12 +108,15 @@ public final class BrokerRegistration implements Steps<Registration> {
 
   /**
    * A power failure may have removed records that a share group has acknowledged, and new records
-   * get their offsets. The group finds that out by where the former leader epoch ends. In a cluster
-   * every restart ends the epochs; a single node does that work only if it has share groups. A
-   * clean stop is no exception: a partition's folder may have been removed or restored since.
+   * get their offsets. The group finds that out by where the former leader epoch ends. A recovery
+   * tells its uploads from a copy's by the first batch of an epoch. In a cluster every restart ends
+   * the epochs; a single node does that work only if it has share groups or a bucket. A clean stop
+   * is no exception: a partition's folder may have been removed or restored since.
    */
   private boolean needsNewLeaderEpochs(ClusterImage image) {
-    return command.isStartOfSingleNode() && image.topic(TopicImage.SHARE_GROUP_STATE).isPresent();
+    return command.isStartOfSingleNode()
+        && (image.topic(TopicImage.SHARE_GROUP_STATE).isPresent()
+            || BrokerBucket.locationCount(image) > 0);
   }
 
   private static Wish newLeaderEpochs(int id) {

@@ -13,6 +13,7 @@ import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.Steps.Step;
+import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -164,6 +165,28 @@ class BrokerRegistrationTest {
 
     register(start.whileRunning());
     assertEquals(leaderEpoch + 2, partition("t").leaderEpoch(), "the same process");
+  }
+
+  @Test
+  void startOfASingleNodeWithABucketEndsTheLeaderEpochs() {
+    var start =
+        new RegisterBroker(
+            "a",
+            OptionalInt.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            OptionalLong.empty(),
+            BrokerBucket.addedTo(Features.supported(), "archive/"));
+    long brokerEpoch = register(start).brokerEpoch();
+    image = withTopic(image, "t", 1, 1);
+    int leaderEpoch = partition("t").leaderEpoch();
+
+    register(start.after(brokerEpoch));
+
+    assertEquals(leaderEpoch + 1, partition("t").leaderEpoch());
   }
 
   @Test

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -133,6 +135,7 @@ final class RecoverySteps {
     if (main.topicIds().containsValue(wanted.id)) {
       main.increasePartitions(topic.name, partitions);
       repeatSettings(Site.topic(topic.name), wanted.settings);
+      repeatDeletionsOfRecords(topic);
       topic.onReplicaAdded();
     } else {
       Violation.unless(
@@ -140,6 +143,24 @@ final class RecoverySteps {
           Rule.RECORD_LOST,
           topic.name + " had records, and is not recovered");
       main.createTopic(topic.name, partitions, wanted.settings);
+    }
+  }
+
+  /** Only the metadata and a later manifest have the start of a tiered partition. */
+  private void repeatDeletionsOfRecords(TopicModel topic) throws Exception {
+    if (!topic.settings().uploads()) {
+      return;
+    }
+    for (var partition : topic.partitions().entrySet()) {
+      long before = partition.getValue().deletedBefore();
+      if (before > 0) {
+        main.awaitOffset(partition.getKey(), OffsetSpec.latest(), before);
+        var records = Map.of(partition.getKey(), RecordsToDelete.beforeOffset(before));
+        Violation.unless(
+            Site.request(() -> main.admin().deleteRecords(records).all()),
+            Rule.COMMAND_FAILED,
+            "DeleteRecords is refused");
+      }
     }
   }
 

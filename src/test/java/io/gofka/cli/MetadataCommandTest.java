@@ -100,6 +100,15 @@ class MetadataCommandTest {
   }
 
   @Test
+  void planRefusesChoicesThatItCannotFollow() {
+    String plan = "plan --out @plan @inspection @export --config @node.yaml ";
+
+    assertRefused(plan + "--trust a/b", "Add --config with a broker's configuration");
+    assertRefused(plan + "--distrust a/b --without-bucket", "Leave out these options");
+    assertRefused(plan + "--trust a/b --distrust a/b", "Give each folder once");
+  }
+
+  @Test
   void dryRunShowsTheLossesAndChangesNothing() throws IOException {
     run(0, "plan --out @plan @inspection @export");
 

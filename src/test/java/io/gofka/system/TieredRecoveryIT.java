@@ -7,6 +7,7 @@ import static io.gofka.system.TieredRestoreIT.gofka;
 import static io.gofka.system.TieredTopic.ONLY_IN_THE_BUCKET;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,18 +19,22 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
+import io.gofka.system.process.Ports;
 import io.gofka.system.process.S3Server;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -151,10 +156,185 @@ class TieredRecoveryIT {
         gofka(node, 0, "tiered verify --content " + topic);
         assertRecords(node, topic, 400);
       }
-      Matcher spared = Pattern.compile("no topic gets.*\\s+(\\S+/local-\\w+)").matcher(plan);
-      assertTrue(spared.find(), plan);
-      assertPrints(node, 0, "tiered restore local --as earlier", "300 records");
+      String spared = find(plan, "no topic gets.*\\s+(\\S+/local-\\w+)");
+      assertPrints(node, 0, "tiered restore " + spared + " --as earlier", "300 records");
     }
+  }
+
+  @Test
+  void snapshotGetsTheOriginalsLaterUploadsOnlyOnTrust() throws Exception {
+    try (Broker node = server.node(SETTINGS)) {
+      node.start();
+      create(node, "orders", ONLY_IN_THE_BUCKET);
+      upload(node, "orders", RECORDS.subList(0, 50), 50);
+      gofka(node, 0, "metadata export " + file("export"));
+      upload(node, "orders", RECORDS.subList(50, 100), 100);
+      String orders = folderOf(node, "orders");
+      node.pause();
+      TestFolders.copy(node.dataDir(), folder.resolve("snapshot"));
+      node.resume();
+      upload(node, "orders", KafkaClients.values("later", 100), 200);
+      node.kill();
+      TestFolders.delete(node.dataDir());
+      TestFolders.copy(folder.resolve("snapshot"), node.dataDir());
+      TestFolders.delete(node.dataDir().resolve("metadata"));
+
+      offline(node, 0, "inspect", file("inspection"));
+      assertHas(plan(node, 1, file("export")), "orders-0: " + orders + " has uploads or deletions");
+      assertFalse(Files.exists(folder.resolve("plan")));
+      assertHas(plan(node, 0, file("export"), "--trust", orders), "taken without proof");
+      plan(node, 0, file("export"), "--distrust", orders);
+      offline(node, 0, "recover", file("plan"), "--yes");
+      node.start();
+
+      upload(node, "orders", RECORDS.subList(100, 300), 300);
+      assertRecords(node, "orders", 300);
+    }
+  }
+
+  @Test
+  void copyThatNeverReachedTheBucketKeepsItsOwnRecords() throws Exception {
+    try (Broker original = server.node(SETTINGS);
+        Broker staging = server.node(SETTINGS, Map.of("gofka.remote.endpoint", deadEndpoint()))) {
+      original.start();
+      uploadAndKeep(original, "orders", RECORDS.subList(0, 100));
+      gofka(original, 0, "metadata export " + file("export"));
+      original.stop();
+      TestFolders.copy(original.dataDir(), staging.dataDir());
+      var partition = new TopicPartition("orders", 0);
+      staging.start();
+      KafkaClients.send(staging.bootstrap(), partition, RECORDS.subList(100, 300));
+      loseMetadata(staging);
+      original.start();
+      KafkaClients.send(original.bootstrap(), partition, KafkaClients.values("other", 100));
+      awaitOffset(original, "orders", OffsetSpec.latestTiered(), 199);
+      original.stop();
+      TestFolders.delete(original.dataDir());
+      TestFolders.copy(staging.dataDir(), original.dataDir());
+      Broker recovered = original; // Its settings reach the bucket.
+
+      offline(recovered, 0, "inspect", file("inspection"));
+      String question = plan(recovered, 1, file("export"));
+      assertHas(question, "orders-0 has uploads that differ from its logs");
+      plan(recovered, 0, file("export"), "--history", find(question, "Or --history (\\S+)"));
+      offline(recovered, 0, "recover", file("plan"), "--yes");
+      recovered.start();
+
+      gofka(recovered, 0, "metadata end-hold --yes");
+      gofka(recovered, 0, "configs set topic orders local.retention.ms=1");
+      upload(recovered, "orders", RECORDS.subList(300, 400), 400);
+      assertRecords(recovered, "orders", 400);
+    }
+  }
+
+  @Test
+  void foldersThatFitOnlyByTheirOffsetsNeedAChoice() throws Exception {
+    try (Broker node = server.node(SETTINGS)) {
+      node.start();
+      createTopicThatIdentifiesTheCluster(node);
+      for (String topic : List.of("same", "source", "replaced")) {
+        create(node, topic, ONLY_IN_THE_BUCKET);
+      }
+      upload(node, "same", RECORDS.subList(0, 100), 100);
+      upload(node, "source", RECORDS.subList(0, 100), 100);
+      upload(node, "replaced", KafkaClients.values("deleted", 100), 100);
+      String same = folderOf(node, "same");
+      String source = folderOf(node, "source");
+      String replaced = folderOf(node, "replaced");
+      gofka(node, 0, "metadata export " + file("export"));
+      for (String topic : List.of("same", "source", "replaced")) {
+        gofka(node, 0, "topics delete " + topic + " --yes");
+      }
+      gofka(node, 0, "tiered restore same");
+      gofka(node, 0, "tiered restore " + source + " --as replaced");
+      assertRecords(node, "same", 100);
+      assertRecords(node, "replaced", 100);
+      loseMetadata(node);
+
+      offline(node, 0, "inspect", file("inspection"));
+      assertHas(plan(node, 1, file("export")), "--distrust " + replaced + "," + same + " ");
+      assertHas(plan(node, 1, file("export"), "--trust", same), "--distrust " + replaced + " ");
+      String plan = plan(node, 0, file("export"), "--trust", same, "--distrust", replaced);
+      offline(node, 0, "recover", file("plan"), "--yes");
+      node.start();
+
+      assertHas(plan, "replaced-0 begins at offset 100");
+      assertRecords(node, "same", 100);
+      assertRecords(node, "source", 100);
+      awaitOffset(node, "replaced", OffsetSpec.earliest(), 100);
+    }
+  }
+
+  @Test
+  void recoveryWithoutTheBucketNamesThePartitionsAndAClaimDeletesNoneOfTheirRecords()
+      throws Exception {
+    try (Broker node = server.node(DELETING_SOON)) {
+      node.start();
+      createTopicThatIdentifiesTheCluster(node);
+      gofka(node, 0, "metadata export " + file("untiered"));
+      create(node, "known", ONLY_IN_THE_BUCKET);
+      upload(node, "known", RECORDS.subList(0, 100), 100);
+      gofka(node, 0, "metadata export " + file("export"));
+      awaitRounds(2);
+      upload(node, "known", RECORDS.subList(100, 300), 300);
+      create(node, "created", ONLY_IN_THE_BUCKET);
+      upload(node, "created", RECORDS.subList(0, 300), 300);
+      String known = folderOf(node, "known");
+      loseMetadata(node);
+      String endpoint = server.settings().get("gofka.remote.endpoint");
+      Files.writeString(
+          config(node), Files.readString(config(node)).replace(endpoint, deadEndpoint()));
+
+      offline(node, 0, "inspect", file("inspection"));
+      assertHas(plan(node, 0, file("untiered")), "known-0 begins at offset 300");
+      assertHas(plan(node, 1, file("export")), "add --without-bucket");
+      String plan = plan(node, 0, file("export"), "--without-bucket");
+      offline(node, 0, "recover", file("plan"), "--yes");
+      node.start();
+
+      assertHas(plan, "created-0 begins at offset 300");
+      assertHas(plan, "known-0: Offsets before 300 can't be read.");
+      awaitOffset(node, "known", OffsetSpec.earliest(), 300);
+      try (Admin admin = KafkaClients.admin(node.bootstrap())) {
+        var gap = Map.of(new TopicPartition("known", 0), RecordsToDelete.beforeOffset(300));
+        admin.deleteRecords(gap).all().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      }
+      upload(node, "known", RECORDS.subList(300, 400), 400);
+      gofka(node, 0, "metadata end-hold --yes");
+      claimAndAwaitDeletions(node);
+      gofka(node, 0, "tiered restore created --as created2");
+      gofka(node, 0, "tiered restore " + known + " --as known2 --history 0-0000000000000000");
+      assertRecords(node, "created2", 300);
+      assertRecords(node, "known2", 300);
+    }
+  }
+
+  /** A plan refuses an export that knows none of the logs. */
+  private static void createTopicThatIdentifiesTheCluster(Broker node) throws Exception {
+    create(node, "plain", Map.of());
+    KafkaClients.send(node.bootstrap(), new TopicPartition("plain", 0), RECORDS.subList(0, 1));
+  }
+
+  private static String deadEndpoint() {
+    return "http://127.0.0.1:" + Ports.free();
+  }
+
+  private static String folderOf(Broker node, String topic) {
+    return find(gofka(node, 0, "tiered --json " + topic), "\"folder\" *: *\"([^\"]+)");
+  }
+
+  private static String find(String printed, String patternWithGroup) {
+    Matcher found = Pattern.compile(patternWithGroup).matcher(printed);
+    assertTrue(found.find(), printed);
+    return found.group(1);
+  }
+
+  private static void assertHas(String printed, String text) {
+    assertTrue(printed.contains(text), printed);
+  }
+
+  private static Path config(Broker node) {
+    return node.dataDir().resolveSibling("node.yaml");
   }
 
   private static void loseMetadata(Broker node) {
@@ -173,7 +353,7 @@ class TieredRecoveryIT {
   private String offline(Broker node, int exitCode, String... step) throws Exception {
     List<String> arguments = new ArrayList<>(List.of("metadata"));
     arguments.addAll(List.of(step));
-    arguments.addAll(List.of("--config", node.dataDir().resolveSibling("node.yaml").toString()));
+    arguments.addAll(List.of("--config", config(node).toString()));
     var command = GofkaProcess.shortLived("256m", List.of(), arguments.toArray(String[]::new));
     try (var process = ForkedProcess.start(command, server.environment(), null)) {
       assertEquals(exitCode, process.await(LIMIT).exitCode(), process.err());

@@ -7,7 +7,9 @@ import io.gofka.metadata.recovery.RecoveryException;
 import io.gofka.metadata.recovery.RecoveryFiles;
 import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.metadata.recovery.RecoveryPlanner;
+import io.gofka.metadata.recovery.Uploads;
 import io.gofka.node.recovery.RecoverySearch;
+import io.gofka.node.recovery.UploadChoices;
 import io.gofka.platform.config.RemoteConfig;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -57,12 +59,25 @@ final class PlanRecovery extends OfflineStep {
   private String history;
 
   @Option(
-      names = "--distrust",
+      names = "--trust",
       paramLabel = "FOLDER",
       split = ",",
       description =
-          "Folders in the bucket whose unproven uploads are left out, and never deleted. The plan names such folders.")
+          "Folders in the bucket whose unproven uploads are taken. The command names the folders that need a choice.")
+  private List<String> trusted = List.of();
+
+  @Option(
+      names = "--distrust",
+      paramLabel = "FOLDER",
+      split = ",",
+      description = "Folders in the bucket whose unproven uploads are left out, and never deleted.")
   private List<String> distrusted = List.of();
+
+  @Option(
+      names = "--without-bucket",
+      description =
+          "Plan while the bucket is down. Uploads from after the metadata are left out, and never deleted.")
+  private boolean withoutBucket;
 
   @Override
   void run() {
@@ -76,19 +91,8 @@ final class PlanRecovery extends OfflineStep {
         nodes.add(RecoveryFiles.inspection(file.toString(), content));
       }
     }
-    Optional<LazyBucket> bucket = bucket();
-    RecoveryPlan plan;
-    try {
-      plan =
-          new RecoveryPlanner(nodes, exports, Set.copyOf(lost), new SecureRandom())
-              .plan(
-                  bucket.map(
-                      it ->
-                          RecoverySearch.in(
-                              it, Optional.ofNullable(history), Set.copyOf(distrusted))));
-    } finally {
-      bucket.ifPresent(LazyBucket::close);
-    }
+    RecoveryPlan plan =
+        plan(new RecoveryPlanner(nodes, exports, Set.copyOf(lost), new SecureRandom()));
     requireLostNodesStopped(plan);
     PrivateFiles.write(out, RecoveryFiles.encode(plan));
     output.print(
@@ -98,13 +102,27 @@ final class PlanRecovery extends OfflineStep {
         PlanReport.json(plan).put("file", out.toString()));
   }
 
-  private Optional<LazyBucket> bucket() {
+  private RecoveryPlan plan(RecoveryPlanner planner) {
+    var choices =
+        new UploadChoices(
+            Optional.ofNullable(history), Set.copyOf(trusted), Set.copyOf(distrusted));
     Optional<RemoteConfig> remote = RemoteConfig.of(config().kafka());
-    if (remote.isEmpty() && (history != null || !distrusted.isEmpty())) {
+    if ((withoutBucket || remote.isEmpty()) && !choices.equals(UploadChoices.NONE)) {
       throw new RecoveryException(
-          (history != null ? "--history" : "--distrust")
-              + " needs the bucket. Add --config with a broker's configuration.");
+          "--history, --trust and --distrust need the bucket. "
+              + (withoutBucket
+                  ? "Leave out these options, or --without-bucket."
+                  : "Add --config with a broker's configuration."));
     }
-    return remote.map(it -> LazyBucket.of(it, System.getenv()));
+    if (withoutBucket) {
+      return planner.plan(
+          Optional.of(evidence -> Uploads.unread(evidence, "The plan has --without-bucket.")));
+    }
+    if (remote.isEmpty()) {
+      return planner.plan(Optional.empty());
+    }
+    try (LazyBucket bucket = LazyBucket.of(remote.get(), System.getenv())) {
+      return planner.plan(Optional.of(RecoverySearch.in(bucket, choices)));
+    }
   }
 }

@@ -29,9 +29,10 @@ public enum Finding {
   CHANGED_FOLDERS(
       "Topics that were tiered or restored later. They get these folders in the bucket, and the settings that are stored there"),
   UNPROVEN_UPLOADS(
-      "MAY GET OTHER RECORDS THAN THEIR OWN from these folders. To leave those records out, plan again with --distrust FOLDER"),
+      "Uploads that are taken without proof. To leave them out, plan again with --distrust FOLDER"),
   BUCKET_NOT_READ(
-      "MAY LACK RECORDS THAT ARE IN THE BUCKET, if they were tiered later. Plan again with a broker's --config"),
+      "THE BUCKET WAS NOT READ, so uploads from after the metadata are left out. They are never deleted: `gofka tiered restore` can get them later"),
+  LATER_UPLOADS_MISSING("MAY LACK RECORDS THAT ARE ONLY IN THE BUCKET"),
   WITHOUT_FOLDER(
       "MAY LACK EARLIER RECORDS, if they were tiered: no folder in the bucket clearly fits their logs"),
   SPARED_FOLDERS(

@@ -57,7 +57,7 @@ public record Inspection(
     public static final Details NONE = new Details(false, List.of(), List.of());
   }
 
-  /** The batch with a log's first offset. */
+  /** The first batch of a log, or of one of its last leader epochs. */
   public record FirstBatch(TopicIdPartition partition, long offset, long crc) {}
 
   public Inspection {

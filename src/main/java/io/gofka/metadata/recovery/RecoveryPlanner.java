@@ -93,7 +93,8 @@ public final class RecoveryPlanner {
     checkCluster(source);
     ClusterImage image = source.metadata().image();
     SortedMap<String, HostPort> lostAddresses = checkLost(image);
-    Optional<Uploads> uploads = bucket.map(search -> search.find(evidence(source)));
+    Optional<Uploads> uploads =
+        bucket.or(() -> withoutConfiguredBucket(source)).map(it -> it.find(evidence(source)));
     Recovery recovery = nextRecovery(uploads);
     long offset = recovery.metadataOffset();
 
@@ -104,8 +105,7 @@ public final class RecoveryPlanner {
     image = ImageUpdate.apply(image, offset, topics.records()).image();
     var evidence = new Uploads.Evidence(source.metadata().image(), image, topics::logsOf);
     var tiers = new TierRecovery(evidence, random, findings);
-    List<MetadataRecord> records =
-        uploads.map(tiers::with).orElseGet(() -> tiers.withoutUploads(hasBucket(source)));
+    List<MetadataRecord> records = uploads.map(tiers::with).orElseGet(ArrayList::new);
     records.addAll(brokerRecords(image, survivors));
     records.addAll(clusterRecords(recovery));
     image = ImageUpdate.apply(image, offset, records).image();
@@ -146,9 +146,24 @@ public final class RecoveryPlanner {
         image, ImageUpdate.apply(image, source.offset(), topics.records()).image(), topics::logsOf);
   }
 
-  private boolean hasBucket(Source source) {
-    return BrokerBucket.locationCount(source.metadata().image()) > 0
-        || nodes.stream().anyMatch(node -> node.details().hasBucket());
+  /** Empty for a cluster without a trace of a bucket. */
+  private Optional<Uploads.Search> withoutConfiguredBucket(Source source) {
+    ClusterImage image = source.metadata().image();
+    boolean hasBucket =
+        BrokerBucket.locationCount(image) > 0
+            || image.tiers().usesBucket()
+            || image.tiers().ownership().lastMark().isPresent()
+            || nodes.stream().anyMatch(node -> node.details().hasBucket());
+    return hasBucket ? Optional.of(RecoveryPlanner::knownUploads) : Optional.empty();
+  }
+
+  private static Uploads knownUploads(Uploads.Evidence evidence) {
+    if (!evidence.image().tiers().topics().isEmpty()) {
+      throw new RecoveryException(
+          "The cluster has tiered topics, whose last uploads are only known to the bucket. Add --config with a broker's configuration, or --without-bucket if the bucket is down.");
+    }
+    return Uploads.unread(
+        evidence, "No bucket is configured. Plan again with a broker's --config.");
   }
 
   private void checkNodes() {

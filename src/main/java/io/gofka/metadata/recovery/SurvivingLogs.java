@@ -1,5 +1,6 @@
 package io.gofka.metadata.recovery;
 
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.recovery.Inspection.FirstBatch;
@@ -25,6 +26,15 @@ public record SurvivingLogs(
 
   public long endOffset() {
     return chosen.map(InspectedLog::endOffset).orElse(0L);
+  }
+
+  /** The chosen log's first offset in the leader epoch of a record. */
+  public long startOfEpochAt(long offset) {
+    return chosen.stream()
+        .flatMap(log -> log.epochs().stream())
+        .mapToLong(OffsetAndEpoch::offset)
+        .filter(start -> start <= offset)
+        .reduce(startOffset(), Math::max);
   }
 
   /** Whether the leader epochs show two histories. A leader would then give up its log. */

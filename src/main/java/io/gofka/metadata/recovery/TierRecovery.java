@@ -51,35 +51,8 @@ final class TierRecovery {
     this.findings = findings;
   }
 
-  /**
-   * For a plan that can't read the bucket.
-   *
-   * @param hasBucket whether the brokers may have uploaded since the metadata was written
-   */
-  List<MetadataRecord> withoutUploads(boolean hasBucket) {
-    if (!tiers.topics().isEmpty()) {
-      throw new RecoveryException(
-          "The cluster has tiered topics, whose last uploads are only known to the bucket. Add --config with a broker's configuration.");
-    }
-    tiers
-        .deletedFolders()
-        .forEach(
-            (folder, deleted) -> {
-              if (!deleted.isEmptying()) {
-                spare(folder);
-              }
-            });
-    if (hasBucket) {
-      image
-          .topicsByName()
-          .values()
-          .forEach(topic -> nameLateStarts(topic, Finding.BUCKET_NOT_READ));
-    }
-    maybePause(false);
-    return records;
-  }
-
   List<MetadataRecord> with(Uploads uploads) {
+    uploads.whyUnread().ifPresent(why -> findings.add(Finding.BUCKET_NOT_READ, why));
     // A folder may go to another topic, so all topics give up their folders first.
     tiers.topics().keySet().forEach(id -> records.add(new TieredTopicRecord().topicId(id)));
     Set<String> namesOfFolders =
@@ -88,6 +61,9 @@ final class TierRecovery {
       Folder folder = uploads.byTopic().get(topic.id());
       if (folder != null) {
         attach(topic, folder);
+        uploads.whyUnread().ifPresent(why -> nameKnownEnds(topic, folder));
+      } else if (uploads.whyUnread().isPresent()) {
+        nameLateStarts(topic, Finding.LATER_UPLOADS_MISSING);
       } else if (tiers.topic(topic.id()).isPresent()) {
         set(topic, TopicConfigs.REMOTE_STORAGE_ENABLE.name(), Optional.empty());
         findings.add(Finding.CHANGED_FOLDERS, topic.name() + ": none");
@@ -119,8 +95,7 @@ final class TierRecovery {
       takeSettings(topic, folder);
     }
     folder.doubts().forEach(doubt -> findings.add(Finding.UNPROVEN_UPLOADS, doubt));
-    // The uploads that are left out may be needed. So the topic only borrows such a folder.
-    boolean borrows = folder.isDistrusted();
+    boolean borrows = folder.isSpared();
     for (int i = 0; i < topic.partitions().size(); i++) {
       Uploads.Partition found = folder.partition(i);
       List<String> notes = new ArrayList<>(found.notes());
@@ -189,6 +164,18 @@ final class TierRecovery {
 
   private void set(TopicImage topic, String key, Optional<String> value) {
     records.add(ToRecord.config(ConfigResource.topic(topic.name()), key, value));
+  }
+
+  private void nameKnownEnds(TopicImage topic, Folder folder) {
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      findings.add(
+          Finding.LATER_UPLOADS_MISSING,
+          "%s has known uploads up to offset %s, and its log begins at offset %s"
+              .formatted(
+                  topic.partition(i),
+                  folder.partition(i).pointer().nextOffset(),
+                  localStartOffset(topic, i)));
+    }
   }
 
   private void nameLateStarts(TopicImage topic, Finding finding) {

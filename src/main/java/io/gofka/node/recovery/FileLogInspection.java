@@ -1,6 +1,7 @@
 package io.gofka.node.recovery;
 
 import io.gofka.common.Counts;
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.aside.SetAsideFolder;
@@ -50,6 +51,9 @@ record FileLogInspection(
           TopicConfig.of(
               BrokerConfig.DEFAULTS, Map.of(TopicConfigs.GOFKA_DURABILITY.name(), "fsync")),
           Long.MAX_VALUE);
+
+  /** A log's last upload usually ends in one of its last leader epochs. */
+  private static final int MAX_COMPARED_EPOCHS = 16;
 
   private record Place(Disk disk, PartitionFolder folder, long highWatermark) {}
 
@@ -116,39 +120,72 @@ record FileLogInspection(
     try (DiskFile file = place.disk().open(idFile)) {
       file.sync();
       place.disk().syncFolder(folder.name());
-      firstBatch(place.disk(), log).ifPresent(onFirstBatch);
       long start = log.logStartOffset();
       long end = log.logEndOffset();
+      List<OffsetAndEpoch> epochs =
+          log.epochStarts().stream().filter(epoch -> epoch.offset() < end).toList();
+      for (long offset : firstOffsets(start, epochs)) {
+        firstBatchFrom(place.disk(), log, offset).ifPresent(onFirstBatch);
+      }
       return new InspectedLog(
           partition,
           place.disk().lastWrittenMs(idFile),
           start,
           end,
           Math.max(start, Math.min(place.highWatermark(), end)),
-          log.epochStarts().stream().filter(epoch -> epoch.offset() < end).toList());
+          epochs);
     } finally {
       log.closeFiles();
     }
   }
 
-  private static Optional<FirstBatch> firstBatch(Disk disk, PartitionLog log) throws IOException {
-    long start = log.logStartOffset();
+  private static SortedSet<Long> firstOffsets(long logStartOffset, List<OffsetAndEpoch> epochs) {
+    SortedSet<Long> offsets = new TreeSet<>(List.of(logStartOffset));
+    epochs.stream()
+        .skip(Math.max(0, epochs.size() - MAX_COMPARED_EPOCHS))
+        .forEach(epoch -> offsets.add(Math.max(logStartOffset, epoch.offset())));
+    return offsets;
+  }
+
+  private static Optional<FirstBatch> firstBatchFrom(Disk disk, PartitionLog log, long offset)
+      throws IOException {
     for (Segment segment : log.segments()) {
-      if (segment.sizeBytes() == 0 || segment.endOffset() <= start) {
+      if (segment.sizeBytes() == 0 || segment.endOffset() <= offset) {
         continue;
       }
       try (DiskFile file = disk.open(segment.path());
           var scanner =
-              new BatchScanner(file, 0, segment.sizeBytes(), 0, BatchScanner.SCAN_CHUNK_BYTES)) {
+              new BatchScanner(
+                  file,
+                  searchStart(log, segment, file, offset),
+                  segment.sizeBytes(),
+                  0,
+                  BatchScanner.SCAN_CHUNK_BYTES)) {
         while (scanner.next()) {
           RecordBatch batch = scanner.header();
-          if (batch.nextOffset() > start) {
+          if (batch.nextOffset() > offset) {
             return Optional.of(
-                new FirstBatch(log.partition(), Math.max(start, batch.baseOffset()), batch.crc()));
+                new FirstBatch(log.partition(), Math.max(offset, batch.baseOffset()), batch.crc()));
           }
         }
       }
     }
     return Optional.empty();
+  }
+
+  /** A broker also starts with a closed segment whose index can't be rebuilt. */
+  private static int searchStart(PartitionLog log, Segment segment, DiskFile file, long offset)
+      throws IOException {
+    if (offset <= segment.baseOffset()) {
+      return 0;
+    }
+    try {
+      if (!segment.isIndexed()) {
+        segment.install(segment.loadIndex(log.partition(), file, SYNCED.indexIntervalBytes()));
+      }
+      return segment.searchStart(offset);
+    } catch (LogCorruptException damaged) {
+      return 0;
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.gofka.node.recovery;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.restore.FoundPartition;
+import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
@@ -24,13 +25,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Finds each topic's folder for a recovery. Since the metadata was written, topics may have been
  * created, tiered, deleted and restored. Manifests have a topic's name but not its id, so a topic
  * gets another folder only if its logs continue that folder. Blocks.
  *
- * @param distrusted the folders that no topic gets only by its offsets
+ * @param distrusted the folders that no topic gets without proof
  */
 record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
 
@@ -128,11 +130,26 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
         .reduce(0, Math::max);
   }
 
-  /** Whether the metadata or a batch shows that the folder is the topic's. */
+  /**
+   * Whether the metadata, the time of an upload or a batch shows that the folder is the topic's.
+   */
   boolean isProven(TopicImage topic, Content content) {
     return evidence.image().tiers().topic(topic.id()).stream()
             .anyMatch(known -> known.folder().equals(content.folder()))
+        || hasUploadsFromItsLifetime(topic, content)
         || fit(topic, content) == Fit.EQUAL_BATCH;
+  }
+
+  /** No other topic has had the name since this topic was created. */
+  private boolean hasUploadsFromItsLifetime(TopicImage topic, Content content) {
+    long createdMs =
+        IntStream.range(0, topic.partitions().size())
+            .mapToObj(index -> evidence.logs().apply(topic.partition(index)))
+            .flatMap(logs -> logs.chosen().stream())
+            .mapToLong(InspectedLog::createdMs)
+            .reduce(Long.MAX_VALUE, Math::min);
+    return !isNew(topic) // Such a topic gets only a folder from after the metadata.
+        || content.uploaded().stream().anyMatch(found -> found.pieces().uploadedMs() > createdMs);
   }
 
   private boolean isNew(TopicImage topic) {
@@ -173,6 +190,8 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
               || logs.hasEpochBelow(firstEpoch)
               || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset());
     }
-    return adjoins && !differs && !distrusted.contains(content.folder()) ? Fit.OFFSETS : Fit.NONE;
+    boolean isRefused =
+        distrusted.contains(content.folder()) && !hasUploadsFromItsLifetime(topic, content);
+    return adjoins && !differs && !isRefused ? Fit.OFFSETS : Fit.NONE;
   }
 }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -38,9 +39,8 @@ final class RecoveredHistory {
   enum Misfit {
     OTHER_RECORDS("has other records than this cluster"),
     /** The upload may also be left from a topic that was deleted and restored. */
-    OTHER_EPOCHS("has uploads of other leader epochs than its logs"),
+    OTHER_BATCHES("has uploads that differ from its logs"),
     RIVAL_UPLOADS("also has different uploads with this cluster's mark"),
-    /** Only committed records are uploaded, but a power failure can shorten all logs. */
     BEYOND_THE_LOGS("has uploads beyond the end of its logs"),
     DELETED_RECORDS("has deleted records that its logs still have"),
     /** The records may also have been deleted before their upload. */
@@ -56,24 +56,35 @@ final class RecoveredHistory {
   private final BucketSearch search;
   private final Evidence evidence;
   private final History history;
+  private final boolean isOnlyMarked;
   private final History ofMetadata;
   private final FolderOwners owners;
   private final SortedMap<String, Content> contents = new TreeMap<>();
   private final SortedMap<UUID, Uploads.Folder> byTopic = new TreeMap<>();
+  private final SortedMap<UUID, List<Doubt>> doubts = new TreeMap<>();
+
+  /** The topics with a last upload that the logs refute. */
+  private final Set<UUID> refuted = new TreeSet<>();
 
   /** Each with the first partition that shows it. */
   private final Map<Misfit, TopicIdPartition> misfits = new EnumMap<>(Misfit.class);
 
-  /** Reads the bucket. */
+  /**
+   * Reads the bucket.
+   *
+   * @param isOnlyMarked whether the bucket has the marks of only this history
+   */
   RecoveredHistory(
       BucketSearch search,
       Evidence evidence,
       History history,
+      boolean isOnlyMarked,
       Set<String> folders,
       Set<String> distrusted) {
     this.search = search;
     this.evidence = evidence;
     this.history = history;
+    this.isOnlyMarked = isOnlyMarked;
     this.ofMetadata = History.knownTo(evidence.image().tiers());
     this.owners = new FolderOwners(search.bucket(), evidence, distrusted);
     for (String folder : folders) {
@@ -85,85 +96,108 @@ final class RecoveredHistory {
     }
     owners
         .assign(contents)
-        .forEach(
-            (id, content) ->
-                byTopic.put(id, folder(evidence.image().topicsById().get(id), content)));
+        .forEach((id, content) -> take(evidence.image().topicsById().get(id), content));
   }
 
-  private Uploads.Folder folder(TopicImage topic, Content content) {
+  /**
+   * Goes back to the last uploads that the logs don't refute, where the logs need them. Each step
+   * back costs a search, so this is only for the history that the cluster gets.
+   */
+  void takeUploadsBeforeRefutedUploads() {
+    for (UUID topicId : List.copyOf(refuted)) {
+      TopicImage topic = evidence.image().topicsById().get(topicId);
+      Content content = contents.get(byTopic.get(topicId).name());
+      TieredTopicImage known = known(topic, content.folder());
+      SortedMap<Integer, FoundPartition> kept = new TreeMap<>(content.partitions());
+      kept.replaceAll(
+          (index, found) ->
+              beforeRefutedUploads(
+                  content.folder(),
+                  proof(new TopicIdPartition(topicId, topic.name(), index), known, found, true),
+                  found));
+      take(topic, new Content(content.folder(), kept));
+    }
+  }
+
+  private FoundPartition beforeRefutedUploads(
+      String folder, PartitionProof proof, FoundPartition last) {
+    FoundPartition kept = last;
+    while (proof.logs().startOffset() > proof.committed().nextOffset()
+        && kept.pointer().generation() > proof.committed().generation()
+        && proof.refutes(kept)) {
+      kept = search.before(folder, kept, history);
+    }
+    return kept;
+  }
+
+  private void take(TopicImage topic, Content content) {
     TieredTopicImage known = known(topic, content.folder());
     int count = Math.max(topic.partitions().size(), content.partitionCount());
-    List<TopicIdPartition> ids =
-        IntStream.range(0, count)
-            .mapToObj(index -> new TopicIdPartition(topic.id(), topic.name(), index))
-            .toList();
-    boolean wasDeleted =
-        !known.pointers().isEmpty()
-            && ids.stream().allMatch(id -> evidence.logs().apply(id).chosen().isEmpty());
+    boolean hasLogs = hasLogs(topic);
     List<Uploads.Partition> partitions = new ArrayList<>();
     List<Long> restoredEnds = new ArrayList<>();
-    List<String> doubts = new ArrayList<>();
+    List<Doubt> unproven = new ArrayList<>();
     boolean isProven = owners.isProven(topic, content);
     boolean isDistrusted = owners.distrusted().contains(content.folder());
-    for (TopicIdPartition id : ids) {
-      FoundPartition found =
-          content.partitions().getOrDefault(id.partition(), FoundPartition.none(id.partition()));
+    for (int index = 0; index < count; index++) {
+      var id = new TopicIdPartition(topic.id(), topic.name(), index);
+      FoundPartition found = content.partitions().getOrDefault(index, FoundPartition.none(index));
+      PartitionProof proof = proof(id, known, found, hasLogs);
       if (isDistrusted) {
-        found = withoutOriginalsUploads(id, known, found);
+        found = beforeDoubtfulUploads(content.folder(), proof, found);
       }
-      Uploads.Partition taken = partition(id, known, found);
+      Uploads.Partition taken = partition(id, known, proof, found);
       if (!isProven && taken.pointer().hasManifest()) {
-        doubts.add(id + ": " + content.folder() + " fits only by its name and offsets");
-      } else if (!isDistrusted
-          && taken.pointer().manifest().equals(found.pointer().manifest())
-          && mayBeOriginals(id, known, found)) {
-        doubts.add(
-            id
-                + ": "
-                + content.folder()
-                + " may end with the original's uploads, if this cluster began as a copy or from a backup");
+        unproven.add(new Doubt(id, content.folder(), Doubt.Reason.ONLY_OFFSETS_FIT));
+      } else if (!isDistrusted && taken.pointer().manifest().equals(found.pointer().manifest())) {
+        proof.doubt(found).ifPresent(why -> unproven.add(new Doubt(id, content.folder(), why)));
       }
       partitions.add(taken);
       if (evidence.source().topic(topic.id()).isEmpty()) {
         restoredEnds.add(restoredEndOffset(id, known, found, taken.pointer()));
       }
-      if (!wasDeleted) {
-        compareRanges(id, known.pointer(id.partition()), taken.pointer());
+      if (hasLogs) { // Otherwise the topic may have been deleted.
+        compareRanges(id, proof, taken.pointer());
       }
     }
-    return new Uploads.Folder(
-        content.folder(),
-        content.topic().map(Manifest.Topic::replicationFactor).orElse(1),
-        content.topic().map(Manifest.Topic::settings),
-        partitions,
-        restoredEnds.stream().anyMatch(end -> end > 0) ? restoredEnds : List.of(),
-        doubts,
-        isDistrusted);
+    doubts.put(topic.id(), unproven);
+    byTopic.put(
+        topic.id(),
+        new Uploads.Folder(
+            content.folder(),
+            content.topic().map(Manifest.Topic::replicationFactor).orElse(1),
+            content.topic().map(Manifest.Topic::settings),
+            partitions,
+            restoredEnds.stream().anyMatch(end -> end > 0) ? restoredEnds : List.of(),
+            unproven.stream().map(Doubt::description).toList(),
+            isDistrusted));
   }
 
-  /**
-   * A copy's first start looks like a restart, and its original goes on with their shared mark. An
-   * upload with such a mark is in doubt unless it only adds records that have left the logs.
-   */
-  private boolean mayBeOriginals(
-      TopicIdPartition id, TieredTopicImage known, FoundPartition found) {
-    TierPointer committed = known.pointer(id.partition());
-    TierPointer latest = found.tierPointer();
-    return latest.generation() > committed.generation()
-        && (latest.endOffset() > evidence.logs().apply(id).startOffset()
-            || latest.startOffset() > committed.startOffset())
-        && UploadedBatches.of(search.bucket(), found).mark().filter(history::mayShare).isPresent();
+  private boolean hasLogs(TopicImage topic) {
+    return IntStream.range(0, topic.partitions().size())
+        .anyMatch(index -> evidence.logs().apply(topic.partition(index)).chosen().isPresent());
   }
 
-  /** Keeps the uploads up to the start of the logs: this cluster has relied on them. */
-  private FoundPartition withoutOriginalsUploads(
-      TopicIdPartition id, TieredTopicImage known, FoundPartition found) {
-    long logStart = evidence.logs().apply(id).startOffset();
-    FoundPartition kept = found;
-    while (mayBeOriginals(id, known, kept)) {
-      FoundPartition earlier = search.before(known.folder(), kept, history);
-      if (Math.max(earlier.tierPointer().nextOffset(), known.pointer(id.partition()).nextOffset())
-          < logStart) {
+  private PartitionProof proof(
+      TopicIdPartition id, TieredTopicImage known, FoundPartition last, boolean topicHasLogs) {
+    return new PartitionProof(
+        search.bucket(),
+        history,
+        evidence.image().tiers(),
+        known.pointer(id.partition()),
+        evidence.logs().apply(id),
+        topicHasLogs,
+        isOnlyMarked && last.hasOtherHistory());
+  }
+
+  /** Keeps an upload with confirmed records if no earlier upload reaches the start of the logs. */
+  private FoundPartition beforeDoubtfulUploads(
+      String folder, PartitionProof proof, FoundPartition last) {
+    FoundPartition kept = last;
+    while (proof.doubt(kept).isPresent()) {
+      FoundPartition earlier = search.before(folder, kept, history);
+      long reached = Math.max(earlier.tierPointer().nextOffset(), proof.committed().nextOffset());
+      if (reached < proof.logs().startOffset() && proof.confirmsRecords(kept)) {
         break;
       }
       kept = earlier;
@@ -203,7 +237,7 @@ final class RecoveredHistory {
   }
 
   private Uploads.Partition partition(
-      TopicIdPartition id, TieredTopicImage known, FoundPartition found) {
+      TopicIdPartition id, TieredTopicImage known, PartitionProof proof, FoundPartition found) {
     TierPointer committed = known.pointer(id.partition());
     TierPointer latest = found.tierPointer();
     List<String> notes = new ArrayList<>(found.notes());
@@ -219,7 +253,7 @@ final class RecoveredHistory {
                 notes.add("Its last uploads were made under the name " + stored.name() + "."));
     if (!latest.manifest().equals(committed.manifest())
         && !isSurplusFromBeforeTheMetadata(id, committed, found)
-        && continuesCluster(id, known, found)
+        && continuesCluster(id, known, proof, found)
         && isLater) {
       return new Uploads.Partition(
           latest.withStartAtLeast(committed.startOffset()),
@@ -261,16 +295,18 @@ final class RecoveredHistory {
   }
 
   private boolean continuesCluster(
-      TopicIdPartition id, TieredTopicImage known, FoundPartition found) {
-    TierPointer committed = known.pointer(id.partition());
-    SurvivingLogs logs = evidence.logs().apply(id);
+      TopicIdPartition id, TieredTopicImage known, PartitionProof proof, FoundPartition found) {
+    TierPointer committed = proof.committed();
     var batches = UploadedBatches.of(search.bucket(), found);
     boolean differs = batches.differFrom(UploadedBatches.listedBy(search.bucket(), committed));
-    boolean contradicts = logs.contradicts(found.tierPointer());
+    boolean isRefuted = proof.refutes(found);
+    if (isRefuted) {
+      refuted.add(id.topicId());
+    }
     if (differs) {
       misfits.putIfAbsent(Misfit.OTHER_RECORDS, id);
-    } else if (contradicts && !logs.mayLackRecords()) {
-      misfits.putIfAbsent(Misfit.OTHER_EPOCHS, id);
+    } else if (isRefuted && !proof.logs().mayLackRecords()) {
+      misfits.putIfAbsent(Misfit.OTHER_BATCHES, id);
     } else if (history.mayShare(ofMetadata.lastMark())) {
       // A copy removes the mark that it shares with its original, which may have gone on with it.
       FoundPartition rival = search.wholePartition(known.folder(), id.partition(), ofMetadata);
@@ -278,21 +314,17 @@ final class RecoveredHistory {
         misfits.putIfAbsent(Misfit.RIVAL_UPLOADS, id);
       }
     }
-    return !differs && !contradicts && found.pointer().endOffset() >= committed.endOffset();
+    return !differs && !isRefuted && found.pointer().endOffset() >= committed.endOffset();
   }
 
-  private void compareRanges(TopicIdPartition id, TierPointer committed, TierPointer taken) {
-    SurvivingLogs logs = evidence.logs().apply(id);
-    if (logs.startOffset() > taken.nextOffset()) {
+  private void compareRanges(TopicIdPartition id, PartitionProof proof, TierPointer taken) {
+    if (proof.logs().startOffset() > taken.nextOffset()) {
       misfits.putIfAbsent(Misfit.GAP, id);
     }
-    if (logs.mayLackRecords()) {
-      return;
-    }
-    if (taken.endOffset() > Math.max(logs.endOffset(), committed.endOffset())) {
+    if (proof.endsBeyondTheLogs(taken)) {
       misfits.putIfAbsent(Misfit.BEYOND_THE_LOGS, id);
     }
-    if (taken.startOffset() > Math.max(logs.highestStartOffset(), committed.startOffset())) {
+    if (proof.hasDeletedRecordsOfTheLogs(taken)) {
       misfits.putIfAbsent(Misfit.DELETED_RECORDS, id);
     }
   }
@@ -310,6 +342,18 @@ final class RecoveredHistory {
     return misfits.keySet().stream().anyMatch(misfit -> misfit != Misfit.GAP);
   }
 
+  /** Whether the folders also have uploads of a cluster with the same id. */
+  boolean leavesOutUploads() {
+    return !refuted.isEmpty()
+        || contents.values().stream()
+            .flatMap(content -> content.partitions().values().stream())
+            .anyMatch(FoundPartition::hasOtherHistory);
+  }
+
+  List<Doubt> doubts() {
+    return doubts.values().stream().flatMap(List::stream).toList();
+  }
+
   private Stream<FoundPartition> uploaded() {
     return contents.values().stream().flatMap(content -> content.uploaded().stream());
   }
@@ -322,7 +366,7 @@ final class RecoveredHistory {
   Uploads uploads(Lineage lineage) {
     SortedSet<String> others = new TreeSet<>(contents.keySet());
     byTopic.values().forEach(folder -> others.remove(folder.name()));
-    return new Uploads(lineage, byTopic, others);
+    return new Uploads(lineage, byTopic, others, Optional.empty());
   }
 
   /** For the operator. */

@@ -10,11 +10,14 @@ import io.gofka.metadata.recovery.Uploads;
 import io.gofka.metadata.recovery.Uploads.Evidence;
 import io.gofka.node.recovery.RecoveredHistory.Misfit;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +32,8 @@ import java.util.stream.Stream;
  * <p>A single history may be a copy's, too: the copy of a stopped cluster looks like its restart,
  * and removes its last mark. Only the logs show that. The cluster's own history is then an earlier
  * part of the copy's history.
+ *
+ * <p>Within the history, the operator decides about each folder whose uploads are in {@link Doubt}.
  */
 public final class RecoverySearch {
   /** Each earlier part of a history costs a search of all folders. */
@@ -36,7 +41,7 @@ public final class RecoverySearch {
 
   private final BucketSearch search;
   private final Evidence evidence;
-  private final Set<String> distrusted;
+  private final UploadChoices choices;
   private final History ofMetadata;
   private final List<History> marked;
 
@@ -46,20 +51,31 @@ public final class RecoverySearch {
   private final Set<String> folders = new TreeSet<>();
   private final Map<History, RecoveredHistory> examined = new HashMap<>();
 
-  /**
-   * @param historyId the operator's choice
-   * @param distrusted the folders whose unproven uploads the operator leaves out
-   */
-  public static Uploads.Search in(
-      Bucket bucket, Optional<String> historyId, Set<String> distrusted) {
+  public static Uploads.Search in(Bucket bucket, UploadChoices choices) {
     return evidence -> {
-      var search = new RecoverySearch(new BucketSearch(bucket), evidence, distrusted);
-      return historyId.map(search::chosen).orElseGet(search::own);
+      try {
+        var search = new RecoverySearch(new BucketSearch(bucket), evidence, choices);
+        return choices.historyId().map(search::chosen).orElseGet(search::own);
+      } catch (BucketException failure) {
+        return withoutBucket(evidence, choices, failure);
+      }
     };
   }
 
-  private RecoverySearch(BucketSearch search, Evidence evidence, Set<String> distrusted) {
-    this.distrusted = distrusted;
+  /** Only the operator may give up uploads that are known to exist. */
+  private static Uploads withoutBucket(
+      Evidence evidence, UploadChoices choices, BucketException failure) {
+    String cause = "The bucket can't be read: " + failure.getMessage();
+    if (evidence.image().tiers().topics().isEmpty() && choices.equals(UploadChoices.NONE)) {
+      return Uploads.unread(evidence, cause);
+    }
+    throw new RecoveryException(
+        cause
+            + " Plan again when the bucket works. To recover now, add --without-bucket: the plan then names the partitions that may lack records.");
+  }
+
+  private RecoverySearch(BucketSearch search, Evidence evidence, UploadChoices choices) {
+    this.choices = choices;
     this.search = search;
     this.evidence = evidence;
     TiersImage tiers = evidence.image().tiers();
@@ -71,18 +87,26 @@ public final class RecoverySearch {
         it ->
             tiers.deletedFolders().containsKey(it) && tiers.deletedFolders().get(it).isEmptying());
     tiers.topics().values().forEach(topic -> folders.add(topic.folder()));
-    for (String folder : distrusted) {
+    requireKnownFolders("--trust", choices.trusted());
+    requireKnownFolders("--distrust", choices.distrusted());
+  }
+
+  private void requireKnownFolders(String option, Set<String> named) {
+    for (String folder : named) {
       if (!folders.contains(folder)) {
         throw new RecoveryException(
-            "This cluster has no folder '%s' in the bucket. Give --distrust a folder as the plan names it."
-                .formatted(folder));
+            "This cluster has no folder '%s' in the bucket. Give %s a folder as the plan names it."
+                .formatted(folder, option));
       }
     }
   }
 
   private RecoveredHistory examine(History history) {
     return examined.computeIfAbsent(
-        history, it -> new RecoveredHistory(search, evidence, it, folders, distrusted));
+        history,
+        it ->
+            new RecoveredHistory(
+                search, evidence, it, marked.equals(List.of(it)), folders, choices.distrusted()));
   }
 
   private Uploads own() {
@@ -108,7 +132,7 @@ public final class RecoverySearch {
         || possible.stream().anyMatch(it -> !it.manifests().equals(first.manifests()))) {
       throw new RecoveryException(
           "A copy of this cluster may have used the bucket, and the disks don't prove which uploads are this cluster's. "
-              + choices());
+              + histories());
     }
     return uploads(possible);
   }
@@ -149,7 +173,7 @@ public final class RecoverySearch {
     return history.earlierParts().takeWhile(it -> it.mayContinue(ofMetadata.lastMark()));
   }
 
-  private String choices() {
+  private String histories() {
     return Stream.concat(continuing.stream().map(this::examine), earlierParts().stream())
         .map(RecoveredHistory::choice)
         .distinct()
@@ -172,18 +196,41 @@ public final class RecoverySearch {
     if (named.size() != 1) {
       throw new RecoveryException(
           "The bucket has no history '%s' that continues this metadata. %s"
-              .formatted(id, choices()));
+              .formatted(id, histories()));
     }
     return uploads(List.of(examine(named.get(0))));
   }
 
   /** Of histories with the same uploads, only the common marks are surely this cluster's. */
-  private static Uploads uploads(List<RecoveredHistory> equal) {
+  private Uploads uploads(List<RecoveredHistory> equal) {
     Lineage common =
         equal.stream()
             .map(it -> it.history().lineage().orElse(Lineage.EMPTY))
             .reduce(Lineage::commonWith)
             .orElseThrow();
-    return equal.get(0).uploads(common);
+    RecoveredHistory taken = equal.get(0);
+    taken.takeUploadsBeforeRefutedUploads();
+    requireDecisions(taken);
+    return taken.uploads(common);
+  }
+
+  private void requireDecisions(RecoveredHistory taken) {
+    boolean showsCopy = !marked.equals(List.of(taken.history())) || taken.leavesOutUploads();
+    SortedMap<String, Doubt> firstByFolder = new TreeMap<>();
+    taken.doubts().stream()
+        .filter(doubt -> showsCopy || !doubt.reason().isUsualWithoutACopy())
+        .filter(doubt -> !choices.decides(doubt.folder()))
+        .forEach(doubt -> firstByFolder.putIfAbsent(doubt.folder(), doubt));
+    if (!firstByFolder.isEmpty()) {
+      throw new RecoveryException(
+          ("Some uploads may be another cluster's or topic's. %s. Choose for each folder: --trust"
+                  + " takes these uploads. --distrust %s leaves them out, and nothing in these"
+                  + " folders is ever deleted.")
+              .formatted(
+                  firstByFolder.values().stream()
+                      .map(Doubt::description)
+                      .collect(Collectors.joining(". ")),
+                  String.join(",", firstByFolder.keySet())));
+    }
   }
 }

@@ -5,7 +5,7 @@
  * starting in the wrong quorum.
  *
  * <p>{@link RecoverySearch} reads the bucket for a plan, and chooses the cluster's history. {@code
- * RecoveredHistory} compares a history with the logs, and {@code FolderOwners} finds each topic's
- * folder.
+ * RecoveredHistory} compares a history with the logs, {@code FolderOwners} finds each topic's
+ * folder, and {@code PartitionProof} says which uploads stay in doubt.
  */
 package io.gofka.node.recovery;

@@ -73,6 +73,14 @@ public record History(Mark lastMark, long markedMs, Optional<Lineage> lineage) {
     return mark.round() == 0 || lineage.stream().allMatch(known -> known.mayHaveIssued(mark));
   }
 
+  /** Whether this cluster has reached the other's last round without its mark: it is a copy. */
+  public boolean hasPartedFrom(Lineage other) {
+    return other.lastRounds().entrySet().stream()
+        .map(run -> new Mark(run.getValue(), run.getKey()))
+        .filter(mark -> mark.round() == other.lastRound())
+        .anyMatch(mark -> mark.round() <= lastMark.round() && !mayContinue(mark));
+  }
+
   /** The history up to the end of each earlier run, the longest first. */
   public Stream<History> earlierParts() {
     Lineage all = lineage.orElse(Lineage.EMPTY);

@@ -74,7 +74,24 @@ final class PartitionSearch {
     if (found.isManifestLost()) {
       found.pointer().startOffset(manifestStartOffset.orElseGet(() -> lowestOffset(found)));
     }
-    return found;
+    return !found.hasOtherHistory() && hasRivalAtAnEarlierGeneration(history)
+        ? found.withOtherHistory()
+        : found;
+  }
+
+  /** Looks only at the highest generation that has several manifests. */
+  private boolean hasRivalAtAnEarlierGeneration(History history) {
+    Set<Long> seen = new HashSet<>();
+    long generation =
+        manifests.keySet().stream()
+            .map(ObjectKey::generation)
+            .filter(it -> !seen.add(it))
+            .findFirst()
+            .orElse(-1L);
+    return manifests.entrySet().stream()
+        .filter(listed -> listed.getKey().generation() == generation)
+        .flatMap(listed -> read(listed.getKey(), listed.getValue()).stream())
+        .anyMatch(manifest -> !history.includes(manifest.mark()));
   }
 
   /** As {@link #whole}, without the uploads from this generation on. */

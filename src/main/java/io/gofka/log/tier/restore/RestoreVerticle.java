@@ -232,10 +232,11 @@ public final class RestoreVerticle extends BusVerticle {
       if (deleted.containsKey(folder)) {
         return examineDeleted(folder, deleted.get(folder));
       }
+      boolean ignoresMarks = asked.history().equals(Optional.of(History.UNMARKED.id()));
       return work(() -> search.partitions(folder))
           .compose(
               indexes ->
-                  work(() -> search.histories(folder))
+                  work(() -> ignoresMarks ? List.of(History.UNMARKED) : search.histories(folder))
                       .compose(histories -> examineForeign(folder, indexes, histories)));
     }
 

@@ -21,6 +21,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.ClusterRecord;
@@ -75,6 +76,7 @@ final class BucketCluster {
   private final Set<String> ownManifests = new HashSet<>();
 
   private final Map<UUID, ModelLog> logs = new HashMap<>();
+  private final Map<UUID, Long> createdMs = new HashMap<>();
   private final World world;
   private final MetadataDecisions decisions;
   private final Map<Integer, OwnerProcess> brokers = new TreeMap<>();
@@ -105,6 +107,7 @@ final class BucketCluster {
     BucketCluster copy = new BucketCluster(bucket, image);
     copy.byFolder.putAll(byFolder);
     copy.logs.putAll(logs);
+    copy.createdMs.putAll(createdMs);
     copy.ownManifests.addAll(ownManifests);
     copy.localRecords = localRecords;
     return copy;
@@ -157,7 +160,23 @@ final class BucketCluster {
   }
 
   void start() {
+    electLeaders();
     List.of(1, 2).forEach(this::restart);
+  }
+
+  /** Each start of a cluster begins new leader epochs, also before it reaches the bucket. */
+  void electLeaders() {
+    for (TopicImage topic : image.topicsByName().values()) {
+      PartitionImage state = topic.partitions().get(0);
+      var next =
+          new PartitionImage(
+              state.replicas(),
+              state.isr(),
+              state.leader(),
+              state.leaderEpoch() + 1,
+              state.partitionEpoch() + 1);
+      commit(Images.apply(image, ToRecord.partitionChange(topic.id(), 0, next)));
+    }
   }
 
   void stop() {
@@ -186,6 +205,14 @@ final class BucketCluster {
             .replicationFactor((short) 2)
             .configs(List.of(tiered));
     decide(new CreateTopicsRequest().topics(List.of(wanted)));
+    createdMs.put(image.topic(topic).orElseThrow().id(), bucket.nextTimestampMs());
+  }
+
+  /** Appends a record that stays on the disks until an upload. */
+  void write(String topic) {
+    TopicImage it = image.topic(topic).orElseThrow();
+    int leaderEpoch = it.partitions().get(0).leaderEpoch();
+    logs.put(it.id(), log(it).with(leaderEpoch, world.random().nextLong()));
   }
 
   void delete(String topic) {
@@ -208,6 +235,7 @@ final class BucketCluster {
     byFolder.put(folder(topic), content);
     ownManifests.add(content.manifest().toString());
     TopicImage restored = image.topic(topic).orElseThrow();
+    createdMs.put(restored.id(), bucket.nextTimestampMs());
     logs.put(restored.id(), ModelLog.EMPTY.from(pointer(restored).nextOffset()));
   }
 
@@ -245,32 +273,56 @@ final class BucketCluster {
     logs.put(it.id(), log);
     ModelLog.Batch batch = log.from(end - 1).batches().get(0);
     pieces.add(put(key, batch, pieces.stream().reduce((earlier, later) -> later)));
-    var content = new Content(key.as(ObjectKey.Kind.MANIFEST), pieces);
+    commitManifest(
+        it, new Content(key.as(ObjectKey.Kind.MANIFEST), pieces), start, batch.leaderEpoch());
+    logs.put(it.id(), log.from(end - localRecords));
+  }
+
+  /** The next generation has the same pieces, as after a change of the topic's settings. */
+  void writeManifestAgain(String topic) {
+    TopicImage it = image.topic(topic).orElseThrow();
+    TierPointer pointer = pointer(it);
+    Content last = content(folder(topic));
+    var key =
+        new ObjectKey(
+            last.manifest().folder(),
+            pointer.generation() + 1,
+            last.manifest().leaderEpoch(),
+            world.random().nextInt(),
+            ObjectKey.Kind.MANIFEST);
+    ownManifests.add(key.toString());
+    commitManifest(it, new Content(key, last.pieces()), pointer.startOffset(), pointer.lastEpoch());
+  }
+
+  private void commitManifest(TopicImage topic, Content content, long startOffset, int lastEpoch) {
+    ObjectKey key = content.manifest();
+    List<Piece> pieces = content.pieces();
+    long end = pieces.get(pieces.size() - 1).endOffset();
     var manifest =
         new Manifest(
-            stored(it),
-            start,
+            stored(topic),
+            startOffset,
             end,
-            batch.leaderEpoch(),
+            lastEpoch,
             pieces,
             image.tiers().ownership().lastMark());
-    bucket.put(content.manifest().toString(), manifest.encode(content.manifest()));
+    bucket.put(key.toString(), manifest.encode(key));
     boolean isAllOwn = pieces.get(0).key().folder().equals(key.folder());
     report(
-        topic,
+        topic.name(),
         new TierUpdate()
-            .manifest(content.manifest().toString())
+            .manifest(key.toString())
             .generation(key.generation())
-            .startOffset(manifest.startOffset())
+            .startOffset(startOffset)
             .endOffset(end)
-            .lastEpoch(batch.leaderEpoch())
+            .lastEpoch(lastEpoch)
             .borrowedFolders(isAllOwn ? List.of() : null));
-    byFolder.put(folder, content);
-    logs.put(it.id(), log.from(end - localRecords));
+    byFolder.put(folder(topic.name()), content);
   }
 
   private Piece put(ObjectKey key, ModelLog.Batch batch, Optional<Piece> previous) {
     PieceMeta unmarked = batch.meta();
+    long uploadedMs = bucket.nextTimestampMs();
     PieceMeta meta =
         image
             .tiers()
@@ -280,12 +332,12 @@ final class BucketCluster {
                 mark ->
                     PieceOrigin.of(
                         mark,
-                        unmarked.piece(key, batch.offset(), 0),
+                        unmarked.piece(key, batch.offset(), uploadedMs),
                         batch.leaderEpoch(),
                         previous))
             .map(unmarked::with)
             .orElse(unmarked);
-    Piece piece = meta.piece(key, batch.offset(), 0);
+    Piece piece = meta.piece(key, batch.offset(), uploadedMs);
     bucket.put(key.toString(), batch.bytes());
     bucket.put(piece.metaKey().toString(), meta.encode(piece.metaKey()));
     return piece;
@@ -326,6 +378,10 @@ final class BucketCluster {
 
   ModelLog log(TopicImage topic) {
     return logs.getOrDefault(topic.id(), ModelLog.EMPTY);
+  }
+
+  long createdMs(TopicImage topic) {
+    return createdMs.get(topic.id());
   }
 
   TierPointer pointer(TopicImage topic) {

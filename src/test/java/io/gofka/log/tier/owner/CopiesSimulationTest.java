@@ -212,12 +212,13 @@ public class CopiesSimulationTest {
 
     /** A plan fails while the bucket fails, and changes nothing, so the operator waits for it. */
     private void maybeRecover(BucketCluster cluster) {
-      if (!exports.containsKey(cluster) || bucket.isDown || !hasMarkOfItsOwn(cluster)) {
+      if (!exports.containsKey(cluster) || bucket.isDown) {
         return;
       }
+      boolean keepsLogs = world.chance(0.8) || !hasMarkOfItsOwn(cluster);
       double faultProbability = bucket.faultProbability;
       bucket.faultProbability = 0;
-      recover(new ModelRecovery(cluster, exports.get(cluster), world.chance(0.8)));
+      recover(new ModelRecovery(cluster, exports.get(cluster), keepsLogs));
       recovered.add(cluster);
       bucket.faultProbability = faultProbability;
     }
@@ -228,7 +229,9 @@ public class CopiesSimulationTest {
         plan = recovery.plan();
       } catch (RecoveryException question) {
         world.trace(question.getMessage());
-        plan = recovery.answer(question);
+        assertTrue(mayHaveOthersUploads(recovery.cluster()), question::getMessage);
+        recover(recovery.answering(question));
+        return;
       }
       world.trace("recovery, keeps logs: " + recovery.keepsLogs() + ", " + plan.findings());
       Optional<String> wrong = recovery.wrongFolder(plan);
@@ -239,9 +242,14 @@ public class CopiesSimulationTest {
       }
     }
 
+    /** A restored topic's folder has the uploads of the topic that was deleted. */
+    private boolean mayHaveOthersUploads(BucketCluster cluster) {
+      return hasCopies || !cluster.image.tiers().restored().isEmpty();
+    }
+
     /**
-     * Once a copy has removed the cluster's last mark, only logs that differ can reveal the copy.
-     * {@link RecoveryWithBucketTest} has these cases.
+     * Without that mark and without logs, the plan's inputs can be the same as in a recovery of the
+     * cluster that has removed the mark.
      */
     private boolean hasMarkOfItsOwn(BucketCluster cluster) {
       return cluster.image.tiers().ownership().lastMark().stream()

@@ -61,24 +61,26 @@ record ModelLog(long startOffset, List<Batch> batches) {
         batches.stream().filter(it -> it.offset() >= offset).toList());
   }
 
-  InspectedLog inspected(TopicIdPartition partition) {
-    Map<Integer, OffsetAndEpoch> epochs = new TreeMap<>();
-    batches.forEach(
-        it ->
-            epochs.putIfAbsent(
-                it.leaderEpoch(), new OffsetAndEpoch(it.offset(), it.leaderEpoch())));
-    return new InspectedLog(
-        partition, 0, startOffset, endOffset(), endOffset(), List.copyOf(epochs.values()));
+  InspectedLog inspected(TopicIdPartition partition, long createdMs) {
+    var epochs =
+        firstOfEachEpoch().map(it -> new OffsetAndEpoch(it.offset(), it.leaderEpoch())).toList();
+    return new InspectedLog(partition, createdMs, startOffset, endOffset(), endOffset(), epochs);
   }
 
-  Optional<FirstBatch> firstBatch(TopicIdPartition partition) {
-    return batches.stream()
-        .findFirst()
+  List<FirstBatch> firstBatches(TopicIdPartition partition) {
+    return firstOfEachEpoch()
         .map(
             it ->
                 new FirstBatch(
                     partition,
                     it.offset(),
-                    new RecordBatch(Unpooled.wrappedBuffer(it.bytes()), 0).crc()));
+                    new RecordBatch(Unpooled.wrappedBuffer(it.bytes()), 0).crc()))
+        .toList();
+  }
+
+  private Stream<Batch> firstOfEachEpoch() {
+    Map<Integer, Batch> byEpoch = new TreeMap<>();
+    batches.forEach(it -> byEpoch.putIfAbsent(it.leaderEpoch(), it));
+    return byEpoch.values().stream();
   }
 }

@@ -29,6 +29,7 @@ import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.metadata.recovery.RecoveryPlanner;
 import io.gofka.metadata.recovery.Uploads;
 import io.gofka.node.recovery.RecoverySearch;
+import io.gofka.node.recovery.UploadChoices;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,22 +42,45 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An operator recovers a {@link BucketCluster} from an export, with the real plan. */
 record ModelRecovery(
-    BucketCluster cluster, ClusterImage export, boolean keepsLogs, Set<String> distrusted) {
-  private static final Pattern CHOICE = Pattern.compile("--history (\\d+)-(\\w{16})");
+    BucketCluster cluster, ClusterImage export, boolean keepsLogs, UploadChoices choices) {
+  private static final Pattern HISTORY = Pattern.compile("--history (\\d+)-(\\w{16})");
+  private static final Pattern FOLDER = Pattern.compile("--distrust ([^, ]+)");
 
   ModelRecovery(BucketCluster cluster, ClusterImage export, boolean keepsLogs) {
-    this(cluster, export, keepsLogs, Set.of());
+    this(cluster, export, keepsLogs, UploadChoices.NONE);
+  }
+
+  ModelRecovery choosing(String history) {
+    return with(new UploadChoices(Optional.of(history), choices.trusted(), choices.distrusted()));
+  }
+
+  ModelRecovery trusting(String folder) {
+    return with(
+        new UploadChoices(
+            choices.historyId(), plus(choices.trusted(), folder), choices.distrusted()));
   }
 
   ModelRecovery distrusting(String folder) {
-    Set<String> folders = new HashSet<>(distrusted);
-    assertTrue(folders.add(folder), folder + " is still in doubt");
-    return new ModelRecovery(cluster, export, keepsLogs, folders);
+    Set<String> trusted = new HashSet<>(choices.trusted());
+    trusted.remove(folder);
+    return with(
+        new UploadChoices(choices.historyId(), trusted, plus(choices.distrusted(), folder)));
+  }
+
+  private ModelRecovery with(UploadChoices next) {
+    return new ModelRecovery(cluster, export, keepsLogs, next);
+  }
+
+  private static Set<String> plus(Set<String> folders, String folder) {
+    Set<String> all = new HashSet<>(folders);
+    assertTrue(all.add(folder), folder + " is still in doubt");
+    return all;
   }
 
   /** The operator checks only the folders that the plan doubts. */
@@ -74,11 +98,7 @@ record ModelRecovery(
   }
 
   RecoveryPlan plan() {
-    return plan(Optional.of(RecoverySearch.in(cluster.bucket, Optional.empty(), distrusted)));
-  }
-
-  RecoveryPlan plan(String history) {
-    return plan(Optional.of(RecoverySearch.in(cluster.bucket, Optional.of(history), distrusted)));
+    return plan(Optional.of(RecoverySearch.in(cluster.bucket, choices)));
   }
 
   RecoveryPlan plan(Optional<Uploads.Search> search) {
@@ -89,10 +109,15 @@ record ModelRecovery(
     return RecoveryFiles.plan("plan", RecoveryFiles.encode(planner.plan(search)));
   }
 
-  /** The operator knows until when the cluster has run. */
-  RecoveryPlan answer(RecoveryException question) {
+  /** The operator knows until when the cluster has run, and trusts a folder to see its plan. */
+  ModelRecovery answering(RecoveryException question) {
+    Matcher folder = FOLDER.matcher(question.getMessage());
+    if (folder.find()) {
+      return trusting(folder.group(1));
+    }
+    assertEquals(Optional.empty(), choices.historyId(), question::getMessage);
     Mark own =
-        CHOICE
+        HISTORY
             .matcher(question.getMessage())
             .results()
             .map(
@@ -103,7 +128,7 @@ record ModelRecovery(
             .max(Comparator.comparingLong(Mark::round))
             .orElseThrow(
                 () -> new AssertionError("the cluster's history is not offered", question));
-    return plan(own.toString());
+    return choosing(own.toString());
   }
 
   private ModelLog log(TopicImage topic) {
@@ -118,8 +143,8 @@ record ModelRecovery(
       if (!keepsLogs) {
         unusable.add(topic.partition(0).toString());
       } else if (log(topic).endOffset() > 0) {
-        logs.add(log(topic).inspected(topic.partition(0)));
-        log(topic).firstBatch(topic.partition(0)).ifPresent(firstBatches::add);
+        logs.add(log(topic).inspected(topic.partition(0), cluster.createdMs(topic)));
+        firstBatches.addAll(log(topic).firstBatches(topic.partition(0)));
       }
     }
     var node =
@@ -149,7 +174,7 @@ record ModelRecovery(
     for (TopicImage topic : cluster.image.topicsByName().values()) {
       String folder = cluster.folder(topic.name());
       tiers.topic(topic.id()).ifPresent(it -> assertOwn(it.pointer(0)));
-      if (distrusted.contains(folder)
+      if (choices.distrusted().contains(folder)
           && findings(plan, Finding.BORROWED_FOLDERS).contains(folder)) {
         assertSparedWithoutGap(tiers, topic, folder);
         continue;
@@ -198,7 +223,7 @@ record ModelRecovery(
         "a batch proves the folder of " + topic.name());
     assertTrue(
         start == 0
-            || Stream.of(Finding.WITHOUT_FOLDER, Finding.BUCKET_NOT_READ)
+            || Stream.of(Finding.WITHOUT_FOLDER, Finding.LATER_UPLOADS_MISSING)
                 .flatMap(it -> findings(plan, it).stream())
                 .toList()
                 .contains(topic.partition(0) + " begins at offset " + start),

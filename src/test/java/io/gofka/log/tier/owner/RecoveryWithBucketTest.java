@@ -13,6 +13,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.recovery.Finding;
 import io.gofka.metadata.recovery.RecoveryException;
 import io.gofka.metadata.recovery.RecoveryPlan;
+import io.gofka.metadata.recovery.Uploads;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import java.util.List;
@@ -73,7 +74,7 @@ class RecoveryWithBucketTest {
   private void recoverAfterAQuestion(String reason) {
     var question = assertThrows(RecoveryException.class, recovery()::plan);
     assertTrue(question.getMessage().contains(reason), question.getMessage());
-    recovery().judgeAndCarryOut(recovery().answer(question));
+    recovery().judgeAndCarryOut(recovery().answering(question).plan());
   }
 
   private long endOffset(String topic) {
@@ -117,7 +118,7 @@ class RecoveryWithBucketTest {
     upload(original, "t", 2);
     upload(staging, "t", 2);
 
-    var refused = assertThrows(RecoveryException.class, () -> recovery().plan("typo"));
+    var refused = assertThrows(RecoveryException.class, recovery().choosing("typo")::plan);
     assertTrue(refused.getMessage().contains("no history 'typo'"));
     recoverAfterAQuestion("fits the logs");
   }
@@ -175,7 +176,8 @@ class RecoveryWithBucketTest {
     ClusterImage fresh = staging.image;
     var recovery = new ModelRecovery(staging, fresh, false);
 
-    assertEquals(Optional.of(folder), recovery.wrongFolder(recovery.plan()));
+    var question = assertThrows(RecoveryException.class, recovery::plan);
+    assertTrue(question.getMessage().contains("--distrust " + folder), question.getMessage());
     RecoveryPlan plan = recovery.distrusting(folder).plan();
 
     var tiered = plan.image().tiers().topic(topic.id()).orElseThrow();
@@ -191,7 +193,99 @@ class RecoveryWithBucketTest {
   }
 
   @Test
-  void folderThatFitsOnlyByOffsetsIsNamedAndCanBeLeftOut() {
+  void copyWithoutAMarkDoesNotGetUploadsBeyondItsLogs() {
+    upload(original, "t", 1);
+    BucketCluster backup = original.copy();
+    passSeconds(200);
+    upload(original, "t", 2);
+    passSeconds(200);
+
+    assertGetsItsOwnUploadsByDistrust(
+        new ModelRecovery(backup, export, true),
+        "has uploads or deletions that the logs don't show");
+  }
+
+  @Test
+  void copyWithoutAMarkOrLogsIsRevealedByTheRoundThatItHasBegun() {
+    bucket.isReadOnly = true;
+    BucketCluster staging = startCopy();
+    staging.stop();
+    bucket.isReadOnly = false;
+    passSeconds(400);
+    upload(original, "t", 2);
+    passSeconds(400);
+
+    assertGetsItsOwnUploadsByDistrust(
+        new ModelRecovery(staging, staging.image, false),
+        "has later uploads of a cluster with other marks");
+  }
+
+  /** After a restart, the original has the copy's leader epochs, too. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void copyWithoutAMarkKeepsItsOwnRecordsAtTheOffsetsOfTheOriginalsUploads(boolean restarts) {
+    original.localRecords = 1;
+    upload(original, "t", 2);
+    BucketCluster staging = original.copy();
+    staging.electLeaders();
+    IntStream.range(0, 3).forEach(i -> staging.write("t"));
+    if (restarts) {
+      original.start();
+    }
+    passSeconds(200);
+    upload(original, "t", 2);
+    passSeconds(200);
+    var recovery = new ModelRecovery(staging, export, true);
+
+    RecoveryPlan plan =
+        restarts
+            ? recovery.answering(assertThrows(RecoveryException.class, recovery::plan)).plan()
+            : recovery.plan();
+
+    assertHasItsOwnPointer(staging, plan);
+  }
+
+  /** The copy's uploads end at or before the start of the logs, so no batch can be compared. */
+  @ParameterizedTest
+  @CsvSource({"1, 0", "3, 0", "3, 2"})
+  void copyThatHasClaimedTheBucketDoesNotPassForTheOriginal(int records, int moreManifests) {
+    BucketCluster staging = startCopy();
+    passSeconds(200);
+    upload(original, "t", 3);
+    original.stop();
+    upload(staging, "t", records);
+    IntStream.range(0, moreManifests).forEach(i -> staging.writeManifestAgain("t"));
+    staging.claim();
+    passSeconds(200);
+    String folder = original.folder("t");
+
+    var question = assertThrows(RecoveryException.class, recovery()::plan);
+    RecoveryPlan plan = recovery().distrusting(folder).plan();
+
+    assertTrue(
+        question.getMessage().contains(folder + " also has uploads of a cluster whose marks"),
+        question.getMessage());
+    var partition = export.topic("t").orElseThrow().partition(0);
+    assertEquals(export.tiers().pointer(partition), plan.image().tiers().pointer(partition));
+    assertEquals(Set.of(folder), plan.image().tiers().borrowedFolders());
+  }
+
+  private void assertGetsItsOwnUploadsByDistrust(ModelRecovery recovery, String reason) {
+    String folder = recovery.cluster().folder("t");
+    var question = assertThrows(RecoveryException.class, recovery::plan);
+    assertTrue(
+        question.getMessage().contains("t-0: " + folder + " " + reason), question.getMessage());
+    assertHasItsOwnPointer(recovery.cluster(), recovery.distrusting(folder).plan());
+  }
+
+  private static void assertHasItsOwnPointer(BucketCluster cluster, RecoveryPlan plan) {
+    TopicImage topic = cluster.image.topic("t").orElseThrow();
+    assertEquals(
+        Optional.of(cluster.pointer(topic)), plan.image().tiers().pointer(topic.partition(0)));
+  }
+
+  @Test
+  void folderThatFitsOnlyByOffsetsStopsThePlanAndCanBeLeftOut() {
     var other = new BucketCluster(bucket, "other");
     other.create("t");
     passSeconds(10);
@@ -200,11 +294,15 @@ class RecoveryWithBucketTest {
     original.delete("t");
     original.restore("t", other, other.folder("t"));
 
-    assertEquals(
-        List.of("t-0: " + deleted + " fits only by its name and offsets"),
-        findings(recovery().plan(), Finding.UNPROVEN_UPLOADS));
+    var question = assertThrows(RecoveryException.class, recovery()::plan);
+    assertTrue(
+        question.getMessage().contains("t-0: " + deleted + " fits only by its name and offsets"),
+        question.getMessage());
+    RecoveryPlan trusting = recovery().trusting(deleted).plan();
     RecoveryPlan plan = recovery().distrusting(deleted).plan();
 
+    assertEquals(List.of("t: " + deleted), findings(trusting, Finding.CHANGED_FOLDERS));
+    assertEquals(1, findings(trusting, Finding.UNPROVEN_UPLOADS).size());
     assertEquals(List.of("t-0 begins at offset 2"), findings(plan, Finding.WITHOUT_FOLDER));
     assertEquals(List.of(deleted), findings(plan, Finding.SPARED_FOLDERS));
     var refused = assertThrows(RecoveryException.class, recovery().distrusting("typo")::plan);
@@ -212,9 +310,9 @@ class RecoveryWithBucketTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void ordinaryUploadsAreNotInDoubt(boolean keepsLogs) {
-    original.localRecords = 1;
+  @CsvSource({"false, 0", "true, 0", "true, 1"})
+  void ordinaryUploadsAreNotInDoubt(boolean keepsLogs, int localRecords) {
+    original.localRecords = localRecords;
     original.create("created");
     passSeconds(200);
     upload(original, "t", 2);
@@ -226,6 +324,80 @@ class RecoveryWithBucketTest {
     assertEquals(List.of(), findings(plan, Finding.UNPROVEN_UPLOADS));
   }
 
+  /** Without logs, the bucket is the same as if the cluster had begun as a copy at the restart. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void uploadsJustBeforeARestartNeedNoChoice(boolean keepsLogs) {
+    original.localRecords = 1;
+    upload(original, "t", 2);
+    original.start();
+    passSeconds(200);
+
+    RecoveryPlan plan = new ModelRecovery(original, export, keepsLogs).plan();
+
+    assertHasItsOwnPointer(original, plan);
+    assertEquals(keepsLogs, findings(plan, Finding.UNPROVEN_UPLOADS).isEmpty());
+  }
+
+  @Test
+  void topicThatWasFilledAndDeletedAfterTheExportNeedsNoChoice() {
+    original.create("gone");
+    export = original.image;
+    passSeconds(200);
+    original.start();
+    passSeconds(200);
+    upload(original, "gone", 2);
+    String folder = original.folder("gone");
+    original.delete("gone");
+
+    assertEquals(
+        List.of("gone-0: " + folder + " has uploads, but the topic has no logs"),
+        findings(recover(), Finding.UNPROVEN_UPLOADS));
+  }
+
+  @Test
+  void planGoesOnWithoutABucketThatIsDownIfTheMetadataHasNoTieredTopic() {
+    original.delete("t");
+    export = original.image;
+    original.create("created");
+    upload(original, "created", 3);
+    bucket.isDown = true;
+
+    RecoveryPlan plan = recovery().plan();
+
+    assertEquals(
+        List.of("created-0 begins at offset 3"), findings(plan, Finding.LATER_UPLOADS_MISSING));
+    bucket.isDown = false;
+    original.continueFrom(plan.image(), Map.of());
+    passSeconds(10);
+    assertAClaimDeletesNoRecord();
+  }
+
+  @Test
+  void tieredTopicIsRecoveredWithoutItsBucketOnlyOnRequestAndItsFolderIsSpared() {
+    upload(original, "t", 3);
+    String folder = original.folder("t");
+    TopicImage topic = export.topic("t").orElseThrow();
+    bucket.isDown = true;
+
+    var refused = assertThrows(RecoveryException.class, recovery()::plan);
+    RecoveryPlan plan = recovery().plan(Optional.of(it -> Uploads.unread(it, "It is down.")));
+
+    assertTrue(refused.getMessage().contains("--without-bucket"), refused.getMessage());
+    assertEquals(
+        List.of("t-0 has known uploads up to offset 2, and its log begins at offset 5"),
+        findings(plan, Finding.LATER_UPLOADS_MISSING));
+    assertEquals(
+        export.tiers().pointer(topic.partition(0)),
+        plan.image().tiers().pointer(topic.partition(0)));
+    bucket.isDown = false;
+    String own = plan.image().tiers().topic(topic.id()).orElseThrow().folder();
+    original.continueFrom(plan.image(), Map.of(own, original.content(folder)));
+    passSeconds(10);
+    original.delete("t");
+    assertAClaimDeletesNoRecord();
+  }
+
   @Test
   void claimSparesTheRecordsThatAWrongChoiceLeavesOut() {
     BucketCluster staging = startCopy();
@@ -234,7 +406,9 @@ class RecoveryWithBucketTest {
     String folder = original.folder("t");
 
     RecoveryPlan plan =
-        recovery().plan(staging.image.tiers().ownership().lastMark().orElseThrow().toString());
+        recovery()
+            .choosing(staging.image.tiers().ownership().lastMark().orElseThrow().toString())
+            .plan();
 
     assertTrue(
         findings(plan, Finding.BUCKET_NOTES).contains("t-0: Offsets before 4 can't be read."));
@@ -285,7 +459,7 @@ class RecoveryWithBucketTest {
 
     RecoveryPlan plan = recovery().plan(Optional.empty());
 
-    assertEquals(List.of("t-0 begins at offset 2"), findings(plan, Finding.BUCKET_NOT_READ));
+    assertEquals(List.of("t-0 begins at offset 2"), findings(plan, Finding.LATER_UPLOADS_MISSING));
     recovery().judgeAndCarryOut(plan);
   }
 
@@ -307,7 +481,7 @@ class RecoveryWithBucketTest {
 
     assertTrue(
         refused.getMessage().endsWith("--history 0-0000000000000000."), refused.getMessage());
-    recovery().judgeAndCarryOut(recovery().plan("0-0000000000000000"));
+    recovery().judgeAndCarryOut(recovery().choosing("0-0000000000000000").plan());
   }
 
   @Test

@@ -27,12 +27,19 @@ final class SharedBucket extends MemoryBucket {
   final List<BucketCluster> clusters = new ArrayList<>();
   double faultProbability;
   boolean isDown;
+  boolean isReadOnly;
   int deletedObjects;
   Consumer<String> beforeDeletion = key -> {};
   private final Map<String, Runnable> beforeListing = new HashMap<>();
+  private long lastTimestampMs;
 
   SharedBucket(World world) {
     this.world = world;
+  }
+
+  /** A wall clock that orders the events of all clusters. */
+  long nextTimestampMs() {
+    return ++lastTimestampMs;
   }
 
   /** Once, when that prefix is listed. */
@@ -48,6 +55,9 @@ final class SharedBucket extends MemoryBucket {
 
   private void change(Runnable land) {
     reach();
+    if (isReadOnly) {
+      throw new BucketException("Access is denied.");
+    }
     if (world.chance(faultProbability)) {
       world.after(world.between(1, MAX_LATE_MICROS), land);
       throw new BucketException("The request is held up.");

@@ -1,0 +1,34 @@
+package io.gofka.node.recovery;
+
+import io.gofka.common.TopicIdPartition;
+
+/** The uploads that a partition gets from a folder may be another cluster's or topic's. */
+record Doubt(TopicIdPartition partition, String folder, Reason reason) {
+  enum Reason {
+    ONLY_OFFSETS_FIT("fits only by its name and offsets, and may be another topic's"),
+    AHEAD_OF_THE_LOGS(
+        "has uploads or deletions that the logs don't show, as if the disks are a copy or a backup, or have lost power"),
+    UNMARKED_RIVAL("also has uploads of a cluster whose marks are gone"),
+    OTHER_MARKS("has later uploads of a cluster with other marks"),
+    NOT_COMMITTED("ends with an upload that is older than the metadata, but unknown to it"),
+    SHARED_MARK(
+        "may end with the original's uploads, if this cluster began as a copy or from a backup"),
+    NO_LOGS("has uploads, but the topic has no logs");
+
+    private final String words;
+
+    Reason(String words) {
+      this.words = words;
+    }
+
+    /** A restart or a deleted topic explains these reasons, unless something shows a copy. */
+    boolean isUsualWithoutACopy() {
+      return this == SHARED_MARK || this == NO_LOGS;
+    }
+  }
+
+  /** For the operator. */
+  String description() {
+    return partition + ": " + folder + " " + reason.words;
+  }
+}

@@ -198,8 +198,11 @@ public final class LogElection {
     }
     boolean hasMissedDeletion = log.highWatermark() < best.endOffset();
     boolean mayBeGivenUp = best.endOffset() > 0 && log.lastEpoch() < state.uncleanLeaderEpoch();
-    // Otherwise a power failure may have emptied the best log.
-    return hasIntactLog() && (hasMissedDeletion || mayBeGivenUp);
+    // Without an intact log, a power failure may have emptied the best log. The other log then
+    // continues it, unless that would bring deleted offsets back.
+    return hasIntactLog()
+        ? hasMissedDeletion || mayBeGivenUp
+        : mayBeGivenUp && log.startOffset() < best.startOffset();
   }
 
   /** Whether only the other log has records from after the last unclean election. */

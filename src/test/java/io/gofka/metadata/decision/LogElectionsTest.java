@@ -199,10 +199,11 @@ class LogElectionsTest {
     assertWaits(WaitReason.DIVERGED, 1);
   }
 
-  @Test
-  void givenUpLogDoesNotContinueALogWhoseRecordsAreDeleted() {
+  @ParameterizedTest
+  @ValueSource(strings = {"WHOLE", "DOUBTFUL"})
+  void givenUpLogDoesNotContinueALogWhoseRecordsAreDeleted(Found found) {
     giveUpSoleInSyncReplica();
-    start(Found.WHOLE, 3, 1);
+    start(found, 3, 1);
 
     report(1, log(5).endOffset(20).highWatermark(20));
     report(2, log().startOffset(10).endOffset(10).highWatermark(10));

@@ -123,7 +123,10 @@ final class RemoveCommand implements Callable<Integer> {
             refusals.get(0).code().name(),
             "Node %s can't be removed.".formatted(nodeId)
                 + separator
-                + refusals.stream().map(Refusal::message).collect(Collectors.joining(separator))));
+                + connection.withClusterOptions(
+                    refusals.stream()
+                        .map(Refusal::message)
+                        .collect(Collectors.joining(separator)))));
   }
 
   private void tell(String line) {

@@ -159,6 +159,17 @@ class GroupsClaimTest {
   }
 
   @Test
+  void doctorAlsoJudgesTheTokensOfThePageAlone() {
+    node.with("kafka.sasl.enabled.mechanisms", "SCRAM-SHA-256,SCRAM-SHA-512,PLAIN")
+        .with("login.oauth.page.client_id", "page")
+        .with("http.port", 0)
+        .with("login.oauth.claim", "email")
+        .start();
+
+    assertTrue(gofka(0, "doctor").contains("login.oauth.claim"));
+  }
+
+  @Test
   void unverifiedAddressNamesNobodyUnlessASettingAllowsIt() throws Exception {
     String setting = "gofka.oauthbearer.allow.unverified.name";
     JsonObject address = JsonObject.of("email", "ops@example.com");

@@ -14,6 +14,7 @@ import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.PageClientKeys;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.SaslConfig;
+import io.gofka.platform.config.TokenDemand;
 import io.gofka.platform.security.oauth.IdTokenRules;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.gofka.platform.security.sasl.LoginResult;
@@ -88,11 +89,16 @@ public final class ProviderShell implements Provider {
               + " needs login.oauth.issuer, the provider's URL, and login.oauth.audience, the"
               + " audience of the access tokens for this cluster.");
     }
+    if (provider.settings.demands().contains(TokenDemand.GROUPS_CLAIM)
+        && provider.settings.groupsClaim().isEmpty()) {
+      throw new StartException(
+          "login.oauth.groups_required needs login.oauth.groups_claim, the claim that tokens must have.");
+    }
     return provider;
   }
 
-  /** Without such a listener, the settings for all listeners count. */
-  private static SaslConfig listenerWithTokens(BrokerConfig kafka) {
+  /** The settings for the page's tokens. Without such a listener, those for all listeners count. */
+  public static SaslConfig listenerWithTokens(BrokerConfig kafka) {
     return kafka.get(LISTENERS).stream()
         .map(each -> kafka.listener(each.name()))
         .filter(each -> each.securityProtocol().sasl())

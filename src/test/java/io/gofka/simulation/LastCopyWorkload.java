@@ -152,6 +152,10 @@ final class LastCopyWorkload extends ReplicationWorkload {
 
   @Override
   void onLogsOpened(SimulatedBroker broker) {
+    if (disk(broker).hasDied()) {
+      // The broker may be unfenced without a new run file. Its disk then looks like an old copy.
+      histories.forEach(history -> history.onFilesChanged(broker, true));
+    }
     writeSoon(broker);
   }
 

@@ -129,9 +129,9 @@ final class SetAsideExpiry {
     }
   }
 
-  /** A whole log has committed records, which a later election may have lost. */
+  /** The records may be committed, and a later election may have lost them. */
   private Optional<SetAsideReason> reasonToKeep(SetAsideNote note) {
-    if (note.reason() == SetAsideReason.DIVERGED
+    if ((note.reason() == SetAsideReason.DIVERGED && isReplaced(note))
         || shard.image().wasDeleted(note.partition().topicId())) {
       return Optional.empty();
     }
@@ -139,6 +139,22 @@ final class SetAsideExpiry {
     return state.isPresent()
         ? SetAsideRules.forUncompared(state.get(), note.leaderEpoch())
         : Optional.of(SetAsideRules.forUnassigned(shard.image(), note.partition()));
+  }
+
+  /**
+   * Whether the log has kept its record at the start of a diverged end, or has deleted that offset.
+   * Otherwise an unclean election may have committed the same end on another replica.
+   */
+  private boolean isReplaced(SetAsideNote note) {
+    long offset = note.startOffset();
+    return shard
+        .partition(note.partition())
+        .flatMap(ShardPartition::openLog)
+        .filter(
+            log ->
+                offset < log.logStartOffset()
+                    || (offset < log.logEndOffset() && log.epochAt(offset) <= note.leaderEpoch()))
+        .isPresent();
   }
 
   private boolean mayGo(SetAsideNote note, boolean isExpired, boolean isShortOfRoom) {

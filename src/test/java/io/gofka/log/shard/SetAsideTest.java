@@ -134,6 +134,24 @@ class SetAsideTest {
     assertEquals(List.of(), one.disk().files("set-aside"));
   }
 
+  /** The election's winner may have had the same end, committed it, and lost it. */
+  @ParameterizedTest
+  @CsvSource({"true,EXPIRING DIVERGED 3-7", "false,KEPT UNCLEAN_ELECTION 3-7"})
+  void failedLeadersEndIsKeptAfterAnUncleanElectionUnlessOtherRecordsHaveReplacedIt(
+      boolean isReplaced, String expected) throws IOException {
+    shards.divergeAt(3);
+    shards.elect(2, 3);
+    shards.reconnect();
+    if (isReplaced) {
+      shards.append(1);
+    }
+    shards.electUncleanly(2);
+    shards.append(1);
+    shards.checkAfter(0);
+
+    assertSetAside(expected);
+  }
+
   @Test
   void manyFailoversLeaveABoundedNumberOfFolders() throws IOException {
     for (int i = 0; i < SetAsideExpiry.MAX_PER_PARTITION + 2; i++) {

@@ -28,6 +28,12 @@ public record SurvivingLogs(
     return chosen.map(InspectedLog::endOffset).orElse(0L);
   }
 
+  /** Whether lost replicas may have committed other records than those at the log's end. */
+  public boolean mayEndUncommitted() {
+    return mayLackRecords
+        && chosen.filter(log -> log.highWatermark() < log.endOffset()).isPresent();
+  }
+
   /** The chosen log's first offset in the leader epoch of a record. */
   public long startOfEpochAt(long offset) {
     return chosen.stream()

@@ -8,6 +8,10 @@ record Doubt(TopicIdPartition partition, String folder, Reason reason) {
     ONLY_OFFSETS_FIT("fits only by its name and offsets, and may be another topic's"),
     AHEAD_OF_THE_LOGS(
         "has uploads or deletions that the logs don't show, as if the disks are a copy or a backup, or have lost power"),
+    DIFFERS_FROM_A_STALE_LOG(
+        "differs from the surviving log, whose last records may be uncommitted"),
+    FIRST_MARKS(
+        "fits only by its name and offsets, and the metadata has no mark that rules out a copy"),
     UNMARKED_RIVAL("also has uploads of a cluster whose marks are gone"),
     OTHER_MARKS("has later uploads of a cluster with other marks"),
     NOT_COMMITTED("ends with an upload that is older than the metadata, but unknown to it"),
@@ -21,9 +25,12 @@ record Doubt(TopicIdPartition partition, String folder, Reason reason) {
       this.words = words;
     }
 
-    /** A restart or a deleted topic explains these reasons, unless something shows a copy. */
+    /**
+     * A restart, a deleted topic or a first tiered topic explains these reasons, unless something
+     * shows a copy.
+     */
     boolean isUsualWithoutACopy() {
-      return this == SHARED_MARK || this == NO_LOGS;
+      return this == SHARED_MARK || this == NO_LOGS || this == FIRST_MARKS;
     }
   }
 

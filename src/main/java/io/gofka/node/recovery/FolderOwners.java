@@ -136,12 +136,18 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
   boolean isProven(TopicImage topic, Content content) {
     return evidence.image().tiers().topic(topic.id()).stream()
             .anyMatch(known -> known.folder().equals(content.folder()))
-        || hasUploadsFromItsLifetime(topic, content)
+        || isProvenByTime(topic, content)
         || fit(topic, content) == Fit.EQUAL_BATCH;
   }
 
+  /** Without a mark in the metadata, all uploads may be a copy's, also for a topic of this name. */
+  private boolean isProvenByTime(TopicImage topic, Content content) {
+    return evidence.image().tiers().ownership().lastMark().isPresent()
+        && hasUploadsFromItsLifetime(topic, content);
+  }
+
   /** No other topic has had the name since this topic was created. */
-  private boolean hasUploadsFromItsLifetime(TopicImage topic, Content content) {
+  boolean hasUploadsFromItsLifetime(TopicImage topic, Content content) {
     long createdMs =
         IntStream.range(0, topic.partitions().size())
             .mapToObj(index -> evidence.logs().apply(topic.partition(index)))
@@ -190,8 +196,7 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
               || logs.hasEpochBelow(firstEpoch)
               || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset());
     }
-    boolean isRefused =
-        distrusted.contains(content.folder()) && !hasUploadsFromItsLifetime(topic, content);
+    boolean isRefused = distrusted.contains(content.folder()) && !isProvenByTime(topic, content);
     return adjoins && !differs && !isRefused ? Fit.OFFSETS : Fit.NONE;
   }
 }

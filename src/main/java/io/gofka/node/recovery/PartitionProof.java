@@ -32,8 +32,12 @@ record PartitionProof(
     boolean topicHasLogs,
     boolean hasUnmarkedRival) {
 
-  /** Whether the logs have other records at offsets of the upload. */
+  /** Whether the logs have other committed records at offsets of the upload. */
   boolean refutes(FoundPartition found) {
+    return !logs.mayEndUncommitted() && differsFromTheLogs(found);
+  }
+
+  private boolean differsFromTheLogs(FoundPartition found) {
     return logs.contradicts(found.tierPointer()) || hasEqualBatch(found).equals(Optional.of(false));
   }
 
@@ -83,6 +87,9 @@ record PartitionProof(
     TierPointer upload = found.tierPointer();
     if (upload.generation() <= committed.generation()) {
       return Optional.empty();
+    }
+    if (logs.mayEndUncommitted() && differsFromTheLogs(found)) {
+      return Optional.of(Reason.DIFFERS_FROM_A_STALE_LOG);
     }
     if (topicHasLogs && (endsBeyondTheLogs(upload) || hasDeletedRecordsOfTheLogs(upload))) {
       return Optional.of(Reason.AHEAD_OF_THE_LOGS);

@@ -139,6 +139,7 @@ final class RecoveredHistory {
     List<Doubt> unproven = new ArrayList<>();
     boolean isProven = owners.isProven(topic, content);
     boolean isDistrusted = owners.distrusted().contains(content.folder());
+    boolean isSpared = isDistrusted;
     for (int index = 0; index < count; index++) {
       var id = new TopicIdPartition(topic.id(), topic.name(), index);
       FoundPartition found = content.partitions().getOrDefault(index, FoundPartition.none(index));
@@ -148,11 +149,21 @@ final class RecoveredHistory {
       }
       Uploads.Partition taken = partition(id, known, proof, found);
       if (!isProven && taken.pointer().hasManifest()) {
-        unproven.add(new Doubt(id, content.folder(), Doubt.Reason.ONLY_OFFSETS_FIT));
+        Doubt.Reason why =
+            owners.hasUploadsFromItsLifetime(topic, content)
+                ? proof
+                    .doubt(found)
+                    .filter(it -> !it.isUsualWithoutACopy())
+                    .orElse(Doubt.Reason.FIRST_MARKS)
+                : Doubt.Reason.ONLY_OFFSETS_FIT;
+        unproven.add(new Doubt(id, content.folder(), why));
       } else if (!isDistrusted && taken.pointer().manifest().equals(found.pointer().manifest())) {
         proof.doubt(found).ifPresent(why -> unproven.add(new Doubt(id, content.folder(), why)));
       }
       partitions.add(taken);
+      // The lost replicas may have had these uploads' records, and the surviving log another
+      // branch.
+      isSpared |= proof.logs().mayLackRecords() && refuted.contains(topic.id());
       if (evidence.source().topic(topic.id()).isEmpty()) {
         restoredEnds.add(restoredEndOffset(id, known, found, taken.pointer()));
       }
@@ -170,7 +181,7 @@ final class RecoveredHistory {
             partitions,
             restoredEnds.stream().anyMatch(end -> end > 0) ? restoredEnds : List.of(),
             unproven.stream().map(Doubt::description).toList(),
-            isDistrusted));
+            isSpared));
   }
 
   private boolean hasLogs(TopicImage topic) {

@@ -61,10 +61,16 @@ record ModelLog(long startOffset, List<Batch> batches) {
         batches.stream().filter(it -> it.offset() >= offset).toList());
   }
 
-  InspectedLog inspected(TopicIdPartition partition, long createdMs) {
+  InspectedLog inspected(TopicIdPartition partition, long createdMs, long maxHighWatermark) {
     var epochs =
         firstOfEachEpoch().map(it -> new OffsetAndEpoch(it.offset(), it.leaderEpoch())).toList();
-    return new InspectedLog(partition, createdMs, startOffset, endOffset(), endOffset(), epochs);
+    return new InspectedLog(
+        partition,
+        createdMs,
+        startOffset,
+        endOffset(),
+        Math.min(endOffset(), maxHighWatermark),
+        epochs);
   }
 
   List<FirstBatch> firstBatches(TopicIdPartition partition) {

@@ -102,10 +102,21 @@ record ModelRecovery(
   }
 
   RecoveryPlan plan(Optional<Uploads.Search> search) {
+    return plan(search, List.of(inspect(1), inspect(2)));
+  }
+
+  /** The second broker has lost its logs. The first knows no later commit than this offset. */
+  RecoveryPlan planWithAStaleLog(long highWatermark) {
+    var withoutLogs = new ModelRecovery(cluster, export, false);
+    return plan(
+        Optional.of(RecoverySearch.in(cluster.bucket, choices)),
+        List.of(inspect(1, highWatermark), withoutLogs.inspect(2)));
+  }
+
+  private RecoveryPlan plan(Optional<Uploads.Search> search, List<Inspection> inspections) {
     var exports = Map.of("export", new MetadataExport(export, 0));
     var planner =
-        new RecoveryPlanner(
-            List.of(inspect(1), inspect(2)), exports, Set.of(), cluster.bucket.world.random());
+        new RecoveryPlanner(inspections, exports, Set.of(), cluster.bucket.world.random());
     return RecoveryFiles.plan("plan", RecoveryFiles.encode(planner.plan(search)));
   }
 
@@ -136,6 +147,10 @@ record ModelRecovery(
   }
 
   private Inspection inspect(int id) {
+    return inspect(id, Long.MAX_VALUE);
+  }
+
+  private Inspection inspect(int id, long maxHighWatermark) {
     List<InspectedLog> logs = new ArrayList<>();
     List<FirstBatch> firstBatches = new ArrayList<>();
     List<String> unusable = new ArrayList<>();
@@ -143,7 +158,8 @@ record ModelRecovery(
       if (!keepsLogs) {
         unusable.add(topic.partition(0).toString());
       } else if (log(topic).endOffset() > 0) {
-        logs.add(log(topic).inspected(topic.partition(0), cluster.createdMs(topic)));
+        logs.add(
+            log(topic).inspected(topic.partition(0), cluster.createdMs(topic), maxHighWatermark));
         firstBatches.addAll(log(topic).firstBatches(topic.partition(0)));
       }
     }

@@ -270,6 +270,36 @@ class RecoveryWithBucketTest {
     assertEquals(Set.of(folder), plan.image().tiers().borrowedFolders());
   }
 
+  /** The surviving broker has led last before the uploads, and has records of its own. */
+  private ModelRecovery recoveryFromAStaleLog(int records) {
+    BucketCluster stale = original.copy();
+    IntStream.range(0, records).forEach(i -> stale.write("t"));
+    original.electLeaders();
+    passSeconds(200);
+    upload(original, "t", 3);
+    passSeconds(200);
+    return new ModelRecovery(stale, export, true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5})
+  void uncommittedEndOfAStaleLogDoesNotRefuteTheUploads(int records) {
+    ModelRecovery recovery = recoveryFromAStaleLog(records);
+
+    var question = assertThrows(RecoveryException.class, () -> recovery.planWithAStaleLog(2));
+
+    assertTrue(question.getMessage().contains("may be uncommitted"), question.getMessage());
+    assertHasItsOwnPointer(original, recovery.answering(question).planWithAStaleLog(2));
+  }
+
+  /** An unclean election may have given up the stale log's committed records. */
+  @Test
+  void uploadsThatAStaleLogContradictsAreNeverDeleted() {
+    RecoveryPlan plan = recoveryFromAStaleLog(5).planWithAStaleLog(7);
+
+    assertEquals(Set.of(original.folder("t")), plan.image().tiers().borrowedFolders());
+  }
+
   private void assertGetsItsOwnUploadsByDistrust(ModelRecovery recovery, String reason) {
     String folder = recovery.cluster().folder("t");
     var question = assertThrows(RecoveryException.class, recovery::plan);
@@ -282,6 +312,22 @@ class RecoveryWithBucketTest {
     TopicImage topic = cluster.image.topic("t").orElseThrow();
     assertEquals(
         Optional.of(cluster.pointer(topic)), plan.image().tiers().pointer(topic.partition(0)));
+  }
+
+  /** A copy that was the first to tier the topic would leave the same bucket. */
+  @Test
+  void folderWithoutAMarkInTheMetadataIsNamedAndCanBeLeftOut() {
+    var cluster = new BucketCluster(bucket, "unmarked");
+    ClusterImage early = cluster.image;
+    cluster.create("t");
+    passSeconds(10);
+    upload(cluster, "t", 2);
+    String folder = cluster.folder("t");
+    var recovery = new ModelRecovery(cluster, early, true);
+
+    assertEquals(1, findings(recovery.plan(), Finding.UNPROVEN_UPLOADS).size());
+    assertEquals(
+        List.of(folder), findings(recovery.distrusting(folder).plan(), Finding.SPARED_FOLDERS));
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
+import io.gofka.system.process.ReplicaLogs;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -248,6 +250,58 @@ class BackupIT {
       cluster.node(3).kill();
       recover(cluster.nodes());
       assertEquals(List.of("kept"), committed(LATER));
+    }
+  }
+
+  /** Both parts of the cluster write in the same leader epoch. */
+  @Test
+  @InLongRuns
+  void recoverySetsAsideOneBranchAfterARestoreOfTwoNodes() throws Exception {
+    try (Cluster cluster = Cluster.combined(3, CLUSTER.allowingInLog(LOST))) {
+      bootstrap = cluster.bootstrap();
+      start(cluster.nodes());
+      create(ORDERS, 3);
+      send(bootstrap, ORDERS, List.of("backed up"));
+      backUp(cluster.nodes());
+      awaitAllInSync();
+      send(bootstrap, ORDERS, List.of("first branch", "is longer"));
+      cluster.nodes().forEach(Broker::kill);
+      List<Broker> restored = List.of(cluster.node(1), cluster.node(2));
+      restore(restored);
+      send(bootstrap, ORDERS, List.of("second branch"));
+      cluster.node(3).launch();
+      assertStopsForLostMetadata(cluster.node(3));
+      restored.forEach(Broker::kill);
+
+      recover(cluster.nodes());
+
+      awaitAllInSync();
+      List<String> found = new ArrayList<>(committed(ORDERS));
+      for (Broker node : cluster.nodes()) {
+        try (var kept = Files.newDirectoryStream(node.dataDir().resolve("logs"), "orders-0.*")) {
+          for (Path folder : kept) {
+            var calls = new CommandLineCalls();
+            String name = folder.getFileName().toString();
+            assertEquals(0, calls.run(List.of("set-aside", "print", name, "-b", bootstrap)));
+            found.addAll(calls.out.toString().lines().toList());
+          }
+        }
+      }
+      assertEquals(
+          Set.of("backed up", "first branch", "is longer", "second branch"), Set.copyOf(found));
+      cluster.nodes().forEach(Broker::kill);
+      assertEquals(List.of(), ReplicaLogs.differences(cluster, ORDERS.topic(), 1));
+    }
+  }
+
+  private void awaitAllInSync() {
+    try (Admin admin = KafkaClients.admin(bootstrap)) {
+      Await.until(
+          "three replicas are in sync",
+          () -> {
+            var topics = get(admin.describeTopics(List.of(ORDERS.topic())).allTopicNames());
+            return topics.get(ORDERS.topic()).partitions().get(0).isr().size() == 3;
+          });
     }
   }
 

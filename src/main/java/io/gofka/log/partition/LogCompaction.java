@@ -65,6 +65,11 @@ public final class LogCompaction {
 
   // ---- what it may lack
 
+  /** Whether compaction may have changed the batches of a segment. */
+  public boolean mayHaveChanged(Segment segment) {
+    return checkpoint.mayHaveGaps(segment.baseOffset());
+  }
+
   public Removals removals() {
     return checkpoint.removals();
   }

@@ -34,7 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +55,11 @@ final class TopicRecovery {
   private final Map<String, Integer> onlyReplicas = new HashMap<>();
 
   private final Map<UUID, Uploads.Folder> folders;
-  private final Map<TopicIdPartition, List<FirstBatch>> firstBatches;
+
+  /** By partition, then by broker id. */
+  private final Map<TopicIdPartition, Map<Integer, List<FirstBatch>>> firstBatches =
+      new HashMap<>();
+
   private final Map<TopicIdPartition, SurvivingLogs> survivingLogs = new HashMap<>();
 
   /**
@@ -69,10 +73,14 @@ final class TopicRecovery {
       Map<UUID, Uploads.Folder> folders,
       Findings findings) {
     this.folders = folders;
-    this.firstBatches =
-        survivors.brokers().values().stream()
-            .flatMap(broker -> broker.details().firstBatches().stream())
-            .collect(Collectors.groupingBy(FirstBatch::partition));
+    for (Map.Entry<Integer, Inspection> broker : survivors.brokers().entrySet()) {
+      for (FirstBatch batch : broker.getValue().details().firstBatches()) {
+        firstBatches
+            .computeIfAbsent(batch.partition(), partition -> new TreeMap<>())
+            .computeIfAbsent(broker.getKey(), id -> new ArrayList<>())
+            .add(batch);
+      }
+    }
     this.image = image;
     this.survivors = survivors;
     this.leaderEpoch = leaderEpoch;
@@ -238,6 +246,8 @@ final class TopicRecovery {
     boolean isAtRisk =
         possible.size() >= minIsr || (!electable.isEmpty() && possible.containsAll(electable));
     Optional<InspectedLog> chosen = Optional.empty();
+    Map<Integer, List<FirstBatch>> batches = firstBatches.getOrDefault(partition, Map.of());
+    Set<Integer> diverged = new TreeSet<>();
     List<Integer> complete;
     if (logs.isEmpty()) {
       complete = replicas.stream().filter(id -> survivors.brokers().containsKey(id)).toList();
@@ -245,15 +255,23 @@ final class TopicRecovery {
       var choice =
           LogChoice.of(
               survivors.candidates(logs), new LogChoice.Context(state, minIsr, possible.size()));
-      complete = choice.complete();
+      diverged.addAll(choice.diverged());
+      diverged.addAll(withRepeatedEpochs(choice, logs, batches));
+      complete = choice.complete().stream().filter(id -> !diverged.contains(id)).toList();
       chosen = Optional.of(choice.chosen());
-      choice.diverged().forEach(id -> setAside(id, partition));
+      diverged.forEach(id -> setAside(id, partition));
     }
     long highestStart = logs.values().stream().mapToLong(InspectedLog::startOffset).max().orElse(0);
     survivingLogs.put(
         partition,
         new SurvivingLogs(
-            chosen, highestStart, firstBatches.getOrDefault(partition, List.of()), isAtRisk));
+            chosen,
+            highestStart,
+            batches.entrySet().stream()
+                .filter(each -> !diverged.contains(each.getKey()))
+                .flatMap(each -> each.getValue().stream())
+                .toList(),
+            isAtRisk));
     if (complete.isEmpty()) {
       findings.add(Finding.WITHOUT_REPLICAS, partition);
       return leaderless(replicas, replicas.size() == 1 ? replicas : List.of());
@@ -264,6 +282,22 @@ final class TopicRecovery {
           partition);
     }
     return leaderless(replicas, complete);
+  }
+
+  /** The brokers whose logs have other records than the chosen log in the same leader epoch. */
+  private static List<Integer> withRepeatedEpochs(
+      LogChoice choice,
+      SortedMap<Integer, InspectedLog> logs,
+      Map<Integer, List<FirstBatch>> batches) {
+    IntFunction<EpochStarts> startsOn =
+        id -> EpochStarts.of(logs.get(id), batches.getOrDefault(id, List.of()));
+    EpochStarts chosen =
+        startsOn.apply(
+            choice.complete().stream()
+                .filter(id -> logs.get(id).equals(choice.chosen()))
+                .findFirst()
+                .orElseThrow());
+    return logs.keySet().stream().filter(id -> startsOn.apply(id).differFrom(chosen)).toList();
   }
 
   /** Whether the metadata knows the replicas, and each of them has a log. */

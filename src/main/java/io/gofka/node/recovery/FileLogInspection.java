@@ -153,6 +153,9 @@ record FileLogInspection(
       if (segment.sizeBytes() == 0 || segment.endOffset() <= offset) {
         continue;
       }
+      if (log.compaction().mayHaveChanged(segment)) {
+        break; // Each replica compacts by itself, so the batch may differ between equal logs.
+      }
       try (DiskFile file = disk.open(segment.path());
           var scanner =
               new BatchScanner(

@@ -282,7 +282,8 @@ final class ModelNode {
         PartitionLog.create(disk, partition.toString(), partition, LogConfig.DEFAULT, nowMs, 0);
     for (Entry entry : replica.entries) {
       var builder = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
-      builder.add(nowMs, Optional.empty(), Optional.of(Unpooled.copyLong(entry.value())));
+      // Each replica has the same bytes, whenever it stores them.
+      builder.add(0, Optional.empty(), Optional.of(Unpooled.copyLong(entry.value())));
       ByteBuf bytes = builder.build();
       log.becomeLeader(entry.leaderEpoch());
       LogAppend append =

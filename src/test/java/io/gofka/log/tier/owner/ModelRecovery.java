@@ -113,6 +113,13 @@ record ModelRecovery(
         List.of(inspect(1, highWatermark), withoutLogs.inspect(2)));
   }
 
+  /** The second broker has the logs of another cluster with the same past. */
+  RecoveryPlan planWithTheLogsOf(BucketCluster other) {
+    return plan(
+        Optional.of(RecoverySearch.in(cluster.bucket, choices)),
+        List.of(inspect(1), new ModelRecovery(other, export, true).inspect(2)));
+  }
+
   private RecoveryPlan plan(Optional<Uploads.Search> search, List<Inspection> inspections) {
     var exports = Map.of("export", new MetadataExport(export, 0));
     var planner =

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.common.ProducerIds;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.recovery.Finding;
 import io.gofka.metadata.recovery.RecoveryException;
@@ -268,6 +269,25 @@ class RecoveryWithBucketTest {
     var partition = export.topic("t").orElseThrow().partition(0);
     assertEquals(export.tiers().pointer(partition), plan.image().tiers().pointer(partition));
     assertEquals(Set.of(folder), plan.image().tiers().borrowedFolders());
+  }
+
+  /** After a restore of some nodes, the restored controllers give out a leader epoch again. */
+  @ParameterizedTest
+  @CsvSource({"0, 2", "0, 3", "1, 1"})
+  void logsWithOtherRecordsInTheSameLeaderEpochHaveDiverged(int before, int after) {
+    original.write("t");
+    BucketCluster restored = original.copy();
+    original.electLeaders();
+    IntStream.range(0, 3).forEach(i -> original.write("t"));
+    IntStream.range(0, before).forEach(i -> restored.write("t"));
+    restored.electLeaders();
+    IntStream.range(0, after).forEach(i -> restored.write("t"));
+
+    RecoveryPlan plan = recovery().planWithTheLogsOf(restored);
+
+    assertEquals(List.of("t-0 on n2"), findings(plan, Finding.DIVERGED_LOGS));
+    PartitionImage state = plan.image().topic("t").orElseThrow().partitions().get(0);
+    assertFalse(state.hadAllRecords(2), state::toString);
   }
 
   /** The surviving broker has led last before the uploads, and has records of its own. */

@@ -78,7 +78,7 @@ public final class DiskChecks {
           Cause.RECORDS_SET_ASIDE,
           "Records of %s are set aside. No consumer gets them, and they may be the last copy of committed records."
               .formatted(Words.list(kept)),
-          "'gofka set-aside' lists the folders. Save what you need with 'gofka set-aside print', then run 'gofka set-aside delete'.");
+          "'gofka set-aside' lists the folders. Save what you need with 'gofka set-aside print FOLDER', then run 'gofka set-aside delete FOLDER'.");
     }
     return verdict.orPassed(
         folders.isEmpty()

@@ -310,12 +310,23 @@ final class CopyHistory {
     return others.stream().allMatch(this::isOpenOn) && !haveBranches(others);
   }
 
-  /** Whether two replicas have different batches at an offset. */
+  /** Whether two replicas have different batches at an offset, or may have had them. */
   private boolean haveBranches(List<SimulatedBroker> replicas) {
+    // An empty log can't show that a log with deleted offsets is from its own branch.
+    if (state().uncleanLeaderEpoch() >= 0
+        && replicas.stream().anyMatch(broker -> log(broker).isEmpty())
+        && replicas.stream().anyMatch(this::hasDeletedBatches)) {
+      return true;
+    }
     Map<Long, Batch> first = new HashMap<>();
     return replicas.stream()
         .flatMap(broker -> logs.log(workload.disk(broker), 0, deletable).stream())
         .anyMatch(batch -> !first.computeIfAbsent(batch.baseOffset(), any -> batch).equals(batch));
+  }
+
+  private boolean hasDeletedBatches(SimulatedBroker broker) {
+    return logs.log(workload.disk(broker), 0, deletable).stream()
+        .anyMatch(batch -> batch.baseOffset() < deletable);
   }
 
   // ---- when all replicas are in sync

@@ -10,11 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.ReplicaLogs;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
@@ -262,7 +265,8 @@ class BackupIT {
       start(cluster.nodes());
       create(ORDERS, 3);
       send(bootstrap, ORDERS, List.of("backed up"));
-      backUp(cluster.nodes());
+      // The restored nodes don't have to wait for node 3, which leaves the ISR first.
+      backUp(List.of(cluster.node(3), cluster.node(2), cluster.node(1)));
       awaitAllInSync();
       send(bootstrap, ORDERS, List.of("first branch", "is longer"));
       cluster.nodes().forEach(Broker::kill);
@@ -280,10 +284,11 @@ class BackupIT {
       for (Broker node : cluster.nodes()) {
         try (var kept = Files.newDirectoryStream(node.dataDir().resolve("logs"), "orders-0.*")) {
           for (Path folder : kept) {
-            var calls = new CommandLineCalls();
-            String name = folder.getFileName().toString();
-            assertEquals(0, calls.run(List.of("set-aside", "print", name, "-b", bootstrap)));
-            found.addAll(calls.out.toString().lines().toList());
+            String[] words = {"set-aside", "print", "" + folder.getFileName(), "-b", bootstrap};
+            var printed =
+                ForkedProcess.run(GofkaProcess.shortLived("64m", List.of(), words), Hang.LIMIT);
+            assertEquals(0, printed.exitCode(), printed.all());
+            found.addAll(printed.out().lines().toList());
           }
         }
       }

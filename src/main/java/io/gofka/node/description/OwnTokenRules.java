@@ -2,6 +2,7 @@ package io.gofka.node.description;
 
 import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 
+import io.gofka.common.TokenDemand;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.PageClientKeys;
@@ -9,7 +10,6 @@ import io.gofka.node.login.ProviderShell;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.config.SaslConfig.Bearer;
-import io.gofka.platform.config.TokenDemand;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import java.util.List;
 import java.util.stream.Stream;

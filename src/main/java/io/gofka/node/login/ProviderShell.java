@@ -4,6 +4,7 @@ import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.common.TokenDemand;
 import io.gofka.common.tls.FileTls;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.login.sso.LoginAttempt;
@@ -14,7 +15,6 @@ import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.PageClientKeys;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.SaslConfig;
-import io.gofka.platform.config.TokenDemand;
 import io.gofka.platform.security.oauth.IdTokenRules;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.gofka.platform.security.sasl.LoginResult;

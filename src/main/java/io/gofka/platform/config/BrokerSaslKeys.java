@@ -127,13 +127,13 @@ public final class BrokerSaslKeys {
           "Whether a token without the claim for groups is refused. Otherwise such a token escapes"
               + " the ACLs that deny a group.");
 
-  public static final ConfigKey<Boolean> ALLOW_UNVERIFIED_NAME =
+  static final ConfigKey<Boolean> ALLOW_UNVERIFIED_NAME =
       BEARER_TOKEN_KEYS.add(
           ofBoolean("gofka.oauthbearer.allow.unverified.name", false),
           "Whether a token is accepted that calls the user's name unverified, as by"
               + " `email_verified: false`. People can then take the names of other users.");
 
-  public static final ConfigKey<Boolean> ALLOW_ID_TOKENS =
+  static final ConfigKey<Boolean> ALLOW_ID_TOKENS =
       BEARER_TOKEN_KEYS.add(
           ofBoolean("gofka.oauthbearer.allow.id.tokens", false),
           "Whether a token with the claim `typ: ID` is accepted. Keycloak's ID tokens lack the"

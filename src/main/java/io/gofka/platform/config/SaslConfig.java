@@ -16,6 +16,7 @@ import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_JWKS_ENDP
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME;
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_SERVER_MAX_RECEIVE_SIZE;
 
+import io.gofka.common.TokenDemand;
 import io.gofka.common.kerberos.KerberosOptions;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.TokenDemand;
 import io.gofka.platform.config.SaslConfig;
-import io.gofka.platform.config.TokenDemand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

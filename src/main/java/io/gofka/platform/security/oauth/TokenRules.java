@@ -4,8 +4,7 @@ import static io.gofka.platform.security.oauth.SigningKeys.text;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.gofka.common.Principal;
-import io.gofka.platform.config.BrokerSaslKeys;
-import io.gofka.platform.config.TokenDemand;
+import io.gofka.common.TokenDemand;
 import io.gofka.platform.security.group.GroupsClaim;
 import io.gofka.platform.security.sasl.LoginResult;
 import io.gofka.platform.security.sasl.LoginResult.Accepted;
@@ -148,8 +147,8 @@ public record TokenRules(
     if (demands.contains(TokenDemand.ACCESS_TOKEN) && text(claims, "typ").equals("ID")) {
       return Refused.because(
           user,
-          "the token is an ID token; send the access token, or set the node's %s=true"
-              .formatted(BrokerSaslKeys.ALLOW_ID_TOKENS.name()));
+          "the token is an ID token; send the access token, or set the node's "
+              + "gofka.oauthbearer.allow.id.tokens=true");
     }
     // Some providers send the boolean as a text.
     if (demands.contains(TokenDemand.VERIFIED_NAME)
@@ -157,7 +156,7 @@ public record TokenRules(
       return Refused.because(
           user,
           "the provider hasn't verified the token's %s; verify it there, or set the node's %s=true"
-              .formatted(claim, BrokerSaslKeys.ALLOW_UNVERIFIED_NAME.name()));
+              .formatted(claim, "gofka.oauthbearer.allow.unverified.name"));
     }
     return user.isBlank()
         ? Refused.because(

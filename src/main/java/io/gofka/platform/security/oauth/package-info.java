@@ -10,6 +10,6 @@
  * have an {@code aud}, unless {@code sasl.oauthbearer.allow.unverified.audience} is {@code true}. A
  * node fetches the keys every hour, and when a token has an unknown key. While the issuer is down,
  * connections with such tokens are closed, so that their clients try again. {@link
- * io.gofka.platform.config.TokenDemand} lists the further checks.
+ * io.gofka.common.TokenDemand} lists the further checks.
  */
 package io.gofka.platform.security.oauth;

@@ -1,4 +1,4 @@
-package io.gofka.platform.config;
+package io.gofka.common;
 
 /** A check of bearer tokens that a setting switches on or off. */
 public enum TokenDemand {

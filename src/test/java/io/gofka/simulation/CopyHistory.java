@@ -184,8 +184,10 @@ final class CopyHistory {
   }
 
   void onUnsyncedWritesLost(SimulatedBroker broker) {
-    if (!log(broker).isEmpty() && !logs.hasTopicId(workload.disk(broker), id())) {
-      onFilesChanged(broker, true); // The log could be of a deleted topic, so it is set aside.
+    boolean hadRecords = !log(broker).isEmpty() || endOffset() > 0;
+    if (hadRecords && !logs.hasTopicId(workload.disk(broker), id())) {
+      // The folder is gone, or could be of a deleted topic and is set aside.
+      onFilesChanged(broker, true);
     }
     unsynced.add(broker);
     struckAfter.put(broker, broker.incarnation());

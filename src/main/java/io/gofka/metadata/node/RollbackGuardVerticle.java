@@ -14,6 +14,7 @@ import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.Disk;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +34,7 @@ public final class RollbackGuardVerticle extends ImageVerticle {
   private final FileKnownEntry file;
   private final Promise<Void> caughtUp = Promise.promise();
   private String quorum;
+  private WorkerExecutor worker;
   private Optional<KnownEntry> known = Optional.empty();
   private Optional<Content> stored = Optional.empty();
   private ClusterImage applied = ClusterImage.EMPTY;
@@ -54,7 +56,9 @@ public final class RollbackGuardVerticle extends ImageVerticle {
   /** Precedes the first entry. Fails with the remedy if an earlier process has found a loss. */
   @Override
   public Future<?> start() {
-    return vertx.executeBlocking(() -> file.read(quorum), false).compose(this::begin);
+    // The common pool would start another thread for each write.
+    worker = vertx.createSharedWorkerExecutor("metadata-entry", 1);
+    return worker.executeBlocking(() -> file.read(quorum), false).compose(this::begin);
   }
 
   private Future<?> begin(Optional<Content> found) {
@@ -158,7 +162,7 @@ public final class RollbackGuardVerticle extends ImageVerticle {
   }
 
   private Future<Void> store(Content content) {
-    return vertx.executeBlocking(
+    return worker.executeBlocking(
         () -> {
           file.write(content);
           return null;

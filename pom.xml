@@ -1886,7 +1886,7 @@
         <artifacts.phase>pre-integration-test</artifacts.phase>
       </properties>
     </profile>
-    <!-- Every test, with many seeds. Some of its tests measure time, so it has one fork. -->
+    <!-- Every test, with new seeds and larger amounts. -->
     <profile>
       <id>long</id>
       <activation>
@@ -1900,9 +1900,8 @@
         <test.excluded.tags/>
         <test.system.classes>**/*IT.java</test.system.classes>
         <test.leak.detection>paranoid</test.leak.detection>
-        <test.forks>1</test.forks>
+        <test.forks>3</test.forks>
         <artifacts.phase>pre-integration-test</artifacts.phase>
-        <test.compiler.level>4</test.compiler.level>
       </properties>
     </profile>
     <!-- For macOS and Windows: tests that need nothing of Linux. -->

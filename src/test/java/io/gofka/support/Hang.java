@@ -36,13 +36,16 @@ public final class Hang {
   }
 
   /**
-   * Checks a bound on real time. Only the long run does so, since it runs one test at a time.
+   * Checks a bound on real time. Only the long run does so, and the test class needs {@link Alone}.
    *
    * @param startNanos from {@link System#nanoTime}
    */
   public static void assertWithin(Duration bound, long startNanos, String what) {
     Duration taken = Duration.ofNanos(System.nanoTime() - startNanos);
-    if (TestRun.CURRENT == TestRun.LONG && taken.compareTo(bound) > 0) {
+    if (!Alone.Guard.isDeclared()) {
+      throw new IllegalStateException("A test class with a bound on real time needs @Alone.");
+    }
+    if (Alone.Guard.isInForce() && taken.compareTo(bound) > 0) {
       throw new AssertionError(
           what + " took " + taken.toMillis() + " ms; the bound is " + bound.toMillis() + " ms");
     }

@@ -5,6 +5,7 @@ import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.Alone;
 import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * that), and what was acknowledged is there.
  */
 @Needs(Need.GOFKA_AS_BROKER)
+@Alone
 class StalledDiskIT {
   private static final int SESSION_MS = 6_000;
   private static final Duration STALL = Duration.ofMillis(SESSION_MS + 3_000);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.gofka.support.Alone;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing is left of a cluster, however it ends. */
 @InCi
+@Alone
 class ClusterEndTest {
 
   /** What libraries keep for the whole process is there from now on. */

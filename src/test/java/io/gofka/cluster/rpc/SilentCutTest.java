@@ -12,6 +12,7 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.raft.PeerAddresses;
 import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.Alone;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.vertx.core.Promise;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** A connection whose packets vanish from some moment on, without anybody being told. */
 @InCi
+@Alone
 class SilentCutTest {
   private volatile boolean cut;
   private volatile long cutNanos;

@@ -10,6 +10,7 @@ import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.TestCertificates;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
+import io.gofka.support.Alone;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.system.process.S3Server;
@@ -36,6 +37,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /** Servers that fail, each with one fixed answer. */
 @InCi
+@Alone
 class S3BucketTest {
   private static final Map<String, String> KEYS =
       Map.of("AWS_ACCESS_KEY_ID", "the-id\n", "AWS_SECRET_ACCESS_KEY", "the-secret");

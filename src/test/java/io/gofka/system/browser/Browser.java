@@ -3,10 +3,10 @@ package io.gofka.system.browser;
 import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.MachineLock;
 import io.gofka.support.Need;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
-import io.gofka.system.process.MachineNetwork;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -98,7 +98,7 @@ public final class Browser
   @Override
   public void beforeAll(ExtensionContext context) {
     Need.CHROMIUM.require();
-    network = MachineNetwork.keepUnchanged();
+    network = MachineLock.NETWORK.shared();
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.ALL);
     logs.enable(LogType.PERFORMANCE, Level.ALL);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.docs.ShellExamples;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
+import io.gofka.system.process.LogAudit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +84,8 @@ final class ExampleProject {
     application.terminate();
     ForkedProcess.Result end = application.await(LIMIT);
     // Quarkus warns that it registers this gauge of its own Netty twice, also without Gofka.
-    String log = end.all().replaceAll(".*netty\\.eventexecutor\\.workers.*", "");
+    String log =
+        LogAudit.withoutDelays(end.all()).replaceAll(".*netty\\.eventexecutor\\.workers.*", "");
     assertFalse(log.matches("(?s).*(WARN|ERROR|Exception).*"), end::all);
   }
 

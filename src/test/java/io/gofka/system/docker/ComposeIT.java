@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Alone;
 import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs compose files with Docker Compose: the files in docker/, and a file for Kafka's image. */
 @Needs({Need.CONTAINERS, Need.COMPOSE, Need.KCAT})
+@Alone
 class ComposeIT {
   private static final String CLUSTER = "docker/compose.cluster.yaml";
   private static final String TIERED = "docker/compose.tiered.yaml";

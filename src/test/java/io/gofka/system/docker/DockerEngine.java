@@ -1,6 +1,6 @@
 package io.gofka.system.docker;
 
-import io.gofka.system.process.MachineNetwork;
+import io.gofka.support.MachineLock;
 import io.gofka.system.process.TestFolders;
 import java.io.Closeable;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** The machine's Docker, with base images from its registry. It removes only what the test made. */
 final class DockerEngine extends ContainerEngine {
-  private final Closeable network = MachineNetwork.change();
+  private final Closeable network = MachineLock.NETWORK.exclusive();
 
   @Override
   List<String> program() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Alone;
 import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Builds docker/Dockerfile, and runs one node from the image. */
 @Needs({Need.CONTAINERS, Need.KCAT})
+@Alone
 class ImageIT {
   /** After that time, Docker kills a container. */
   static final Duration DOCKER_STOP = Duration.ofSeconds(10);

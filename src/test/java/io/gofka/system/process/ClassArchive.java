@@ -85,10 +85,7 @@ public final class ClassArchive {
     return ofNodes;
   }
 
-  /**
-   * The training run leaves the dashboard out. Loaded from the jar on a slow machine, its classes
-   * take so long that {@link LogAudit} would blame the event loop.
-   */
+  /** The training run leaves the dashboard out, and many tests use it. */
   private static Path listDashboard(Path folder) throws IOException {
     try (var jar = new ZipFile(GofkaProcess.jar().toFile())) {
       List<String> classes =

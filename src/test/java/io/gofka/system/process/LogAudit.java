@@ -1,8 +1,8 @@
 package io.gofka.system.process;
 
+import io.gofka.support.Alone;
 import io.gofka.support.TestRun;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -11,8 +11,11 @@ import java.util.regex.Pattern;
 /**
  * Reads a broker's log after a test. A test that was answered well fails nevertheless when the log
  * tells of a blocked event loop, of a leaked buffer or of an error that nobody expected.
+ *
+ * <p>A slow machine causes warnings of a blocked event loop too. So such a warning counts by its
+ * cause: the stack shows a blocking call. Only the long run also judges by time.
  */
-final class LogAudit {
+public final class LogAudit {
   /** Errors and stack traces; a client's words in a line of lower level are its own affair. */
   private static final Pattern BAD =
       Pattern.compile(
@@ -28,19 +31,34 @@ final class LogAudit {
           "\\.force0?\\(|\\.park(Nanos)?\\(|Object\\.wait|Thread\\.sleep|Process\\w*\\.waitFor"
               + "|\\.lookupAllHostAddr\\(|NioSocketImpl\\.");
 
-  /** It parks for a lock, as for a monitor, for as long as the holder gets no processor. */
-  private static final Pattern LOCKING = Pattern.compile("locks\\.Reentrant\\w*Lock.*\\.lock\\(");
-
-  /** A loop that computes for so long in one event is at fault whatever it does. */
-  private static final int MAX_COMPUTED_MS = 500;
-
   /**
-   * For a loop that neither computes nor shows a wait: the limit that a node has by default. Only
-   * the long run applies it, since a busy machine can hold any thread for longer.
+   * A thread parks for a lock as long as the holder gets no processor. The class loader of Quarkus
+   * parks while another thread opens a jar.
    */
-  private static final Duration MAX_HELD = Duration.ofSeconds(2);
+  private static final Pattern CONTENDING =
+      Pattern.compile("locks\\.Reentrant\\w*Lock.*\\.lock\\(|ClassLoader\\.loadClass\\(");
 
-  private static final Pattern FRAME = Pattern.compile("^\\s+at |^io\\.vertx\\..*Thread blocked$");
+  /** The longest event that a loop may have, in processor time and in real time. */
+  record Limits(long computedMs, long heldMs) {
+    static final Limits NONE = new Limits(Long.MAX_VALUE, Long.MAX_VALUE);
+
+    /**
+     * A node's default limit. Under load, the JVM compiles late and code is several times slower.
+     */
+    static final Limits BESIDE_OTHER_TESTS = new Limits(2_000, Long.MAX_VALUE);
+
+    static final Limits ALONE = new Limits(500, 2_000);
+
+    static Limits current() {
+      if (TestRun.CURRENT != TestRun.LONG) {
+        return NONE;
+      }
+      return Alone.Guard.isInForce() ? ALONE : BESIDE_OTHER_TESTS;
+    }
+  }
+
+  private static final Pattern FRAME =
+      Pattern.compile("^\\s+at |^io\\.vertx\\..*Thread blocked$|^$");
 
   /** A peer that dies while it is being connected to: Netty finds nobody to tell, and says so. */
   private static final Pattern DEAD_WHILE_CONNECTING =
@@ -62,15 +80,15 @@ final class LogAudit {
   private LogAudit() {}
 
   static void check(String log, List<String> allowed, Path file) {
-    check(log, allowed, file, TestRun.CURRENT);
+    check(log, allowed, file, Limits.current());
   }
 
-  static void check(String log, List<String> allowed, Path file, TestRun run) {
+  static void check(String log, List<String> allowed, Path file, Limits limits) {
     List<Pattern> expected = allowed.stream().map(Pattern::compile).toList();
     var bad = new ArrayList<String>();
     String examined = DEAD_WHILE_CONNECTING.matcher(log).replaceAll("");
     examined = DEAD_WHILE_WRITING.matcher(examined).replaceAll("");
-    for (String line : withoutExcused(examined.lines().toList(), run)) {
+    for (String line : withoutDelays(examined.lines().toList(), limits)) {
       if (BAD.matcher(line).find() && expected.stream().noneMatch(p -> p.matcher(line).find())) {
         bad.add(line);
       }
@@ -85,8 +103,12 @@ final class LogAudit {
     }
   }
 
-  /** Leaves out warnings of a loop that the machine held up, with their stacks. */
-  private static List<String> withoutExcused(List<String> lines, TestRun run) {
+  /** The log of any program on Vert.x, without the warnings that a slow machine explains. */
+  public static String withoutDelays(String log) {
+    return String.join("\n", withoutDelays(log.lines().toList(), Limits.current()));
+  }
+
+  private static List<String> withoutDelays(List<String> lines, Limits limits) {
     var rest = new ArrayList<String>();
     for (int i = 0; i < lines.size(); i++) {
       Matcher held = HELD.matcher(lines.get(i));
@@ -95,7 +117,7 @@ final class LogAudit {
         end++;
       }
       List<String> warning = lines.subList(i, end);
-      if (warning.size() == 1 || isAtFault(Long.parseLong(held.group(1)), warning, run)) {
+      if (!held.find(0) || isAtFault(Long.parseLong(held.group(1)), warning, limits)) {
         rest.addAll(warning);
       }
       i = end - 1;
@@ -103,11 +125,11 @@ final class LogAudit {
     return rest;
   }
 
-  private static boolean isAtFault(long heldMs, List<String> warning, TestRun run) {
+  private static boolean isAtFault(long heldMs, List<String> warning, Limits limits) {
     String stack = String.join("\n", warning);
     Matcher computed = COMPUTED.matcher(warning.get(0));
-    return (WAITING.matcher(stack).find() && !LOCKING.matcher(stack).find())
-        || (computed.find() && Long.parseLong(computed.group(1)) >= MAX_COMPUTED_MS)
-        || (run == TestRun.LONG && heldMs >= MAX_HELD.toMillis());
+    return (WAITING.matcher(stack).find() && !CONTENDING.matcher(stack).find())
+        || (computed.find() && Long.parseLong(computed.group(1)) >= limits.computedMs())
+        || heldMs >= limits.heldMs();
   }
 }

@@ -10,6 +10,7 @@ import io.gofka.common.PartitionId;
 import io.gofka.log.replica.FindLeaderEpochs;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.platform.bus.ToBroker;
+import io.gofka.support.Alone;
 import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Broker 1 asks broker 2 for the leader epochs that it knows. */
+@Alone
 class LeaderEpochCallsTest {
   private static final int TIMEOUT_MS = 2_000;
   private static final FindLeaderEpochs QUESTION =

@@ -1,0 +1,50 @@
+package io.gofka.common.internals;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.vertx.core.Future;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import java.util.function.Consumer;
+
+/** Netty's channel below a socket of Vert.x. The socket's own methods copy what they read. */
+public final class Channels {
+  private Channels() {}
+
+  public static Channel of(NetSocket socket) {
+    return handlerContext(socket).channel();
+  }
+
+  /** The place of Vert.x's own handler, at the end of the pipeline. */
+  public static ChannelHandlerContext handlerContext(NetSocket socket) {
+    return ((NetSocketInternal) socket).channelHandlerContext();
+  }
+
+  /** Adds a handler to the pipeline, directly before Vert.x's own handler. */
+  public static void addHandler(NetSocket socket, String name, ChannelHandler handler) {
+    ChannelHandlerContext ofVertx = handlerContext(socket);
+    ofVertx.pipeline().addBefore(ofVertx.name(), name, handler);
+  }
+
+  /** The reader gets the buffers that the added handlers pass on, and must release them. */
+  public static void read(NetSocket socket, Consumer<ByteBuf> reader) {
+    ((NetSocketInternal) socket).messageHandler(bytes -> reader.accept((ByteBuf) bytes));
+  }
+
+  /** Sends and releases the bytes. */
+  public static Future<Void> write(NetSocket socket, ByteBuf bytes) {
+    return ((NetSocketInternal) socket).writeMessage(bytes);
+  }
+
+  /** Closes a channel that has no event loop, which {@link Channel#close} needs. */
+  public static void closeUnregistered(Channel channel) {
+    channel.unsafe().closeForcibly();
+  }
+
+  /** Closes a channel on its event loop, so that no handler can send a last message. */
+  public static void closeAbruptly(Channel channel) {
+    channel.unsafe().close(channel.voidPromise());
+  }
+}

@@ -26,6 +26,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.gofka.cluster.internals.GrpcInternals;
+import io.gofka.cluster.internals.ReusablePorts;
 import io.gofka.common.Clock;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.platform.bus.Bus;
@@ -401,6 +403,8 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackage("io.gofka.cluster.discovery..")
+          .and()
+          .doNotBelongToAnyOf(ReusablePorts.class)
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.hazelcast..");
@@ -421,6 +425,8 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackage("io.gofka.cluster.rpc..")
+          .and()
+          .doNotBelongToAnyOf(GrpcInternals.class)
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.gofka.cluster.rpc.proto..", "io.vertx.grpc..");

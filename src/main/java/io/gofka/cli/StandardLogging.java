@@ -14,6 +14,7 @@ import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.gofka.common.internals.VertxWarnings;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -26,15 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class StandardLogging extends ContextAwareBase implements Configurator {
-  /**
-   * Vert.x logs an error when a connection breaks before it is handed over. Gofka's own classes
-   * report such failures where they matter.
-   */
-  private static final String CONNECTIONS = "io.vertx.core.net.impl.ConnectionBase";
-
-  /** Logs an error when a browser leaves the dashboard without saying so, as on each reload. */
-  private static final String BROWSERS = "io.vertx.ext.web.handler.sockjs.impl.EventBusBridgeImpl";
-
   /**
    * Tells that no broker can be reached, which a command that goes on with new records survives.
    */
@@ -62,8 +54,9 @@ public final class StandardLogging extends ContextAwareBase implements Configura
     context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
     context.getLogger("io.gofka").setLevel(command ? Level.ERROR : Level.INFO);
     context.getLogger(REACHABILITY).setLevel(Level.INFO);
-    context.getLogger(CONNECTIONS).setLevel(Level.OFF);
-    context.getLogger(BROWSERS).setLevel(Level.OFF);
+    // Gofka's own classes report a broken connection where it matters.
+    context.getLogger(VertxWarnings.CONNECTION_LOGGER).setLevel(Level.OFF);
+    context.getLogger(VertxWarnings.BRIDGE_LOGGER).setLevel(Level.OFF);
     // Gofka reports the failures of the bucket itself.
     context.getLogger("software.amazon.awssdk").setLevel(Level.ERROR);
     context.getLogger("org.apache.hc").setLevel(Level.ERROR);

@@ -1,12 +1,11 @@
 package io.gofka.common;
 
+import io.gofka.common.internals.NettyPlatform;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.util.NettyRuntime;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocal;
-import io.netty.util.internal.PlatformDependent;
-import io.netty.util.internal.ThreadExecutorMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -26,8 +25,7 @@ public final class LargeBuffers {
 
   /** Of one loop. All loops together keep at most a 16th of the direct memory. */
   static final long MAX_KEPT_BYTES =
-      Math.min(
-          8 << 20, PlatformDependent.maxDirectMemory() / 16 / NettyRuntime.availableProcessors());
+      Math.min(8 << 20, NettyPlatform.maxDirectMemory() / 16 / NettyRuntime.availableProcessors());
 
   private static final FastThreadLocal<LargeBuffers> OF_LOOP =
       new FastThreadLocal<>() {
@@ -49,7 +47,7 @@ public final class LargeBuffers {
 
   /** An empty buffer of this capacity, which the caller must release and must not enlarge. */
   public static ByteBuf direct(int bytes) {
-    EventExecutor loop = bytes < MIN_BYTES ? null : ThreadExecutorMap.currentExecutor();
+    EventExecutor loop = bytes < MIN_BYTES ? null : NettyPlatform.currentLoop().orElse(null);
     return loop == null
         ? PooledByteBufAllocator.DEFAULT.directBuffer(bytes)
         : OF_LOOP.get().take(bytes, loop);

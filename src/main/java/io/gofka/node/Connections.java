@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.common.internals.Channels;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
@@ -55,7 +56,7 @@ final class Connections {
       channel.closeFuture().addListener(closed -> open.remove(channel));
       if (cut) { // Only now, because cut() may not have seen this channel.
         open.remove(channel);
-        channel.unsafe().closeForcibly();
+        Channels.closeUnregistered(channel);
         // Netty would log that a client could not be accepted.
         return channel.parent() == null
             ? promise.setFailure(new ClosedChannelException())
@@ -76,8 +77,7 @@ final class Connections {
           loop.execute(
               () -> {
                 try {
-                  // Not channel.close(): the channel's handlers would say good-bye.
-                  channel.unsafe().close(channel.voidPromise());
+                  Channels.closeAbruptly(channel);
                 } finally {
                   // Not by closeFuture(): it tells nobody if the channel was never registered.
                   done.complete();

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.common.internals.Channels;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -26,6 +27,6 @@ final class LateConnections extends ChannelInboundHandlerAdapter {
         return;
       }
     }
-    ((Channel) accepted).unsafe().closeForcibly(); // close() needs an event loop.
+    Channels.closeUnregistered((Channel) accepted);
   }
 }

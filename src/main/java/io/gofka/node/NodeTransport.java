@@ -12,7 +12,6 @@ import io.netty.channel.socket.InternetProtocolFamily;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.datagram.DatagramSocketOptions;
-import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TcpConfig;
 import io.vertx.core.spi.transport.Transport;
@@ -30,11 +29,25 @@ record NodeTransport(Transport usual, Optional<Connections> connections) impleme
     var ofSystem = io.vertx.core.transport.Transport.nativeTransport();
     var usual =
         ofSystem != null && ofSystem.available() ? ofSystem : io.vertx.core.transport.Transport.NIO;
-    return VertxBootstrap.create()
-        .options(options)
-        .init()
-        .transport(new NodeTransport(usual.implementation(), connections))
-        .vertx();
+    return Vertx.builder()
+        .with(options)
+        .withTransport(
+            new Choice(usual.name(), new NodeTransport(usual.implementation(), connections)))
+        .build();
+  }
+
+  /** The form in which Vert.x's builder takes a transport. */
+  private record Choice(String name, Transport implementation)
+      implements io.vertx.core.transport.Transport {
+    @Override
+    public boolean available() {
+      return implementation.isAvailable();
+    }
+
+    @Override
+    public Throwable unavailabilityCause() {
+      return implementation.unavailabilityCause();
+    }
   }
 
   @Override

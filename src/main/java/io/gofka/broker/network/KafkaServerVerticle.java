@@ -6,8 +6,8 @@ import io.gofka.broker.api.RequestContext.Connection;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
+import io.gofka.common.internals.Channels;
 import io.gofka.platform.quota.RequestQuota;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
@@ -18,7 +18,6 @@ import io.netty.handler.stream.ChunkedWriteHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -144,9 +143,8 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     return server.actualPort();
   }
 
-  private void onConnect(NetSocket accepted) {
-    NetSocketInternal socket = (NetSocketInternal) accepted;
-    Channel channel = socket.channelHandlerContext().channel();
+  private void onConnect(NetSocket socket) {
+    Channel channel = Channels.of(socket);
     if (!(channel.remoteAddress() instanceof InetSocketAddress remote)
         || !(channel.localAddress() instanceof InetSocketAddress local)
         || stopping) {
@@ -168,10 +166,10 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
 
   /** A connection that the gate decides about. The gate calls it on its own loop. */
   private final class Arrived implements ConnectionGate.Arrival {
-    private final NetSocketInternal socket;
+    private final NetSocket socket;
     private final Connection identity;
 
-    Arrived(NetSocketInternal socket, Connection identity) {
+    Arrived(NetSocket socket, Connection identity) {
       this.socket = socket;
       this.identity = identity;
     }
@@ -183,14 +181,14 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
 
     @Override
     public Channel acceptor() {
-      return socket.channelHandlerContext().channel().parent();
+      return Channels.of(socket).parent();
     }
 
     @Override
     public void admit() {
       context.runOnContext(
           now -> {
-            ChannelHandlerContext channel = socket.channelHandlerContext();
+            ChannelHandlerContext channel = Channels.handlerContext(socket);
             // If it has closed meanwhile, its close handler tells the gate.
             if (channel.channel().isOpen() && arrivals.contains(socket)) {
               handshakes.ifPresentOrElse(
@@ -205,7 +203,7 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
      */
     private void serve(Optional<Principal> principal) {
       if (arrivals.remove(socket)) {
-        ClientConnection connection = register(socket, socket.channelHandlerContext(), identity);
+        ClientConnection connection = register(socket, Channels.handlerContext(socket), identity);
         principal.ifPresent(connection::authenticated);
       }
     }
@@ -221,17 +219,17 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
   }
 
   private ClientConnection register(
-      NetSocketInternal socket, ChannelHandlerContext channel, Connection identity) {
+      NetSocket socket, ChannelHandlerContext channel, Connection identity) {
     ClientConnection connection = new ClientConnection(identity, channel, loop, this::onClosed);
     connections.add(connection);
     login.ifPresent(connection::requireLogin);
     sizeSocketBuffers(channel.channel().config());
     CongestionControl.choose(channel.channel());
     ChannelPipeline pipeline = channel.pipeline();
-    pipeline.addBefore("handler", "frames", connection.decoder());
+    Channels.addHandler(socket, "frames", connection.decoder());
     if (settings.recordTransfer() == RecordTransfer.READ
         && pipeline.get(ChunkedWriteHandler.class) == null) {
-      pipeline.addBefore("handler", "pieces", new ChunkedWriteHandler());
+      Channels.addHandler(socket, "pieces", new ChunkedWriteHandler());
     }
     if (pipeline.get(SslHandler.class) == null) {
       ChannelConfig config = channel.channel().config();
@@ -241,8 +239,8 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
       pipeline.addAfter(
           "frames", "low-water-mark", new ReceiveLowWaterMark(connection.decoder()::missingBytes));
     }
+    Channels.read(socket, connection::onFrame);
     socket
-        .messageHandler(frame -> connection.onFrame((ByteBuf) frame))
         .exceptionHandler(cause -> connection.onException(cause))
         .shutdownHandler(soon -> connection.drain())
         .closeHandler(gone -> connection.onClosed());

@@ -3,15 +3,13 @@ package io.gofka.client.connection;
 import io.gofka.client.observe.Observer;
 import io.gofka.client.value.CodecWaits;
 import io.gofka.common.Clock;
+import io.gofka.common.internals.Contexts;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.internal.WorkerPool;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -68,7 +66,7 @@ public final class ClientLoop {
 
   /** With an executor, only the client itself calls on this loop. */
   private boolean usesExecutor() {
-    return hasExecutor() && !isOn(context);
+    return hasExecutor() && !Contexts.isOn(context);
   }
 
   /** Whether the calling thread may wait until something is closed. */
@@ -112,20 +110,12 @@ public final class ClientLoop {
    * @throws IllegalStateException when the client is closed
    */
   public void run(Runnable task) {
-    if (isOn(context)) {
+    if (Contexts.isOn(context)) {
       task.run();
     } else {
       requireOpen();
       context.runOnContext(v -> task.run());
     }
-  }
-
-  /**
-   * Whether this thread runs the tasks of a context. {@link Vertx#currentContext} alone doesn't
-   * tell: {@code executeBlocking} sets it for worker threads, too.
-   */
-  public static boolean isOn(Context context) {
-    return ((ContextInternal) context).isRunningOnContext();
   }
 
   /** Calls on this loop; the future completes there. */
@@ -210,15 +200,7 @@ public final class ClientLoop {
   private static Context answersOfWorker(Context own) {
     Context answers = own.get(ClientLoop.class);
     if (answers == null) {
-      VertxInternal owner = ((ContextInternal) own).owner();
-      answers =
-          owner
-              .contextBuilder()
-              .withThreadingModel(own.threadingModel())
-              .withCloseFuture(((ContextInternal) own).closeFuture())
-              .withWorkerPool(
-                  new WorkerPool(ClientThreads.atMost(ANSWER_THREADS, "gofka-answers"), null))
-              .build();
+      answers = Contexts.createBeside(own, ClientThreads.atMost(ANSWER_THREADS, "gofka-answers"));
       own.put(ClientLoop.class, answers);
     }
     return answers;

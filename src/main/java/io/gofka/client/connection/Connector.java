@@ -9,8 +9,8 @@ import io.gofka.common.HostNames;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.common.TlsFailure;
+import io.gofka.common.internals.CloseHooks;
 import io.vertx.core.Future;
-import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
@@ -35,7 +35,7 @@ final class Connector {
   private final ClientLoop loop;
   private final ClientSettings settings;
   private final NodeAddresses addresses;
-  private final CloseFuture resources = new CloseFuture();
+  private final CloseHooks resources = new CloseHooks();
   private final NetClient net;
   private final HostNames names;
   private final Optional<Authenticator> authenticator;
@@ -54,9 +54,8 @@ final class Connector {
             .setConnectTimeout(settings.connectTimeoutMs())
             .setTcpNoDelay(true)
             .setTcpKeepAlive(true);
-    this.net =
-        Verticles.createDetached(
-            loop.context(), resources, () -> loop.vertx().createNetClient(options));
+    // The client needs its connections after the calling verticle, and while Vert.x closes.
+    this.net = resources.create(loop.context(), () -> loop.vertx().createNetClient(options));
     this.names = new HostNames(loop.vertx());
     ClientSecurity security = settings.security();
     this.authenticator =

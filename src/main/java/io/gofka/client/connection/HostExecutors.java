@@ -2,6 +2,7 @@ package io.gofka.client.connection;
 
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.Contexts;
 import io.vertx.core.Context;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
@@ -191,7 +192,7 @@ final class HostExecutors {
 
     @Override
     public void run() {
-      if (ClientLoop.isOn(loop)) {
+      if (Contexts.isOn(loop)) {
         takeOver("runs tasks on the client's event loop");
       } else if (notBegun.remove(this)) {
         line.run(first);

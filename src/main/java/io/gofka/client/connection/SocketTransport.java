@@ -1,38 +1,33 @@
 package io.gofka.client.connection;
 
+import io.gofka.common.internals.Channels;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.Future;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.function.Consumer;
 
 /** Frames over a TCP connection. */
 final class SocketTransport implements Transport {
-  private final NetSocketInternal socket;
+  private final NetSocket socket;
   private final int maxResponseBytes;
 
   SocketTransport(NetSocket socket, int maxResponseBytes) {
-    this.socket = (NetSocketInternal) socket;
+    this.socket = socket;
     this.maxResponseBytes = maxResponseBytes;
   }
 
   @Override
   public void listen(Consumer<ByteBuf> responses, Consumer<Throwable> broken, Runnable ended) {
-    socket
-        .channelHandlerContext()
-        .pipeline()
-        .addBefore("handler", "frames", new ResponseFrames(maxResponseBytes));
-    socket
-        .messageHandler(frame -> responses.accept((ByteBuf) frame))
-        .exceptionHandler(broken::accept)
-        .closeHandler(gone -> ended.run());
+    Channels.addHandler(socket, "frames", new ResponseFrames(maxResponseBytes));
+    Channels.read(socket, responses);
+    socket.exceptionHandler(broken::accept).closeHandler(gone -> ended.run());
   }
 
   @Override
   public Future<Void> write(ByteBuf frame) {
-    return socket.writeMessage(frame);
+    return Channels.write(socket, frame);
   }
 
   @Override
@@ -46,7 +41,7 @@ final class SocketTransport implements Transport {
    */
   @Override
   public void dropUnsentBytes() {
-    Channel channel = socket.channelHandlerContext().channel();
+    Channel channel = Channels.of(socket);
     if (channel.isActive()) {
       channel.config().setOption(ChannelOption.SO_LINGER, 0);
     }

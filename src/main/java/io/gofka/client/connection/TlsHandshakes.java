@@ -1,12 +1,13 @@
 package io.gofka.client.connection;
 
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.common.internals.Channels;
+import io.gofka.common.internals.Contexts;
 import io.gofka.common.tls.TlsException;
 import io.netty.handler.ssl.SslHandler;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.concurrent.ExecutorService;
 import javax.net.ssl.SSLEngine;
@@ -20,12 +21,12 @@ final class TlsHandshakes {
   private static final int THREADS = 4;
 
   private final ExecutorService threads = ClientThreads.atMost(THREADS, "gofka-tls");
-  private final ContextInternal loop;
+  private final Context loop;
   private final ClientTls.Changing tls;
   private final int timeoutMs;
 
   TlsHandshakes(ClientLoop loop, ClientTls.Changing tls, int timeoutMs) {
-    this.loop = (ContextInternal) loop.context();
+    this.loop = loop.context();
     this.tls = tls;
     this.timeoutMs = timeoutMs;
   }
@@ -40,7 +41,7 @@ final class TlsHandshakes {
                 Future.failedFuture(
                     unreadable(
                         cause instanceof TlsException ? cause.getMessage() : cause.toString())))
-        .compose(engine -> handshake((NetSocketInternal) socket, engine))
+        .compose(engine -> handshake(socket, engine))
         .onFailure(cause -> socket.close().onFailure(gone -> {}));
   }
 
@@ -49,14 +50,14 @@ final class TlsHandshakes {
         Kind.TLS_REFUSED, "the client's keys or certificates can't be read: " + why);
   }
 
-  private Future<NetSocket> handshake(NetSocketInternal socket, SSLEngine engine) {
-    if (!socket.channelHandlerContext().channel().isActive()) {
+  private Future<NetSocket> handshake(NetSocket socket, SSLEngine engine) {
+    if (!Channels.of(socket).isActive()) {
       return Future.failedFuture("the node has closed the connection");
     }
-    Promise<NetSocket> done = loop.promise();
+    Promise<NetSocket> done = Contexts.promise(loop);
     SslHandler handler = new SslHandler(engine, threads);
     handler.setHandshakeTimeoutMillis(timeoutMs);
-    socket.channelHandlerContext().pipeline().addFirst("ssl", handler);
+    Channels.of(socket).pipeline().addFirst("ssl", handler);
     var unused =
         handler
             .handshakeFuture()

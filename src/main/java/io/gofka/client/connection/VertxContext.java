@@ -1,7 +1,7 @@
 package io.gofka.client.connection;
 
+import io.gofka.common.internals.Contexts;
 import io.vertx.core.Context;
-import io.vertx.core.internal.ContextInternal;
 
 /** A context of the Vert.x that the client is linked with. */
 public record VertxContext(Context context) implements UserContext {
@@ -12,11 +12,11 @@ public record VertxContext(Context context) implements UserContext {
 
   @Override
   public boolean isCurrent() {
-    return ClientLoop.isOn(context);
+    return Contexts.isOn(context);
   }
 
   @Override
   public void dispatch(Runnable task) {
-    ((ContextInternal) context).dispatch(task);
+    Contexts.runAs(context, task);
   }
 }

@@ -1,11 +1,9 @@
 package io.gofka.client.facade;
 
+import io.gofka.common.internals.Contexts;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.function.Supplier;
 
 /** Between Mutiny and Vert.x. */
@@ -14,9 +12,7 @@ public final class Bridge {
 
   /** Subscribes at once. The future completes on the caller's context, if it has one. */
   public static <T> Future<T> toFuture(Uni<T> uni) {
-    Context current = Vertx.currentContext();
-    Promise<T> promise =
-        current == null ? Promise.promise() : ((ContextInternal) current).promise();
+    Promise<T> promise = Contexts.callersPromise();
     uni.subscribe().with(promise::complete, promise::fail);
     return promise.future();
   }

@@ -25,12 +25,12 @@ import io.gofka.client.value.TypedRecord;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.common.Clock;
 import io.gofka.common.HostPort;
+import io.gofka.common.internals.Contexts;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,7 @@ final class GofkaClient implements Gofka {
       ClientConfig config,
       Set<String> given,
       int closeMs) {
-    ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
+    Context context = Contexts.create(vertx);
     this.loop = new ClientLoop(vertx, context, executor, observer);
     Cluster cluster = new Cluster(loop, bootstrap, config.connections());
     this.producer = new Producer(cluster, config.sending());

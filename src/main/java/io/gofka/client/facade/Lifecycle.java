@@ -4,6 +4,7 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Verticles;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.CloseHooks;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.AsyncResult;
@@ -12,7 +13,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -61,7 +61,7 @@ final class Lifecycle {
     if (ownsVertx) {
       keepProgramAlive();
     } else {
-      ((VertxInternal) loop.vertx()).addCloseHook(onVertxClose);
+      CloseHooks.of(loop.vertx()).add(onVertxClose);
     }
   }
 
@@ -144,7 +144,7 @@ final class Lifecycle {
     if (ownsVertx) {
       return loop.vertx().close();
     }
-    ((VertxInternal) loop.vertx()).removeCloseHook(onVertxClose);
+    CloseHooks.of(loop.vertx()).remove(onVertxClose);
     return Future.succeededFuture();
   }
 

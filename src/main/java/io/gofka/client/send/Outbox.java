@@ -1,6 +1,6 @@
 package io.gofka.client.send;
 
-import io.netty.util.internal.PlatformDependent;
+import io.gofka.common.internals.NettyPlatform;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,7 +32,7 @@ final class Outbox {
   private final long maxBytes;
   private final boolean looks;
   private final Runnable wake;
-  private final Queue<QueuedRecord> records = PlatformDependent.newMpscQueue();
+  private final Queue<QueuedRecord> records = NettyPlatform.newMpscQueue();
   private final AtomicInteger state = new AtomicInteger(IDLE);
   // Since the beginning. Each side writes one of them.
   private final AtomicLong addedBytes = new AtomicLong();

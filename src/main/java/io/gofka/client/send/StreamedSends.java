@@ -6,7 +6,7 @@ import io.gofka.client.connection.UserContext;
 import io.gofka.client.observe.Span;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
-import io.netty.util.internal.PlatformDependent;
+import io.gofka.common.internals.NettyPlatform;
 import io.smallrye.mutiny.helpers.Subscriptions;
 import io.smallrye.mutiny.subscription.ContextSupport;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
@@ -39,7 +39,7 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
   private Subscription records;
   // Requested from the stream, but not here yet.
   private final AtomicInteger outstanding = new AtomicInteger();
-  private final Queue<Item> order = PlatformDependent.newMpscQueue();
+  private final Queue<Item> order = NettyPlatform.newMpscQueue();
   private final AtomicLong taken = new AtomicLong();
   private volatile int largestBytes;
   private volatile boolean ended;

@@ -4,8 +4,8 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.VertxContext;
 import io.gofka.client.observe.Span;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.Contexts;
 import io.vertx.core.Context;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -53,7 +53,7 @@ final class Subscribers {
 
   /** Many contexts may be duplicates of one, each for another request that a server handles. */
   private static Context root(QueuedRecord record) {
-    return ((ContextInternal) ((VertxContext) record.context()).context()).unwrap();
+    return Contexts.root(((VertxContext) record.context()).context());
   }
 
   private static void tellAll(List<QueuedRecord> records, ObjIntConsumer<QueuedRecord> answer) {

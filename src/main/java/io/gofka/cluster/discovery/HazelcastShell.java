@@ -11,6 +11,7 @@ import com.hazelcast.core.LifecycleListener;
 import com.hazelcast.logging.LogEvent;
 import com.hazelcast.logging.Logger;
 import io.gofka.cluster.discovery.SeenNodes.Member;
+import io.gofka.cluster.internals.ReusablePorts;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import java.io.IOException;

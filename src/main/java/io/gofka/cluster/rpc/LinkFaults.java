@@ -1,5 +1,6 @@
 package io.gofka.cluster.rpc;
 
+import io.gofka.cluster.internals.GrpcInternals;
 import io.gofka.common.NodeFaults;
 import io.gofka.common.NodeFaults.LinkFault;
 import io.netty.channel.Channel;
@@ -8,9 +9,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.impl.HttpClientConnection;
-import io.vertx.core.http.impl.UnpooledHttpClientConnection;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -71,23 +69,15 @@ final class LinkFaults {
 
   /** A connection to another node is open; the greeting has told its name. */
   void onOpen(String nodeId, HttpConnection connection) {
-    Channel channel = channel(connection);
+    Channel channel = GrpcInternals.channel(connection);
     open.put(channel, nodeId);
     apply(channel, nodeId);
   }
 
   void onClosed(HttpConnection connection) {
-    Channel channel = channel(connection);
+    Channel channel = GrpcInternals.channel(connection);
     open.remove(channel);
     broken.remove(channel);
-  }
-
-  static Channel channel(HttpConnection connection) {
-    if (connection instanceof UnpooledHttpClientConnection client) {
-      HttpClientConnection actual = client.unwrap();
-      return actual.channelHandlerContext().channel();
-    }
-    return ((ConnectionBase) connection).channel();
   }
 
   private void apply(Channel channel, String nodeId) {

@@ -1,6 +1,7 @@
 package io.gofka.cluster.rpc;
 
 import com.google.protobuf.MessageLite;
+import io.gofka.cluster.internals.GrpcInternals;
 import io.gofka.cluster.rpc.NodeMethods.Method;
 import io.gofka.cluster.rpc.metadata.Leaders;
 import io.gofka.cluster.rpc.proto.HelloReply;
@@ -32,7 +33,6 @@ import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
-import io.vertx.grpc.client.impl.GrpcClientImpl;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -80,11 +80,8 @@ public final class NodeConnection {
     this.http = http;
     this.answerTimeoutMs = answerTimeoutMs;
     this.grpc =
-        new GrpcClientImpl(
-            vertx,
-            new GrpcClientOptions().setMaxMessageSize(Limits.MAX_MESSAGE_BYTES),
-            http,
-            false) {};
+        GrpcInternals.client(
+            vertx, new GrpcClientOptions().setMaxMessageSize(Limits.MAX_MESSAGE_BYTES), http);
     http.exceptionHandler(broken -> LOG.debug("The connection to {} broke", address, broken));
     http.closeHandler(v -> end());
   }
@@ -287,7 +284,7 @@ public final class NodeConnection {
    * when the connection is closed.
    */
   public Future<StreamSocket> handOverTo(HttpClientRequest request) {
-    return Handover.prepare(LinkFaults.channel(http))
+    return Handover.prepare(GrpcInternals.channel(http))
         .orElseThrow()
         .atFirstData(request::streamId)
         .onSuccess(

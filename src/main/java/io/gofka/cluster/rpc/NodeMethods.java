@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
+import io.gofka.cluster.internals.GrpcInternals;
 import io.gofka.cluster.rpc.proto.ClaimsReply;
 import io.gofka.cluster.rpc.proto.ClaimsRequest;
 import io.gofka.cluster.rpc.proto.CommandReply;
@@ -45,7 +46,6 @@ import io.gofka.cluster.rpc.replica.ReplicaFrameReader;
 import io.gofka.cluster.rpc.replica.ReplicaFrameWriter;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.grpc.common.CodecException;
 import io.vertx.grpc.common.GrpcMessage;
 import io.vertx.grpc.common.GrpcMessageDecoder;
@@ -164,7 +164,7 @@ public final class NodeMethods {
       if (message.format() != WireFormat.PROTOBUF) {
         throw new CodecException("messages are protobuf, not " + message.format());
       }
-      ByteBuf bytes = ((BufferInternal) message.payload()).getByteBuf();
+      ByteBuf bytes = GrpcInternals.bytes(message.payload());
       try {
         return parser.parseFrom(input(bytes));
       } catch (IOException unreadable) {

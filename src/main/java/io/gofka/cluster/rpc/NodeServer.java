@@ -2,6 +2,7 @@ package io.gofka.cluster.rpc;
 
 import com.google.protobuf.MessageLite;
 import io.gofka.broker.network.CongestionControl;
+import io.gofka.cluster.internals.GrpcInternals;
 import io.gofka.cluster.rpc.NodeMethods.Method;
 import io.gofka.cluster.rpc.metadata.Leaders;
 import io.gofka.cluster.rpc.proto.HelloReply;
@@ -241,7 +242,7 @@ public final class NodeServer {
       connection.close();
       return;
     }
-    Channel channel = LinkFaults.channel(connection);
+    Channel channel = GrpcInternals.channel(connection);
     CongestionControl.choose(channel);
     ConnectedNode node =
         new ConnectedNode(new SecretCheck(settings.secret()), Handover.prepare(channel));
@@ -312,7 +313,7 @@ public final class NodeServer {
         .onSuccess(
             socket -> {
               vertx.cancelTimer(node.greetingTimer);
-              LinkFaults.channel(connection)
+              GrpcInternals.channel(connection)
                   .closeFuture()
                   .addListener(done -> context.runOnContext(v -> onClosed(connection, node)));
               handler.accept(socket, node.status.orElseThrow());

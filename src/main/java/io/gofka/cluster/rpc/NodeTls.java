@@ -1,5 +1,6 @@
 package io.gofka.cluster.rpc;
 
+import io.gofka.cluster.internals.TlsOrPlaintext;
 import io.gofka.common.TlsFailure;
 import io.gofka.common.tls.FileTls;
 import io.gofka.common.tls.TlsException;

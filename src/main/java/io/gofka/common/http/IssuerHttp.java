@@ -3,6 +3,7 @@ package io.gofka.common.http;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.gofka.common.http.Routes.Route;
+import io.gofka.common.internals.ContextEngine;
 import io.gofka.common.tls.FileTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

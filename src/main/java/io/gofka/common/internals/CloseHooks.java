@@ -36,7 +36,7 @@ public final class CloseHooks {
         : Optional.of(new CloseHooks(hooks));
   }
 
-  /** Stops all verticles. Unlike {@link Vertx#undeploy}, this works inside a close hook. */
+  /** Stops all verticles, in the order in which {@link Vertx#close} would. */
   public static Future<Void> undeployAll(Vertx vertx) {
     return ((VertxInternal) vertx).deploymentManager().undeployAll();
   }

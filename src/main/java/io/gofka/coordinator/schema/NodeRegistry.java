@@ -2,6 +2,7 @@ package io.gofka.coordinator.schema;
 
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.Contexts;
 import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
@@ -13,7 +14,6 @@ import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaSource;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,8 +53,7 @@ public final class NodeRegistry implements Registry {
   }
 
   private <T> Future<T> decide(Function<LoadedTopic, Decision<T>> rule) {
-    ContextInternal caller = ContextInternal.current();
-    Promise<T> answer = caller == null ? Promise.promise() : caller.promise();
+    Promise<T> answer = Contexts.callersPromise();
     verticle.submit(rule, answer);
     return answer.future();
   }

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.registry;
 
+import io.gofka.common.internals.Contexts;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.audit.AuditEntry;
@@ -15,9 +16,9 @@ import io.gofka.schema.Version;
 import io.gofka.schema.Warning;
 import io.gofka.schema.language.SchemaLimits;
 import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,12 +35,12 @@ import java.util.function.Supplier;
  * <p>Rights are checked, and futures complete, on the loop of the HTTP server.
  */
 final class PermittedRegistry implements Registry {
-  private final ContextInternal loop;
+  private final Context loop;
   private final Registry registry;
   private final SubjectRights rights;
   private final AuditLog audit;
 
-  PermittedRegistry(ContextInternal loop, Registry registry, SubjectRights rights, AuditLog audit) {
+  PermittedRegistry(Context loop, Registry registry, SubjectRights rights, AuditLog audit) {
     this.loop = loop;
     this.registry = registry;
     this.rights = rights;
@@ -246,13 +247,15 @@ final class PermittedRegistry implements Registry {
   }
 
   private Future<Void> readableReferences(Schema schema) {
+    Future<Void> all = Contexts.succeeded(loop);
     if (schema.references().size() > SchemaLimits.MAX_REFERENCES) {
-      return loop.failedFuture(
-          new RegistryException(
-              RegistryException.INVALID_SCHEMA,
-              "A schema may have up to " + SchemaLimits.MAX_REFERENCES + " references."));
+      return all.compose(
+          onLoop ->
+              Future.failedFuture(
+                  new RegistryException(
+                      RegistryException.INVALID_SCHEMA,
+                      "A schema may have up to " + SchemaLimits.MAX_REFERENCES + " references.")));
     }
-    Future<Void> all = loop.succeededFuture();
     for (Reference one : schema.references()) {
       all = all.compose(before -> readable(one.subject(), one.version()));
     }
@@ -272,7 +275,7 @@ final class PermittedRegistry implements Registry {
   }
 
   private Future<Void> readable(int id) {
-    return loop.succeededFuture()
+    return Contexts.succeeded(loop)
         .compose(
             start ->
                 rights.seesAll()
@@ -297,14 +300,14 @@ final class PermittedRegistry implements Registry {
   }
 
   private Future<Void> checked(String action, String target, Runnable check) {
-    return loop.<Void>succeededFuture()
+    return Contexts.succeeded(loop)
         .andThen(start -> check.run())
         .onFailure(denial -> record(action, target, Future.failedFuture(denial)));
   }
 
   /** In a later turn of the loop, so that many references need no deep stack. */
   private <T> Future<T> ask(Function<Registry, Future<T>> call) {
-    Promise<Void> turn = loop.promise();
+    Promise<Void> turn = Contexts.promise(loop);
     loop.runOnContext(turn::complete);
     return turn.future().compose(now -> call.apply(registry));
   }

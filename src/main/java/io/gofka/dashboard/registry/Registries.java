@@ -5,10 +5,10 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Registry;
 import io.gofka.schema.rest.RemoteRegistry;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.ContextInternal;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -17,7 +17,7 @@ public final class Registries {
   /** Name of the call between nodes that {@link #answer} takes. */
   public static final String PASSED_CALL = "registry.request";
 
-  private final ContextInternal loop;
+  private final Context loop;
   private final Registry own;
   private final Optional<RemoteRegistry> other;
   private final boolean commands;
@@ -33,7 +33,7 @@ public final class Registries {
       boolean commands,
       AuditLog audit,
       Supplier<Future<? extends Cluster>> cluster) {
-    this.loop = (ContextInternal) vertx.getOrCreateContext();
+    this.loop = vertx.getOrCreateContext();
     this.own = settings.own().orElseGet(() -> new RemoteRegistry(new BrokerTransport(cluster)));
     this.other = settings.other().map(address -> new RemoteRegistry(vertx, address));
     this.commands = commands;

@@ -7,6 +7,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
+import io.gofka.common.internals.Contexts;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasureTiers;
@@ -28,7 +29,6 @@ import io.gofka.protocol.message.UpdateTiersReply;
 import io.gofka.protocol.message.UpdateTiersReply.TierRefusal;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -221,7 +221,7 @@ public final class TierVerticle extends ImageVerticle {
     }
     String key = image().clusterId() + "/check-" + brokerId;
     // Only a future of the context times out on this loop.
-    Promise<String> checked = ((ContextInternal) context).promise();
+    Promise<String> checked = Contexts.promise(context);
     loop.work(
         OwnerCallsShell.POOL,
         Executors.callable(() -> bucket.check(key), ""),

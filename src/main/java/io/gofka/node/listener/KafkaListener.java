@@ -14,12 +14,12 @@ import io.gofka.broker.network.ListenerSettings;
 import io.gofka.broker.network.LoopTraffic;
 import io.gofka.broker.network.RecordTransfer;
 import io.gofka.broker.network.TlsEngines;
+import io.gofka.common.internals.NettyPlatform;
 import io.gofka.node.StartException;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.SecurityProtocol;
 import io.gofka.platform.quota.RequestQuota;
-import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -111,7 +111,7 @@ final class KafkaListener {
         addressToBind(listener),
         portToBind,
         config.get(SOCKET_REQUEST_MAX_BYTES),
-        queuedBytes > 0 ? queuedBytes : PlatformDependent.maxDirectMemory() / DIRECT_MEMORY_SHARE,
+        queuedBytes > 0 ? queuedBytes : NettyPlatform.maxDirectMemory() / DIRECT_MEMORY_SHARE,
         config.get(CONNECTIONS_MAX_IDLE_MS),
         config.get(SOCKET_SEND_BUFFER_BYTES),
         config.get(SOCKET_RECEIVE_BUFFER_BYTES),

@@ -3,6 +3,7 @@ package io.gofka.schema.rest;
 import io.gofka.common.ConnectionFailure;
 import io.gofka.common.TlsFailure;
 import io.gofka.common.http.ProxyFallback;
+import io.gofka.common.internals.Contexts;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RegistryAddress.Server;
 import io.vertx.core.Context;
@@ -18,7 +19,6 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -53,7 +53,7 @@ final class RegistryConnection implements Transport {
 
   private record Connected(HttpClientRequest open, Optional<ProxyOptions> proxy) {}
 
-  private final VertxInternal vertx;
+  private final Vertx vertx;
   private final RegistryAddress address;
 
   /** Of its own, because a client is closed with the verticle that has created it. */
@@ -66,15 +66,15 @@ final class RegistryConnection implements Transport {
   private boolean closed;
 
   RegistryConnection(Vertx vertx, RegistryAddress address) {
-    this.vertx = (VertxInternal) vertx;
+    this.vertx = vertx;
     this.address = address;
-    this.loop = this.vertx.createEventLoopContext();
+    this.loop = Contexts.create(vertx);
   }
 
   /** Completes on the caller's context, if it has one. */
   @Override
   public Future<Object> send(HttpMethod method, String path, Optional<JsonObject> body) {
-    Promise<Object> answer = vertx.getContext() == null ? Promise.promise() : vertx.promise();
+    Promise<Object> answer = Contexts.callersPromise();
     Request request = new Request(method, path, body);
     loop.runOnContext(now -> send(request, preferred, address.servers().size()).onComplete(answer));
     return answer.future();

@@ -5,10 +5,10 @@ import io.gofka.client.connection.ClientThreads;
 import io.gofka.client.connection.UserContext;
 import io.gofka.client.facade.Dependents;
 import io.gofka.common.Clock;
+import io.gofka.common.internals.Contexts;
 import io.gofka.streams.task.Now;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -50,8 +50,7 @@ final class ClientThreading implements Threads {
 
   @Override
   public Runnable later(long delayMs, Runnable action) {
-    long timer =
-        ((ContextInternal) loop.context()).setTimer(Math.max(1, delayMs), id -> action.run());
+    long timer = Contexts.setTimer(loop.context(), Math.max(1, delayMs), id -> action.run());
     return () -> loop.vertx().cancelTimer(timer);
   }
 

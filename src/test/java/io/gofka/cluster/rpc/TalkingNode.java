@@ -2,6 +2,7 @@ package io.gofka.cluster.rpc;
 
 import static io.gofka.support.Hang.LIMIT_MS;
 
+import io.gofka.cluster.internals.GrpcInternals;
 import io.gofka.cluster.rpc.replica.ReplicaShards;
 import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
@@ -201,7 +202,7 @@ public final class TalkingNode implements AutoCloseable {
   }
 
   public static Channel channel(HttpConnection connection) {
-    return LinkFaults.channel(connection);
+    return GrpcInternals.channel(connection);
   }
 
   public <Q, R> void serve(Address<Q, R> where, Function<Q, Future<R>> handler) {

@@ -24,13 +24,14 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -269,9 +270,10 @@ final class LeaderStream {
               .setBrokerEpoch(image.broker(brokerId).map(BrokerImage::epoch).orElse(-1L))
               .setToBrokerId(leaderId)
               .build();
-      opened
-          .write(BufferInternal.buffer(ReplicaFrameWriter.hello(UNPOOLED, hello)))
-          .onFailure(broken -> end(String.valueOf(broken.getMessage())));
+      ByteBuf frame = ReplicaFrameWriter.hello(UNPOOLED, hello);
+      Buffer greeting = Buffer.buffer(ByteBufUtil.getBytes(frame));
+      frame.release();
+      opened.write(greeting).onFailure(broken -> end(String.valueOf(broken.getMessage())));
       return opened.response().onSuccess(this::listen);
     }
 

@@ -1,22 +1,18 @@
 package io.gofka.cluster.rpc.socket;
 
+import io.gofka.cluster.internals.Http2Pipeline;
+import io.gofka.common.internals.Contexts;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPipeline;
-import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FlowController;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
-import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -27,14 +23,12 @@ import java.util.function.LongSupplier;
 public final class Handover {
   private final Channel channel;
   private final Http2ConnectionHandler http2;
+  private final Http2Pipeline pipeline;
 
-  /** What Netty is decoding. While Netty reports a frame, this buffer has the following frames. */
-  private ByteBuf undecoded = Unpooled.EMPTY_BUFFER;
-
-  private Handover(Channel channel, Http2ConnectionHandler http2) {
+  private Handover(Channel channel, Http2Pipeline pipeline) {
     this.channel = channel;
-    this.http2 = http2;
-    http2.setCumulator(this::cumulate);
+    this.http2 = pipeline.handler();
+    this.pipeline = pipeline;
   }
 
   /**
@@ -43,13 +37,7 @@ public final class Handover {
    * @return empty when the connection doesn't speak HTTP/2
    */
   public static Optional<Handover> prepare(Channel channel) {
-    return Optional.ofNullable(channel.pipeline().get(Http2ConnectionHandler.class))
-        .map(http2 -> new Handover(channel, http2));
-  }
-
-  private ByteBuf cumulate(ByteBufAllocator allocator, ByteBuf before, ByteBuf read) {
-    undecoded = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, before, read);
-    return undecoded;
+    return Http2Pipeline.of(channel).map(pipeline -> new Handover(channel, pipeline));
   }
 
   /**
@@ -62,7 +50,7 @@ public final class Handover {
    * @param streamId a client knows it only after it has written the headers
    */
   public Future<StreamSocket> atFirstData(LongSupplier streamId) {
-    Promise<StreamSocket> taken = ContextInternal.current().promise();
+    Promise<StreamSocket> taken = Contexts.callersPromise();
     Http2FrameListener vertx = http2.decoder().frameListener();
     http2
         .decoder()
@@ -91,12 +79,7 @@ public final class Handover {
             windows(state.local().flowController(), streamId),
             windows(state.remote().flowController(), streamId),
             http2.encoder().configuration().frameSizePolicy().maxFrameSize());
-    ChannelPipeline pipeline = channel.pipeline();
-    if (pipeline.get(IdleStateHandler.class) != null) {
-      pipeline.remove(IdleStateHandler.class);
-    }
-    ByteBuf following = undecoded.readSlice(undecoded.readableBytes());
-    socket.replace(http2, firstData, following);
+    socket.replace(http2, firstData, pipeline.stopDecoding());
     return socket;
   }
 

@@ -5,6 +5,7 @@ import static io.netty.handler.codec.http2.Http2CodecUtil.CONNECTION_STREAM_ID;
 import io.gofka.cluster.rpc.Limits;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.internals.Contexts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -14,9 +15,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.timeout.ReadTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.Vertx;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
 
@@ -52,7 +54,8 @@ public final class StreamSocket {
   private final OutgoingFrames outgoing;
   private final IncomingFrames incoming;
   private final Handler handler = new Handler();
-  private ContextInternal context;
+  private final io.vertx.core.Handler<ByteBuf> toReader = this::callReader;
+  private Context context;
   private Reader reader;
   private ByteBuf held = Unpooled.EMPTY_BUFFER;
   private boolean paused = true;
@@ -89,7 +92,7 @@ public final class StreamSocket {
    * @param idleTimeoutMs the socket is closed when nothing arrives for this time
    */
   public Future<Void> open(Reader user, int idleTimeoutMs) {
-    ContextInternal owner = ContextInternal.current();
+    Context owner = Vertx.currentContext();
     return moveTo(owner)
         .onSuccess(
             moved -> {
@@ -105,11 +108,11 @@ public final class StreamSocket {
             });
   }
 
-  private Future<Void> moveTo(ContextInternal owner) {
+  private Future<Void> moveTo(Context owner) {
     if (channel.eventLoop().inEventLoop()) {
       return Future.succeededFuture();
     }
-    Promise<Void> moved = owner.promise();
+    Promise<Void> moved = Contexts.promise(owner);
     ChannelFutureListener arrived =
         registration -> {
           if (registration.isSuccess()) {
@@ -123,7 +126,7 @@ public final class StreamSocket {
     channel.deregister(
         channel
             .newPromise()
-            .addListener(left -> owner.nettyEventLoop().register(channel).addListener(arrived)));
+            .addListener(left -> Contexts.eventLoop(owner).register(channel).addListener(arrived)));
     return moved.future();
   }
 
@@ -142,7 +145,7 @@ public final class StreamSocket {
       bytes.release();
       return Future.failedFuture(new ClosedChannelException());
     }
-    Promise<Void> written = context.promise();
+    Promise<Void> written = Contexts.promise(context);
     outgoing.send(bytes, written);
     return written.future();
   }
@@ -202,15 +205,16 @@ public final class StreamSocket {
     if (broken) {
       return;
     }
-    ContextInternal before = context.beginDispatch();
+    Contexts.runAs(context, data, toReader);
+  }
+
+  private void callReader(ByteBuf data) {
     try {
       reader.onBytes(data);
     } catch (RuntimeException | Error bug) {
       broken = true; // The reader's position in the stream is lost.
       close(bug.toString());
-      context.reportException(bug);
-    } finally {
-      context.endDispatch(before);
+      throw bug;
     }
   }
 

@@ -1,4 +1,4 @@
-package io.gofka.cluster.rpc;
+package io.gofka.cluster.internals;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -24,7 +24,7 @@ import javax.net.ssl.SSLException;
  * <p>Vert.x sets HTTP/2 up when its {@link SslHandler} reports a handshake. For plaintext, this
  * handler reports a handshake at once, and leaves the pipeline.
  */
-final class TlsOrPlaintext extends SslHandler {
+public final class TlsOrPlaintext extends SslHandler {
   /** HTTP/2's preface begins with "PRI"; a TLS handshake begins with the byte 22. */
   private static final byte FIRST_OF_PREFACE = 'P';
 
@@ -36,7 +36,7 @@ final class TlsOrPlaintext extends SslHandler {
   }
 
   /** The JDK's TLS, with this handler for each accepted connection. */
-  static SSLEngineOptions engineOptions() {
+  public static SSLEngineOptions engineOptions() {
     return new Options();
   }
 

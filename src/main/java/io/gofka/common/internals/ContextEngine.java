@@ -1,4 +1,4 @@
-package io.gofka.common.http;
+package io.gofka.common.internals;
 
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
@@ -17,10 +17,10 @@ import javax.net.ssl.SSLParameters;
  * Lets an HTTP client of Vert.x use a given {@link SSLContext}. Vert.x by itself ignores the JVM's
  * default context, and with it {@code javax.net.ssl.keyStore}, which Kafka follows.
  */
-final class ContextEngine extends SSLEngineOptions {
+public final class ContextEngine extends SSLEngineOptions {
   private final SSLContext context;
 
-  ContextEngine(SSLContext context) {
+  public ContextEngine(SSLContext context) {
     this.context = context;
   }
 

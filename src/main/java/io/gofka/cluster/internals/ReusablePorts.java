@@ -1,4 +1,4 @@
-package io.gofka.cluster.discovery;
+package io.gofka.cluster.internals;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.instance.EndpointQualifier;
@@ -15,10 +15,10 @@ import java.util.function.Function;
  * Sets {@code SO_REUSEADDR} on Hazelcast's connections, for which Hazelcast has no setting. Without
  * it, no node on this machine could listen at a port that such a connection has been given.
  */
-final class ReusablePorts extends DefaultNodeContext {
+public final class ReusablePorts extends DefaultNodeContext {
   private ReusablePorts() {}
 
-  static void startMember(Config config) {
+  public static void startMember(Config config) {
     HazelcastInstanceFactory.newHazelcastInstance(config, null, new ReusablePorts());
   }
 

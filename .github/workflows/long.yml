@@ -1,4 +1,4 @@
-# Every test, with all its seeds and rounds. GitHub ends a job after six hours, so the jobs share the classes by their first letter.
+# Every test, with new seeds. Part 1 has the unit tests and simulations, and part 2 the system tests.
 name: Long run
 
 on:
@@ -14,10 +14,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suffix: [Test, IT]
-        letters: [ABC, DEFGHIJKL, MNOPQR, S, TUVWXYZ]
+        part: [1, 2]
     runs-on: ubuntu-24.04
-    timeout-minutes: 355
+    timeout-minutes: 200
     steps:
       - uses: actions/checkout@v5
         with:
@@ -27,21 +26,12 @@ jobs:
       - uses: ./.github/actions/prepare-linux
       - name: Run the tests
         # Leaves the job time to keep the logs.
-        timeout-minutes: 335
-        env:
-          SUFFIX: ${{ matrix.suffix }}
-          LETTERS: ${{ matrix.letters }}
-        run: |
-          classes=$(fold -w 1 <<< "$LETTERS" | sed "s/$/*$SUFFIX/" | paste -s -d ,)
-          if [ "$SUFFIX" = Test ]; then
-            .ci/run -Dgofka.long=true "-Dtest=$classes" -DskipITs
-          else
-            .ci/run -Dgofka.long=true "-Dit.test=$classes" -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false
-          fi
+        timeout-minutes: 180
+        run: .ci/run -Dgofka.long=true -Dgofka.part=${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: logs-${{ matrix.suffix }}-${{ matrix.letters }}
+          name: logs-${{ matrix.part }}
           path: |
             target/*-reports
             target/it/**/*.log

@@ -49,7 +49,7 @@ public abstract class RandomHistory {
     }
   }
 
-  /** Runs the history of each seed. */
+  /** Runs the history of each seed. The result counts only the fixed seeds. */
   public static Run runAll(Seeds seeds, LongFunction<? extends RandomHistory> ofSeed) {
     Encounters met = new Encounters();
     for (long seed : seeds) {
@@ -59,7 +59,9 @@ public abstract class RandomHistory {
       } catch (IOException | RuntimeException | Error failure) {
         throw new AssertionError("step " + history.step() + ": " + failure, failure);
       }
-      met.addAll(history.met);
+      if (seeds.isFixed(seed)) {
+        met.addAll(history.met);
+      }
     }
     return new Run(seeds.count(), met);
   }

@@ -54,17 +54,6 @@ public final class AllGroupsSimulation {
         simulation.mix + "\n" + simulation.world.lastTrace());
   }
 
-  /** For {@link MutationProof}: what the first failing seed has found; empty when none fails. */
-  public static String firstFailure(long from, long count) {
-    for (long seed = from; seed < from + count; seed++) {
-      Optional<Violation> violation = run(seed, false).violation();
-      if (violation.isPresent()) {
-        return "seed " + seed + " " + violation.get().getMessage();
-      }
-    }
-    return "";
-  }
-
   private void run() {
     cluster.nodes().forEach(SimulatedNode::start);
     workload.start();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietLogs.class)
 class AllGroupsSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 2, 400).from(1);
+  private static final Seeds SEEDS = Seeds.of(1, 2, 90).sharedBy(2).from(1);
   private static final int SEEDS_RUN_TWICE = 5;
 
   /** These need not happen in fewer seeds than {@link #SEEDS_FOR_EVERYTHING}. */

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietLogs.class)
 class ClusterTransactionsSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 16, 1_000);
-  private static final Seeds SEEDS_WITH_BLACKOUTS = Seeds.of(1, 8, 300);
-  private static final int SEEDS_WITH_KILL_POINTS = Amount.of(2, 20);
-  private static final int SEEDS_RUN_TWICE = Amount.of(1, 10);
+  private static final Seeds SEEDS = Seeds.of(1, 16, 120);
+  private static final Seeds SEEDS_WITH_BLACKOUTS = Seeds.of(1, 8, 120).sharedBy(4);
+  private static final int SEEDS_WITH_KILL_POINTS = Amount.rounds(2, 4);
+  private static final int SEEDS_RUN_TWICE = Amount.rounds(1, 2);
 
   @Test
   void transactionsAreAtomicAndEndAmongFaults() {

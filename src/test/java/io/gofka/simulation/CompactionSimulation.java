@@ -46,15 +46,4 @@ public final class CompactionSimulation {
     liveness.requireConvergence("after healing");
     workload.requireEqualLogs();
   }
-
-  /** What the first seed that fails has found, with its number in front; empty when none fails. */
-  public static String firstFailure(long from, long count) {
-    for (long seed = from; seed < from + count; seed++) {
-      Result result = run(seed, false);
-      if (result.violation().isPresent()) {
-        return "seed " + seed + " " + result.violation().get().getMessage();
-      }
-    }
-    return "";
-  }
 }

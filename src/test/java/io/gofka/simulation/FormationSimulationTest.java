@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** New controllers form their first quorum among faults: see {@link FormationSimulation}. */
 @ExtendWith(QuietLogs.class)
 class FormationSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(20, 3_000, 200_000);
+  private static final Seeds SEEDS = Seeds.of(20, 3_000, 15);
 
   @Test
   void seedsThatFailedOnceDoSoNoMore() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Brokers lose, roll back and swap their files: see {@link LastCopySimulation}. */
 @ExtendWith(QuietLogs.class)
 class LastCopySimulationTest {
-  private static final Seeds SEEDS = Seeds.of(2, 80, 5_000);
+  private static final Seeds SEEDS = Seeds.of(2, 80, 320);
 
   @Test
   void seedsThatFailedOnceDoSoNoMore() {

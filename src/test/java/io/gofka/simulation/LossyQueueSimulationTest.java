@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Whole clusters with a {@link LossyQueueWorkload}. */
 @ExtendWith(QuietLogs.class)
 class LossyQueueSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 6, 500);
+  private static final Seeds SEEDS = Seeds.of(1, 6, 30);
   private static final int FAULTY_SESSIONS = 50;
   private static final long PATIENCE_MS = 45_000;
 

@@ -154,15 +154,4 @@ public final class MirrorSimulation {
       world.runUntil(world.nowMicros() + 100 * World.MILLIS);
     }
   }
-
-  /** What the first seed that fails has found, with its number in front; empty when none fails. */
-  public static String firstFailure(long from, long count) {
-    for (long seed = from; seed < from + count; seed++) {
-      Optional<Violation> violation = run(seed, false).violation();
-      if (violation.isPresent()) {
-        return "seed " + seed + " " + violation.get().getMessage();
-      }
-    }
-    return "";
-  }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Whole clusters with a mirror: see {@link MirrorWorkload} and {@link MirrorHistory}. */
 @ExtendWith(QuietLogs.class)
 class MirrorSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 16, 5_000);
+  private static final Seeds SEEDS = Seeds.of(1, 16, 90);
 
   /** Within so many seeds, even the rarest situation is reached. */
   private static final int SEEDS_FOR_ALL = 5_000;

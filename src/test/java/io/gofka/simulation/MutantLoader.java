@@ -17,7 +17,6 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
-import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
@@ -25,6 +24,11 @@ import javax.tools.ToolProvider;
  * original, which are the cores and the simulation. Everything else is shared.
  */
 final class MutantLoader extends ClassLoader {
+  private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+
+  /** Shared, so that the jars of the class path are opened only once. */
+  private static final JavaFileManager FILES = COMPILER.getStandardFileManager(null, null, null);
+
   private final Set<String> packages;
   private final Map<String, byte[]> mutated;
 
@@ -34,21 +38,18 @@ final class MutantLoader extends ClassLoader {
     this.mutated = compile(mutant);
   }
 
-  private static Map<String, byte[]> compile(Mutant mutant) {
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
+  private static synchronized Map<String, byte[]> compile(Mutant mutant) {
     Map<String, ByteArrayOutputStream> compiled = new HashMap<>();
     StringWriter messages = new StringWriter();
     String classPath =
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     boolean done =
-        compiler
+        COMPILER
             .getTask(
                 messages,
-                new InMemory(files, compiled),
+                new InMemory(FILES, compiled),
                 null,
-                List.of(
-                    "-proc:none", "-nowarn", "-implicit:none", "--release", "17", "-cp", classPath),
+                List.of("-proc:none", "-nowarn", "-implicit:none", "-cp", classPath),
                 null,
                 List.of(new Source(mutant.className(), mutant.source())))
             .call();
@@ -64,7 +65,7 @@ final class MutantLoader extends ClassLoader {
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     synchronized (getClassLoadingLock(name)) {
       Class<?> loaded = findLoadedClass(name);
-      boolean own = packages.stream().anyMatch(each -> name.startsWith(each + "."));
+      boolean own = packages.stream().anyMatch(each -> name.startsWith("io.gofka." + each + "."));
       if (loaded == null && own) {
         byte[] bytes = mutated.containsKey(name) ? mutated.get(name) : original(name);
         loaded = defineClass(name, bytes, 0, bytes.length);

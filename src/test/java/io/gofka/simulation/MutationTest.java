@@ -1,35 +1,52 @@
 package io.gofka.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The simulation would find bugs: each of the mutants is found within {@link MutationProof#SEEDS}
- * seeds. Since that takes minutes, only the long run hunts for them.
- */
+/** The simulations find deliberate bugs. The options are in docs/testing.md. */
 @ExtendWith(QuietLogs.class)
 class MutationTest {
+  private static final Pattern CHOSEN = Pattern.compile(System.getProperty("gofka.mutants", ""));
+
+  private final List<Mutant> mutants =
+      Stream.of(Hunter.values()).flatMap(hunter -> hunter.mutants().stream()).toList();
 
   @Test
   void everyMutantStillFitsTheCode() {
-    List<Mutant> mutants = MutationProof.all();
     assertTrue(mutants.size() >= 30, mutants.size() + " mutants");
     mutants.forEach(Mutant::source);
     assertEquals(mutants.size(), mutants.stream().map(Mutant::bug).distinct().count());
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("hunters")
   @InLongRuns
-  void mutantsAreFound() {
-    List<MutationProof.Outcome> outcomes = MutationProof.hunt(MutationProof.all());
-    outcomes.forEach(System.out::println);
-    List<String> missed =
-        outcomes.stream().filter(o -> !o.found()).map(o -> o.mutant().bug()).toList();
-    assertEquals(List.of(), missed);
+  void mutantsAreFound(Hunter hunter) {
+    var hunt = new MutantHunt(hunter);
+    assertAll(chosenMutants(hunter).parallelStream().map(mutant -> () -> hunt.find(mutant)));
+  }
+
+  static List<Hunter> hunters() {
+    List<Hunter> hunters =
+        Stream.of(Hunter.values()).filter(hunter -> !chosenMutants(hunter).isEmpty()).toList();
+    assertFalse(hunters.isEmpty(), "gofka.mutants matches no simulation and no bug: " + CHOSEN);
+    return hunters;
+  }
+
+  private static List<Mutant> chosenMutants(Hunter hunter) {
+    return hunter.mutants().stream()
+        .filter(mutant -> CHOSEN.matcher(hunter + " " + mutant.bug()).find())
+        .toList();
   }
 }

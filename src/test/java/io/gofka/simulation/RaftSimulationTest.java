@@ -22,8 +22,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RaftSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 200, 10_000);
-  private static final int SEEDS_RUN_TWICE = Amount.of(10, 200);
+  private static final Seeds SEEDS = Seeds.of(1, 200, 120);
+  private static final int SEEDS_RUN_TWICE = Amount.rounds(10, 20);
   private static final double VIRTUAL_HOURS_PER_SEED = 0.15;
 
   @Test

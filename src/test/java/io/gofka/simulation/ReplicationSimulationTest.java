@@ -22,8 +22,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 24, 5_000);
-  private static final int SEEDS_RUN_TWICE = Amount.of(4, 40);
+  private static final Seeds SEEDS = Seeds.of(1, 24, 180);
+  private static final int SEEDS_RUN_TWICE = Amount.rounds(4, 8);
 
   @Test
   @Order(1)
@@ -55,13 +55,13 @@ class ReplicationSimulationTest {
   void noBatchOvertakesItsProducersFirstBatch() {
     SeedResult.checkAll(
         Seeds.kept("first-batch-seeds.txt"), ReplicationSimulation::runWithShortLivedProducers);
-    SeedResult.checkAll(Seeds.of(1, 4, 500), ReplicationSimulation::runWithShortLivedProducers);
+    SeedResult.checkAll(Seeds.of(1, 4, 30), ReplicationSimulation::runWithShortLivedProducers);
   }
 
   @Test
   void rareSequencesOfFaultsBreakNoPromise() {
     int sequences = FaultSequence.count();
-    SeedResult.checkAll(Seeds.of(sequences, 3 * sequences, 30 * sequences), FaultSequence::run);
+    SeedResult.checkAll(Seeds.of(sequences, 3 * sequences, 30), FaultSequence::run);
   }
 
   @Test

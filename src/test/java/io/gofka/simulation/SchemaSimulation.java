@@ -2,7 +2,6 @@ package io.gofka.simulation;
 
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 
 /** One seed of a {@link SchemaWorkload}. */
 public final class SchemaSimulation {
@@ -23,18 +22,5 @@ public final class SchemaSimulation {
       violation = Optional.of(found);
     }
     return new Result(world.hash(), workload.numChecks(), violation, world.lastTrace());
-  }
-
-  /** What the first seed that fails has found; empty when none fails. */
-  public static String firstFailure(long from, long count) {
-    return LongStream.range(from, from + count)
-        .mapToObj(
-            seed ->
-                run(seed, false)
-                    .violation()
-                    .map(found -> "seed " + seed + " " + found.getMessage()))
-        .flatMap(Optional::stream)
-        .findFirst()
-        .orElse("");
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Whole clusters with their schema registries: see {@link SchemaWorkload}. */
 @ExtendWith(QuietLogs.class)
 class SchemaSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 8, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 8, 20);
 
   @Test
   void idNeverMeansTwoSchemasAndEveryBrokerSeesWhatIsAcknowledged() {
@@ -40,7 +40,7 @@ class SchemaSimulationTest {
   @Test
   @InCi
   void changeThatIsAppendedAtAnyOffsetIsFound() {
-    String finding = MutationProof.hunt(SchemaMutants.all().get(0)).finding();
+    String finding = new MutantHunt(Hunter.SCHEMAS).find(SchemaMutants.all().get(0));
 
     assertTrue(finding.startsWith("seed"), finding);
   }

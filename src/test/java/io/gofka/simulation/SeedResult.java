@@ -13,6 +13,13 @@ interface SeedResult {
   /** The last events of a run with tracing. */
   String trace();
 
+  /** Throws the violation, if there is any. */
+  default void check() {
+    if (violation().isPresent()) {
+      throw violation().get();
+    }
+  }
+
   /** Runs one seed. */
   @FunctionalInterface
   interface Simulation<R> {
@@ -28,9 +35,7 @@ interface SeedResult {
           if (Seeds.isReplay()) {
             System.out.println(result.trace());
           }
-          if (result.violation().isPresent()) {
-            throw result.violation().get();
-          }
+          result.check();
           return result;
         });
   }

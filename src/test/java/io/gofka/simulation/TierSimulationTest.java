@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Whole clusters with a tiered topic: see {@link TierWorkload} and {@link TierHistory}. */
 @ExtendWith(QuietLogs.class)
 class TierSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 6, 5_000);
+  private static final Seeds SEEDS = Seeds.of(1, 6, 150);
 
   /** Within so many seeds, even the rarest situation is reached. */
   private static final int SEEDS_FOR_ALL = 500;

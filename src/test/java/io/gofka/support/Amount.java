@@ -1,9 +1,6 @@
 package io.gofka.support;
 
-/**
- * How often a test tries what could be tried without end, such as seeds of a simulation. A build
- * tries a sample; {@code -Dgofka.long=true} tries as much as a release needs.
- */
+/** How much a test does in each {@link TestRun}. For seeds, see {@link Seeds}. */
 public final class Amount {
   private static final boolean LONG = TestRun.CURRENT == TestRun.LONG;
 
@@ -14,6 +11,13 @@ public final class Amount {
     return LONG || Boolean.getBoolean("gofka.all");
   }
 
+  /** Repetitions, of which more are always better. They grow with the budget of {@link Seeds}. */
+  public static int rounds(int sample, int inLongRun) {
+    return Math.toIntExact(
+        Math.max(sample, inLongRun * Seeds.budgetMinutes() / Seeds.DEFAULT_MINUTES));
+  }
+
+  /** A size that proves a bound, or a step between cases. The budget doesn't change it. */
   public static int of(int sample, int whole) {
     return of(sample, sample, whole);
   }

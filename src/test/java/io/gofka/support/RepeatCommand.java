@@ -24,7 +24,7 @@ public final class RepeatCommand
         InvocationInterceptor {
   /** The options that decide whether a test runs, or what it does with a seed. */
   private static final List<String> OPTIONS =
-      List.of("gofka.long", "gofka.all", "gofka.peer", "gofka.streams.standbys");
+      List.of("gofka.long", "gofka.all", Seeds.MINUTES, "gofka.peer", "gofka.streams.standbys");
 
   @Override
   public void preConstructTestInstance(

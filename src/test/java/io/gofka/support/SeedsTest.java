@@ -2,6 +2,7 @@ package io.gofka.support;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,15 +29,16 @@ class SeedsTest {
 
   @BeforeEach
   void clearOptions() {
-    for (String name : List.of(Seeds.SEED, Seeds.COUNT, Seeds.FROM)) {
+    for (String name : List.of(Seeds.SEED, Seeds.COUNT, Seeds.FROM, Seeds.MINUTES)) {
       Optional.ofNullable(System.clearProperty(name))
           .ifPresent(value -> givenOptions.setProperty(name, value));
     }
+    System.setProperty(Seeds.MINUTES, "0");
   }
 
   @AfterEach
   void restoreOptions() {
-    List.of(Seeds.SEED, Seeds.COUNT, Seeds.FROM).forEach(System::clearProperty);
+    List.of(Seeds.SEED, Seeds.COUNT, Seeds.FROM, Seeds.MINUTES).forEach(System::clearProperty);
     System.getProperties().putAll(givenOptions);
   }
 
@@ -58,6 +60,78 @@ class SeedsTest {
     System.setProperty(Seeds.FROM, "40");
     assertEquals(List.of(40L, 41L), list(Seeds.of(1, 5, 9).from(1)));
     assertEquals(List.of(7L), list(Seeds.exactly(LongStream.of(7))));
+  }
+
+  /** The seeds of a loop in which each seed takes a second. */
+  private static List<Long> atOnePerSecond(Seeds seeds) {
+    List<Long> taken = new ArrayList<>();
+    seeds.stream(() -> taken.size() * 1_000_000_000L)
+        .iterator()
+        .forEachRemaining((long seed) -> taken.add(seed));
+    return taken;
+  }
+
+  private static void multiplyBudgetBy(int factor) {
+    System.setProperty(Seeds.MINUTES, String.valueOf(factor * Seeds.DEFAULT_MINUTES));
+  }
+
+  @Test
+  void newSeedsFollowTheFixedSeedsUntilTheShareIsSpent() {
+    multiplyBudgetBy(1);
+    List<Long> taken = atOnePerSecond(Seeds.of(2, 2, 3));
+    long first = taken.get(2);
+    assertEquals(List.of(0L, 1L, first, first + 1, first + 2), taken);
+    assertTrue(first >= Seeds.MIN_NEW_SEED, taken::toString);
+    assertNotEquals(taken, atOnePerSecond(Seeds.of(2, 2, 3)));
+  }
+
+  @Test
+  void sharesAndRoundsGrowWithTheBudget() {
+    assertEquals(2, Amount.rounds(2, 3));
+    multiplyBudgetBy(10);
+    assertEquals(30, Amount.rounds(2, 3));
+    assertEquals(2 + 30, atOnePerSecond(Seeds.of(2, 2, 3)).size());
+  }
+
+  @Test
+  void loopsDivideTheirShareAndAnUndeclaredLoopFails() {
+    multiplyBudgetBy(1);
+    Seeds seeds = Seeds.of(1, 1, 6).sharedBy(2);
+    assertEquals(1 + 3, atOnePerSecond(seeds).size());
+    assertEquals(1 + 3, atOnePerSecond(seeds).size());
+    assertThrows(IllegalStateException.class, () -> atOnePerSecond(seeds));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {Seeds.SEED, Seeds.COUNT})
+  void chosenSeedsAreNotFollowedByNewSeeds(String option) {
+    multiplyBudgetBy(1);
+    System.setProperty(option, "1");
+    assertEquals(1, atOnePerSecond(Seeds.of(2, 2, 3)).size());
+  }
+
+  @Test
+  void parallelFailureOfANewSeedBelongsToThatSeed() {
+    multiplyBudgetBy(1);
+    Seeds seeds = Seeds.of(1, 1, 1);
+    assertThrows(
+        AssertionError.class, () -> seeds.inParallel(seed -> List.of("fixed").get((int) seed)));
+    assertFalse(seeds.isFixed(Seeds.current().orElseThrow()));
+  }
+
+  @Test
+  void sharesAddUpToTheBudget() throws IOException {
+    Pattern share = Pattern.compile("Seeds\\.of\\([^,]+,[^,]+,\\s*([^)]+)\\)");
+    int seconds = 0;
+    for (Path file : sourcesWith(share.pattern(), Set.of())) {
+      seconds +=
+          share
+              .matcher(Files.readString(file))
+              .results()
+              .mapToInt(found -> Integer.parseInt(found.group(1).replace("_", "")))
+              .sum();
+    }
+    assertEquals(60 * Seeds.DEFAULT_MINUTES, seconds, "take a new share from other tests' shares");
   }
 
   @Test

@@ -7,7 +7,7 @@ public enum TestRun {
   /** {@code -Pci}: also the tests that are marked {@link InCi}, and the system tests. */
   CI,
   /**
-   * {@code -Dgofka.long=true}: also the tests that are marked {@link InLongRuns}, with many seeds.
+   * {@code -Dgofka.long=true}: also the tests that are marked {@link InLongRuns}, with new seeds.
    */
   LONG;
 

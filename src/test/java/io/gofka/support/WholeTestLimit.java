@@ -4,14 +4,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
-/** Ends each test after {@link Hang#LONG_LIMIT}. A run with many seeds may take hours instead. */
+/**
+ * Ends each test after {@link Hang#LONG_LIMIT}. A run with an option for seeds may take hours
+ * instead.
+ */
 public final class WholeTestLimit implements LauncherSessionListener {
   @Override
   public void launcherSessionOpened(LauncherSession session) {
     boolean hasOwnSeeds =
         System.getProperties().stringPropertyNames().stream()
             .anyMatch(name -> name.contains(".sim."));
-    if (TestRun.CURRENT != TestRun.LONG && !hasOwnSeeds) {
+    if (!hasOwnSeeds) {
       System.getProperties()
           .putIfAbsent(
               Timeout.DEFAULT_TESTABLE_METHOD_TIMEOUT_PROPERTY_NAME,

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** {@code kill -9} under load, and clean stops. */
 class CrashIT {
-  private static final int ROUNDS = Amount.of(2, 30);
-  private static final int FSYNC_ROUNDS = Amount.of(2, 20);
+  private static final int ROUNDS = Amount.rounds(2, 6);
+  private static final int FSYNC_ROUNDS = Amount.rounds(2, 4);
 
   /** How often a recovery is killed, each time later. */
   private static final int RECOVERIES = Amount.of(2, 4);

@@ -2,7 +2,6 @@ package io.gofka.system;
 
 import static io.gofka.support.Hang.LIMIT;
 
-import io.gofka.support.Amount;
 import io.gofka.system.history.Entry;
 import io.gofka.system.history.History;
 import io.gofka.system.history.HistoryChecker;
@@ -44,8 +43,8 @@ final class ReplicatedLoad implements AutoCloseable {
   /** Each producer sends so many records one after the other, then pauses. */
   private static final int BURST = 10;
 
-  /** In CI, three tests share the processors, and a denser load slows all of them. */
-  private static final long PAUSE_NANOS = Amount.of(80, 20) * 1_000_000L;
+  /** Three tests share the processors, and a denser load slows all of them. */
+  private static final long PAUSE_NANOS = 80_000_000;
 
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofSeconds(5);

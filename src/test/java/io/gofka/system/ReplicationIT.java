@@ -18,10 +18,8 @@ import io.gofka.system.process.ReplicaLogs;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Three nodes, each broker and controller, of which one after the other is killed, paused or cut
@@ -30,10 +28,9 @@ import org.junit.jupiter.api.Timeout;
  * <p>Every run kills a leader, pauses a leader and, with network namespaces, cuts a leader off. The
  * seed chooses the further faults. {@code -Dgofka.peer=kafka} asks Apache Kafka the same.
  */
-@Timeout(value = 2, unit = TimeUnit.HOURS) // Every wait has a limit of its own.
 class ReplicationIT {
   private static final int NODES = 3;
-  private static final int RANDOM_FAULTS = Amount.of(1, 100);
+  private static final int RANDOM_FAULTS = Amount.rounds(1, 8);
 
   private static final Function<BrokerSettings, Broker> PROCESS =
       Broker.testsApacheKafka() ? ApacheKafkaProcess::new : GofkaProcess::new;

@@ -42,7 +42,7 @@ class RollingUpgradeIT {
       List.of("group.version", "share.version", "streams.version");
 
   /** How often all nodes change. */
-  private static final int TIMES = Amount.of(1, 3);
+  private static final int TIMES = Amount.rounds(1, 1);
 
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("upgrade", "384m")

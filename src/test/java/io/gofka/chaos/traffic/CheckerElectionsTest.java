@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** The checker among unclean elections between two replicas. */
 class CheckerElectionsTest {
   private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
-  private static final Seeds SEEDS = Seeds.of(5, 200, 200);
+  private static final Seeds SEEDS = Seeds.of(5, 200, 3);
 
   /** Two logs of record numbers; the reader goes back to where they part, as the client does. */
   private static final class Run {

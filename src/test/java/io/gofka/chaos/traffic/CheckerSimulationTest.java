@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class CheckerSimulationTest {
   private static final int PARTITIONS = 3;
   private static final int STEPS = 3_000;
-  private static final Seeds SEEDS = Seeds.of(1, 60, 60);
+  private static final Seeds SEEDS = Seeds.of(1, 60, 3);
 
   private record Stored(String producer, long number) {}
 

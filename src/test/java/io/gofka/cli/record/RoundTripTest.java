@@ -62,7 +62,7 @@ class RoundTripTest {
 
   @Test
   void randomRecordsComeBackAsTheyWere() throws BadLineException {
-    for (long seed : Seeds.of(500, 5_000, 200_000)) {
+    for (long seed : Seeds.of(500, 5_000, 3)) {
       var random = new SplittableRandom(seed);
       List<Header> headers =
           Stream.generate(() -> new Header(text(random), data(random)))

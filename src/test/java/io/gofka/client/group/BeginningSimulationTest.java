@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@link GroupBeginning}, in a {@link BeginningWorld}. */
 class BeginningSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 200, 20_000);
+  private static final Seeds SEEDS = Seeds.of(1, 200, 3);
 
   private int addedStarts;
 

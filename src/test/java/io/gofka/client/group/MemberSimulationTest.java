@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * coordinator.
  */
 class MemberSimulationTest {
-  private static final Seeds CLASSIC_SEEDS = Seeds.of(1, 100, 20_000);
-  private static final Seeds OTHER_SEEDS = Seeds.of(1, 12, 2_500);
+  private static final Seeds CLASSIC_SEEDS = Seeds.of(1, 100, 8);
+  private static final Seeds OTHER_SEEDS = Seeds.of(1, 12, 12).sharedBy(2);
 
   private int accepted;
   private int refused;

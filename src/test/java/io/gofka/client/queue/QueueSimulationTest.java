@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@link QueueCore} and its sessions, in a {@link QueueWorld}. */
 class QueueSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 15, 3_000);
+  private static final Seeds SEEDS = Seeds.of(1, 15, 15).sharedBy(3);
 
   private int told;
 

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@link PartitionQueue} and {@link ProducerCore} under faults. */
 class SendSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 80, 10_000);
+  private static final Seeds SEEDS = Seeds.of(1, 80, 15);
 
   @Test
   void whatIsAcknowledgedIsThereExactlyOnceAndInOrder() {

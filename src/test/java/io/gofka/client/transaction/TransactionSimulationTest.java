@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * successor that takes over the id.
  */
 class TransactionSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 150, 20_000);
+  private static final Seeds SEEDS = Seeds.of(1, 150, 16).sharedBy(2);
 
   @Test
   void eachTransactionIsWholeOrAbsentAsItsCallerWasTold() {

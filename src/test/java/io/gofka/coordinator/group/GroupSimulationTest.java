@@ -6,7 +6,7 @@ import io.gofka.support.Seeds;
 import org.junit.jupiter.api.Test;
 
 class GroupSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 75, 3_000);
+  private static final Seeds SEEDS = Seeds.of(1, 75, 15);
 
   @Test
   void groupKeepsItsPromisesWhateverFails() {

@@ -35,7 +35,7 @@ class RandomTransactionalOffsetsTest {
 
   @Test
   void stateEqualsThatOfTheLogAndOfTheCompactedLog() {
-    for (long seed : Seeds.of(1, 15, 3_000)) {
+    for (long seed : Seeds.of(1, 15, 3)) {
       Random random = new Random(seed);
       CoordinatorDriver world = new CoordinatorDriver();
       world.holdAppends();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** What browsers and nodes make of the changes that they get. */
 class MergePatchTest {
-  private static final Seeds PAIRS = Seeds.of(100, 2_000, 2_000);
+  private static final Seeds PAIRS = Seeds.of(100, 2_000, 3);
 
   @Test
   void changeNamesOnlyWhatDiffers() {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SampledLeaks.class)
 @InCi
 class CompactionCrashTest {
-  private static final Seeds SEEDS = Seeds.of(1, 3, 100);
+  private static final Seeds SEEDS = Seeds.of(1, 3, 20);
   private static final int APPENDS = 60;
 
   /** A log with something to clean, durable as a whole. */

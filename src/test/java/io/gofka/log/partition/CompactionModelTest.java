@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Compaction against a naive model: whatever happens, the log is what the model says. */
 @ExtendWith(SampledLeaks.class)
 class CompactionModelTest {
-  private static final Seeds SEEDS = Seeds.of(3, 300, 3_000);
+  private static final Seeds SEEDS = Seeds.of(3, 300, 20);
 
   @Test
   void compactedLogIsThatOfTheNaiveModel() {

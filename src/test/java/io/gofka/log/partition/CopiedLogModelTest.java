@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietRecovery.class)
 class CopiedLogModelTest {
-  private static final Seeds SEEDS = Seeds.of(3, 200, 2_000);
+  private static final Seeds SEEDS = Seeds.of(3, 200, 20);
   private static final int STEPS = 80;
 
   @Test

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietRecovery.class)
 class PartitionLogModelTest {
-  private static final Seeds SEEDS = Seeds.of(3, 500, 5_000);
+  private static final Seeds SEEDS = Seeds.of(3, 500, 30);
   private static final int STEPS = 120;
   private static final int MAX_RECORDS = 4;
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * whatever rolls, restarts, crashes, deletions and damaged files come between. Reliability T6, T8.
  */
 class TransactionModelTest {
-  private static final Seeds SEEDS = Seeds.of(3, 30, 300);
+  private static final Seeds SEEDS = Seeds.of(3, 30, 20);
   private static final int STEPS = 150;
   private static final int PRODUCERS = 5;
   private static final long PRODUCER_EXPIRATION_MS = 15_000;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Followers of logs that have gaps, since their leaders have compacted them. */
 class CompactedReplicaTest {
-  private static final Seeds SEEDS = Seeds.of(1, 30, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 30, 10);
   private static final int RECORDS = 24;
 
   /** A leader, and a broker that has never heard of the topic. */

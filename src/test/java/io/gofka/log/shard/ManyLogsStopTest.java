@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A stop in which the logs of a directory share one sync, with a failure at each of its steps. */
 @ExtendWith(QuietRecovery.class)
 class ManyLogsStopTest {
-  private static final Seeds SEEDS = Seeds.of(2, 4, 50);
+  private static final Seeds SEEDS = Seeds.of(2, 4, 12).sharedBy(4);
   private static final String LONG_VALUE = "v".repeat(33 * 1024);
 
   /** Logs with short and long tails, of which some have been through a kill. */

@@ -138,7 +138,7 @@ class TieredGapsTest extends UploadingShards {
   }
 
   static LongStream seeds() {
-    return Seeds.of(1, 20, 2_000).stream();
+    return Seeds.of(1, 20, 20).stream();
   }
 
   @ParameterizedTest

@@ -275,7 +275,7 @@ class MetadataReplayTest {
   }
 
   static LongStream seeds() {
-    return Seeds.of(1, 6, 6).from(1).stream();
+    return Seeds.of(1, 6, 3).from(1).stream();
   }
 
   @Test

@@ -289,6 +289,6 @@ class StopPermitsTest {
   }
 
   static LongStream seeds() {
-    return Seeds.of(1, 8, 8).from(1).stream();
+    return Seeds.of(1, 8, 1).from(1).stream();
   }
 }

@@ -334,7 +334,7 @@ class PartitionChangeTest {
   void randomHistoriesKeepTheInvariants() {
     int led = 0;
     int moved = 0;
-    Seeds seeds = Seeds.of(20, 600, 600);
+    Seeds seeds = Seeds.of(20, 600, 3);
     for (long seed : seeds) {
       History history = new History(seed);
       for (int step = 0; step < 80; step++) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * that a network and processes do.
  */
 class ReplicationSafetyTest {
-  private static final Seeds SEEDS = Seeds.of(1, 150, 4_000);
+  private static final Seeds SEEDS = Seeds.of(1, 150, 20);
   private static final int STEPS = 3_000;
 
   @Test

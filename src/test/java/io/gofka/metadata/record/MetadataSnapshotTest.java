@@ -36,7 +36,7 @@ class MetadataSnapshotTest {
 
   @Test
   void everyImageComesBackAsItWas() {
-    for (long seed : Seeds.of(20, 300, 300)) {
+    for (long seed : Seeds.of(20, 300, 3)) {
       ClusterImage image = new RandomImages(seed).next();
       ByteBuf bytes = MetadataSnapshot.encode(image);
       assertEquals(image, MetadataSnapshot.decode(image.metadataOffset(), bytes), "seed " + seed);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * group coordinator is the real one, and its image lags.
  */
 class TwoManagersTest {
-  private static final Seeds SEEDS = Seeds.of(1, 100, 100);
+  private static final Seeds SEEDS = Seeds.of(1, 100, 3);
   private static final int EVENTS = 300;
   private static final List<String> TOPICS = List.of("a", "b", "c");
   private static final List<String> GROUPS = List.of("g", "h");

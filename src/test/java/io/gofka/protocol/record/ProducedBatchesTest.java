@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ProducedBatchesTest {
   private static final long NOW = 1_700_000_000_000L;
-  private static final int ROUNDS = Amount.of(500, 20_000);
+  private static final int ROUNDS = Amount.rounds(500, 2_000);
 
   private static final RecordRules RULES =
       new RecordRules(

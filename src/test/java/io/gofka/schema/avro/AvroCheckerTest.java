@@ -33,7 +33,7 @@ class AvroCheckerTest {
 
   @Test
   void whatAvroWritesPassesAndWhatPassesAvroReads() throws IOException {
-    for (long seed : Seeds.of(100, 300, 5_000)) {
+    for (long seed : Seeds.of(100, 300, 3)) {
       var out = new ByteArrayOutputStream();
       var encoder =
           seed % 2 == 0

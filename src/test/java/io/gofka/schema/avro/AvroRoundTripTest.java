@@ -23,7 +23,7 @@ class AvroRoundTripTest {
 
   @Test
   void whatAvroWritesHasTheSameBytesAfterItsWayThroughJson() throws IOException {
-    for (long seed : Seeds.of(500, 3_000, 100_000)) {
+    for (long seed : Seeds.of(500, 3_000, 3)) {
       var random = new RandomAvro(seed);
       Schema schema = Schema.createArray(random.schema(2));
       ParsedSchema parsed =

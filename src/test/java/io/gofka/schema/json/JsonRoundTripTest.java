@@ -39,7 +39,7 @@ class JsonRoundTripTest {
 
   @Test
   void valueKeepsItsBytesIfItFitsAndIsRefusedOtherwise() throws IOException {
-    for (long seed : Seeds.of(200, 1_000, 50_000)) {
+    for (long seed : Seeds.of(200, 1_000, 3)) {
       random = new SplittableRandom(seed);
       var draft = anyOf(List.of(SpecificationVersion.DRAFT_7, SpecificationVersion.DRAFT_2020_12));
       Map<String, Object> root = schema(2);

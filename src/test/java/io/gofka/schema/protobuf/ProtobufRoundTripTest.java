@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Random files and messages, which protobuf-java writes and reads. */
 class ProtobufRoundTripTest {
+  private static final Seeds SEEDS = Seeds.of(30, 150, 4).sharedBy(2);
+
   private interface Check {
     void run(ProtobufSchema schema, Message message) throws IOException;
   }
@@ -65,7 +67,7 @@ class ProtobufRoundTripTest {
   }
 
   private static void forRandomMessages(boolean anything, Check check) throws Exception {
-    for (long seed : Seeds.of(30, 150, 5_000)) {
+    for (long seed : SEEDS) {
       Random random = new Random(seed);
       FileDescriptor file = new RandomFile(random).draw();
       ProtobufSchema schema =

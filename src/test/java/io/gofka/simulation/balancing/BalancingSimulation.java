@@ -93,20 +93,8 @@ public final class BalancingSimulation {
   }
 
   /** Returns how often the seed has reached which situation. */
-  static Map<String, Integer> run(long seed) {
+  public static Map<String, Integer> run(long seed) {
     return new BalancingSimulation(seed).run();
-  }
-
-  /** For {@link io.gofka.simulation.MutationProof}. */
-  public static String firstFailure(long from, long count) {
-    for (long seed = from; seed < from + count; seed++) {
-      try {
-        run(seed);
-      } catch (AssertionError violation) {
-        return "seed " + seed + ": " + violation.getMessage();
-      }
-    }
-    return "";
   }
 
   static List<String> situations() {

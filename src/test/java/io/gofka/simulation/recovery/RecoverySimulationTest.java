@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** See {@link RecoverySimulation}. */
 @ExtendWith(QuietLogs.class)
 class RecoverySimulationTest {
-  private static final Seeds SEEDS = Seeds.of(5, 150, 5_000);
+  private static final Seeds SEEDS = Seeds.of(5, 150, 60);
 
   @Test
   void nothingAcknowledgedIsLostAndNoNumberIsGivenTwice() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class AssignmentSimulationTest {
   @Test
   void groupSettlesAfterJoinsLeavesAndUpgrades() {
-    Seeds.of(1, 12, 1000).forEach(AssignmentSimulationTest::simulate);
+    Seeds.of(1, 12, 3).forEach(AssignmentSimulationTest::simulate);
   }
 
   private static void simulate(long seed) {

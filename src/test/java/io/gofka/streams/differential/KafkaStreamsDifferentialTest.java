@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(QuietDriver.class)
 class KafkaStreamsDifferentialTest {
-  private static final Seeds SEEDS = Seeds.of(1, 8, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 8, 30).sharedBy(11);
 
   /** In a chain, nothing may be late for Kafka Streams. */
   private static final int LONG_GRACE_MS = 10_000;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Compares what Kafka Streams doesn't have with loops that compute the same. */
 @ExtendWith(QuietDriver.class)
 class PlainLoopsDifferentialTest {
-  private static final Seeds SEEDS = Seeds.of(1, 12, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 12, 12).sharedBy(6);
   private static final Topic<String, String> OUTPUT = Topic.ofStrings(OUT);
 
   private static void forSeeds(Consumer<Random> test) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @InCi
 @ExtendWith(QuietLogs.class)
 class StreamsOracleTest {
-  private static final Seeds SEEDS = Seeds.of(5, 10, 2_000);
+  private static final Seeds SEEDS = Seeds.of(5, 10, 120).sharedBy(10);
 
   @Test
   void randomApplicationsAgreeWithTheOracle() {
@@ -108,7 +108,7 @@ class StreamsOracleTest {
   /** Planning is much cheaper than running, and so reaches far more programs. */
   @Test
   void everyJoinGetsItsInputsInOrder() {
-    for (long seed : Seeds.of(100, 2_000, 100_000)) {
+    for (long seed : Seeds.of(100, 2_000, 3)) {
       assertPlanIsComplete(Scenarios.ofSharedInputs(seed));
       assertPlanIsComplete(Scenarios.ofSharedInputs(seed).withoutCodecs());
       assertPlanIsComplete(Scenarios.ofSharedInputs(seed, Step.Kind.STREAM_AND_TABLE));
@@ -156,7 +156,7 @@ class StreamsOracleTest {
 
   @Test
   void historyBehindKeyByIsJoinedWithTheRowsOfItsTime() {
-    for (long seed : Seeds.of(4, 4, 100)) {
+    for (long seed : Seeds.of(4, 4, 5)) {
       check(Examples.historyBehindKeyBy().on(new Scenario.Cluster(seed, 3, Set.of(), 1, false)));
     }
   }

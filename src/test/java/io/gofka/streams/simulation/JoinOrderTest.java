@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @InCi
 @ExtendWith(QuietLogs.class)
 class JoinOrderTest {
-  private static final Seeds SEEDS = Seeds.of(1, 2, 100);
+  private static final Seeds SEEDS = Seeds.of(1, 2, 50).sharedBy(26);
   private static final Codec<String> TEXT = Codec.string();
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
   private static final Topic<String, String> PRICES = Topic.ofStrings("prices");

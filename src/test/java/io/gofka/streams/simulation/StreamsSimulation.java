@@ -20,7 +20,7 @@ public final class StreamsSimulation {
    *
    * @return a hash of all that has happened
    */
-  static long withFaults(long seed) {
+  public static long withFaults(long seed) {
     Run run = new Run(seed, 1 + (int) Math.floorMod(seed + 1, 3L));
     World world = run.world;
     Nemesis nemesis = new Nemesis(run.cluster, run.instances, run::start, run::query);
@@ -89,17 +89,5 @@ public final class StreamsSimulation {
           effects[1] = effects[0];
         });
     return effects[1];
-  }
-
-  /** What the first seed that fails has found, with its number in front; empty when none does. */
-  public static String firstFailure(long from, long count) {
-    for (long seed = from; seed < from + count; seed++) {
-      try {
-        withFaults(seed);
-      } catch (Violation found) {
-        return "seed " + seed + " " + found.getMessage();
-      }
-    }
-    return "";
   }
 }

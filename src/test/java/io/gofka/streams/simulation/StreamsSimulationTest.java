@@ -5,19 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.support.InCi;
 import io.gofka.support.Seeds;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The shop among the faults of a seed: see {@link StreamsSimulation#withFaults}. */
 @ExtendWith(QuietLogs.class)
 class StreamsSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 6, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 6, 90);
 
   @Test
   void outputIsExactWhateverFails() {
-    Seeds.exactly(LongStream.concat(Seeds.kept("streams-seeds.txt").stream(), SEEDS.stream()))
-        .forEach(StreamsSimulation::withFaults);
+    Seeds.kept("streams-seeds.txt").forEach(StreamsSimulation::withFaults);
+    SEEDS.forEach(StreamsSimulation::withFaults);
   }
 
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Both stores behave as sorted maps do, under random writes, drops, reads and restarts. */
 class StoreContractTest {
-  private static final Seeds SEEDS = Seeds.of(1, 3, 100);
+  private static final Seeds SEEDS = Seeds.of(1, 3, 10).sharedBy(2);
   private static final int STEPS = 2_000;
 
   /** The ends of the order, and the place where signed bytes would be in another one. */

@@ -124,7 +124,7 @@ class TimedStateTest {
 
   @Test
   void batchesAndStoreTogetherAreOneMapByKeyAndByTime() {
-    Seeds.of(1, 6, 300)
+    Seeds.of(1, 6, 3)
         .forEach(
             seed -> {
               var random = new Random(seed);

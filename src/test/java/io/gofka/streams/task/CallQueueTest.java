@@ -304,7 +304,7 @@ class CallQueueTest {
 
   @Test
   void outputIsThatOfMapHoweverAnswersBatchesAndRestartsFall() {
-    Seeds.of(1, 40, 5_000)
+    Seeds.of(1, 40, 3)
         .forEach(
             seed -> {
               var random = new Random(seed * 0x9e3779b97f4a7c15L);

@@ -12,23 +12,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Gofka answers as Apache Kafka does. The options are in docs/testing.md. */
-@Timeout(value = 1, unit = TimeUnit.DAYS) // Every wait has a limit of its own.
 class DifferentialIT {
   private static final Path REPORT = Path.of("target", "differential.txt");
   private static final int SEEDS_FOR_ALL_VERSIONS = 50;
-  private static final long SEEDS_BETWEEN_SHAPES = 10_000;
   private static final boolean IS_SURVEY = Boolean.getBoolean("gofka.diff.survey");
-  private static final Duration DURATION =
-      Duration.ofMinutes(Integer.getInteger("gofka.diff.minutes", 0));
   private static final Duration SHRINK_LIMIT =
-      Duration.ofMinutes(Integer.getInteger("gofka.sim.shrink.minutes", Amount.of(2, 10)));
+      Duration.ofMinutes(Integer.getInteger("gofka.sim.shrink.minutes", 2));
 
   private final Optional<List<String>> runningKafka = option("gofka.diff.kafka");
   private final List<Family> families =
@@ -38,17 +32,11 @@ class DifferentialIT {
   private final Optional<List<String>> chosenShapes =
       option("gofka.diff.shapes").or(() -> runningKafka.map(nodes -> List.of(nodes.size() + "x8")));
   private final List<Shape> shapes =
-      chosenShapes
-          .orElse(
-              List.of("1x8", "3x1", "1x1", "3x8")
-                  .subList(0, DURATION.isZero() ? Amount.of(1, 4) : 4))
-          .stream()
+      chosenShapes.orElse(List.of("1x8", "3x1", "1x1", "3x8").subList(0, Amount.of(1, 4))).stream()
           .map(Shape::parse)
           .toList();
-  private final Seeds seeds = Seeds.of(1, 3, 60);
+  private final Seeds seeds = Seeds.of(1, 3, 120).sharedBy(shapes.size());
   private final Survey survey = new Survey();
-  private final long firstSeed = seeds.stream().findFirst().orElseThrow();
-  private int comparedSeeds;
 
   private static Optional<List<String>> option(String name) {
     return Optional.ofNullable(System.getProperty(name)).map(list -> List.of(list.split(",", -1)));
@@ -63,7 +51,7 @@ class DifferentialIT {
     if (seeds.isFullSample() && families.equals(Family.ALL) && chosenShapes.isEmpty()) {
       assertEquals(List.of(), survey.missingApis(), "APIs that no family has drawn");
     }
-    if (families.equals(Family.ALL) && comparedSeeds >= SEEDS_FOR_ALL_VERSIONS) {
+    if (families.equals(Family.ALL) && seeds.count() >= SEEDS_FOR_ALL_VERSIONS) {
       assertEquals(List.of(), survey.missingVersions(), "versions that no family has drawn");
     }
   }
@@ -84,17 +72,8 @@ class DifferentialIT {
     }
   }
 
-  /** Each shape has its own seeds. Several nodes take longer, and get fewer seeds. */
   private void compare(Shape shape, Function<Sequence, SequenceRun.Result> run) throws IOException {
-    long deadlineNanos = System.nanoTime() + DURATION.toNanos() / shapes.size();
-    int count =
-        shape.nodes() == 1 || chosenShapes.isPresent()
-            ? seeds.count()
-            : Math.max(1, seeds.count() / 5);
-    for (int done = 0; DURATION.isZero() ? done < count : isBefore(deadlineNanos); done++) {
-      long seed =
-          firstSeed + (Seeds.isReplay() ? 0 : shapes.indexOf(shape) * SEEDS_BETWEEN_SHAPES + done);
-      comparedSeeds++;
+    for (long seed : seeds) {
       for (Family family : families) {
         SequenceRun.Result result;
         try {
@@ -111,7 +90,6 @@ class DifferentialIT {
           System.out.println(result.trace());
         }
         if (!result.differences().isEmpty() && !IS_SURVEY) {
-          Seeds.begin(seed);
           throw new AssertionError(
               "-Dgofka.diff.shapes="
                   + shape

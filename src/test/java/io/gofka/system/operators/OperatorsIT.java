@@ -1,6 +1,5 @@
 package io.gofka.system.operators;
 
-import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import io.gofka.system.process.S3Server;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class OperatorsIT {
   private static final Duration SHRINK_LIMIT =
-      Duration.ofMinutes(Integer.getInteger("gofka.sim.shrink.minutes", Amount.of(2, 10)));
+      Duration.ofMinutes(Integer.getInteger("gofka.sim.shrink.minutes", 2));
 
   private static S3Server server;
 
@@ -48,7 +47,7 @@ class OperatorsIT {
       return Stream.of(files.split(",")).map(this::replay);
     }
     // Every third seed has three nodes, beginning with seed 2.
-    return Seeds.of(1, 1, 60).from(2).stream()
+    return Seeds.of(1, 1, 300).from(2).stream()
         .mapToObj(
             seed ->
                 DynamicTest.dynamicTest(

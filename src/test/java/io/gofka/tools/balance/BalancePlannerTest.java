@@ -233,7 +233,7 @@ class BalancePlannerTest {
 
   @Test
   void randomClustersBecomeEvenWithoutLosingAReplica() {
-    for (long seed : Seeds.of(10, 200, 200)) {
+    for (long seed : Seeds.of(10, 200, 3)) {
       Random random = new Random(seed);
       brokers.clear();
       partitions.clear();

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@link Consumption} among failures, rebalances and crashes. */
 class ConsumptionSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 300, 20_000);
+  private static final Seeds SEEDS = Seeds.of(1, 300, 15);
 
   @Test
   void keepsOrderAndSkipsNothingWhateverHappens() {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * fail, seeks, pauses, and partitions that move away and come back.
  */
 class TransactionCycleSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 150, 20_000);
+  private static final Seeds SEEDS = Seeds.of(1, 150, 10);
 
   @Test
   void committedOutputsAreExactlyThoseOfTheRecordsBelowTheCommittedOffsets() {

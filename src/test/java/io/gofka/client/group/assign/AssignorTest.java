@@ -28,7 +28,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.junit.jupiter.api.Test;
 
 class AssignorTest {
-  private static final Seeds GROUPS = Seeds.of(50, 2_000, 200_000);
+  private static final Seeds GROUPS = Seeds.of(50, 2_000, 4).sharedBy(4);
 
   /** A random group whose members come and go while topics grow. */
   private static final class Group {

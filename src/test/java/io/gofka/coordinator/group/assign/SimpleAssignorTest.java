@@ -130,7 +130,7 @@ class SimpleAssignorTest {
     for (int numPartitions : new int[] {1, 2, 5, 12, 40}) {
       topic(0, numPartitions);
       members.clear();
-      for (int round = 0; round < Amount.of(40, 2_000); round++) {
+      for (int round = 0; round < Amount.rounds(40, 400); round++) {
         String memberId = "m" + random.nextInt(24);
         if (members.remove(memberId) == null) {
           join(memberId, IntStream.of(0));
@@ -146,7 +146,7 @@ class SimpleAssignorTest {
   @Test
   void anyGroupIsCoveredBalancedAndLeftAloneWithoutAChange() {
     long first = Seeds.single(0); // The members stay from seed to seed, so this is one history.
-    for (long seed = first; seed < first + Amount.of(20, 3_000); seed++) {
+    for (long seed = first; seed < first + Amount.rounds(20, 300); seed++) {
       Random random = new Random(seed);
       int most = 1 + random.nextInt(12);
       IntStream.range(0, 4).forEach(topic -> topic(topic, 1 + random.nextInt(most)));

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class UniformAssignorTest {
-  private static final Seeds SEEDS = Seeds.of(5, 40, 5_000);
+  private static final Seeds SEEDS = Seeds.of(5, 40, 3).sharedBy(3);
 
   private AssignedGroup group = new AssignedGroup(new UniformAssignor(), 3);
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * end each has one.
  */
 class ConsumerGroupModelTest {
-  private static final Seeds SEEDS = Seeds.of(1, 40, 5_000);
+  private static final Seeds SEEDS = Seeds.of(1, 40, 3);
   private static final List<String> TOPICS = List.of("t0", "t1", "t2");
 
   @Test

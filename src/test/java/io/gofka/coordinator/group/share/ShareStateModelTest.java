@@ -33,7 +33,7 @@ class ShareStateModelTest {
   @Test
   void membersOnlyFindStateThatTheyOrAnAdministratorLeft() {
     int numUses = 0;
-    Seeds seeds = Seeds.of(1, 15, 3_000);
+    Seeds seeds = Seeds.of(1, 15, 3);
     for (long seed : seeds) {
       numUses += new Run(seed).run();
     }

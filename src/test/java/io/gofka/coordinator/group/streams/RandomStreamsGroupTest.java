@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * and settings change.
  */
 class RandomStreamsGroupTest extends StreamsGroupFixture {
-  private static final Seeds SEEDS = Seeds.of(1, 12, 3_000);
+  private static final Seeds SEEDS = Seeds.of(1, 12, 3);
   private static final int STEPS = 200;
 
   private final Map<String, StreamThread> running = new TreeMap<>();

@@ -24,7 +24,7 @@ class ShareSimulationTest {
 
   @Test
   void noRecordIsLostOrDeliveredAgainstThePromises() {
-    for (long seed : Seeds.of(1, 12, 3_000)) {
+    for (long seed : Seeds.of(1, 12, 15)) {
       new ShareSimulation(seed).run();
     }
   }

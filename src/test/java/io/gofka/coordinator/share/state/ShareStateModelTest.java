@@ -36,7 +36,7 @@ class ShareStateModelTest {
 
   @Test
   void stateInMemoryAndAfterReplayIsThatOfTheModel() {
-    Seeds.of(1, 10, 1_000).forEach(seed -> new Run(seed).run());
+    Seeds.of(1, 10, 3).forEach(seed -> new Run(seed).run());
   }
 
   private record Cell(DeliveryState state, int count) {

@@ -13,10 +13,8 @@ import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.metadata.recovery.RecoveryException;
 import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.platform.bucket.BucketException;
-import io.gofka.simulation.MutationProof;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
-import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,10 +39,10 @@ public class CopiesSimulationTest {
 
   @Test
   void noNeededObjectIsDeletedAndAllOthersAreInTheEnd() {
-    Seeds.of(1, 5, 300).inParallel(CopiesSimulationTest::run);
+    Seeds.of(1, 5, 60).inParallel(CopiesSimulationTest::run);
   }
 
-  private static long run(long seed) {
+  public static long run(long seed) {
     Run run = new Run(seed);
     try {
       run.all();
@@ -54,32 +52,6 @@ public class CopiesSimulationTest {
         System.out.println(run.world.lastTrace());
       }
     }
-  }
-
-  @InLongRuns
-  @Test
-  void mutantsAreFound() {
-    var outcomes =
-        OwnerMutants.all().stream()
-            .map(
-                mutant ->
-                    MutationProof.hunt(
-                        mutant, getClass().getName(), Set.of("io.gofka.metadata", "io.gofka.log")))
-            .toList();
-    outcomes.forEach(System.out::println);
-    assertEquals(List.of(), outcomes.stream().filter(outcome -> !outcome.found()).toList());
-  }
-
-  /** For {@link MutationProof}. */
-  public static String firstFailure(long from, long count) {
-    for (long seed = from; seed < from + count; seed++) {
-      try {
-        new Run(seed).all();
-      } catch (AssertionError | RuntimeException found) {
-        return "seed " + seed + ": " + found.getMessage();
-      }
-    }
-    return "";
   }
 
   private static final class Run {

@@ -4,10 +4,10 @@ import io.gofka.simulation.Mutant;
 import java.util.List;
 
 /** Bugs that {@link CopiesSimulationTest} has to find. */
-final class OwnerMutants {
+public final class OwnerMutants {
   private OwnerMutants() {}
 
-  static List<Mutant> all() {
+  public static List<Mutant> all() {
     return List.of(
         new Mutant(
             "a copy's mark passes for the cluster's own",

@@ -365,7 +365,7 @@ class RemoteReadsTest {
   }
 
   static LongStream seeds() {
-    return Seeds.of(1, 3, 3).from(1).stream();
+    return Seeds.of(1, 3, 1).from(1).stream();
   }
 
   @ParameterizedTest

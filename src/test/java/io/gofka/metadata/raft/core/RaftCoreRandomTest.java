@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Replicas under random faults; the simulation does this at length and with worse disks. */
 class RaftCoreRandomTest {
-  private static final Seeds SEEDS = Seeds.of(1, 40, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 40, 15);
 
   @Test
   void whatIsDeliveredOnceStaysAndWorkGoesOnWhenTheFaultsEnd() {

@@ -371,7 +371,7 @@ class QuorumFormationTest {
   @Test
   void neverDoesADirectoryFormThatTheQuorumDoesNotCountOn() {
     int losses = 0;
-    Seeds seeds = Seeds.of(20, 2_000, 2_000);
+    Seeds seeds = Seeds.of(20, 2_000, 3);
     for (long seed : seeds) {
       SplittableRandom random = new SplittableRandom(seed);
       nodes.clear();

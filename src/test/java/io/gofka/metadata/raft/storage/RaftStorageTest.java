@@ -387,8 +387,8 @@ class RaftStorageTest {
     List<Persist> life = life();
     int operations = live(life, new ArrayList<>());
     assertTrue(operations > 60, "operations " + operations);
-    for (int failing = 1; failing <= operations; failing++) {
-      for (long seed : Seeds.of(2, 10, 40)) {
+    for (long seed : Seeds.of(2, 10, 10)) {
+      for (int failing = 1; failing <= operations; failing++) {
         begin();
         List<Expected> states = new ArrayList<>();
         if (seed % 2 == 0) {

@@ -106,7 +106,7 @@ class UserGroupsModelTest {
 
   @Test
   void decisionsAndTheirReasonsFollowTheManualWhileAclsAndMembersComeAndGo() {
-    for (long seed : Seeds.of(60, 60, 3_000)) {
+    for (long seed : Seeds.of(60, 60, 3)) {
       Random random = new Random(seed);
       Set<String> superUsers =
           any(random, List.of(Set.of(), Set.of("User:red"), Set.of("Group:red"), Set.of()));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A member's id is its process id, a dash and a number. Subtopology {@code s} is stateful. */
 class TaskAssignorTest {
-  private static final Seeds SEEDS = Seeds.of(5, 25, 5_000);
+  private static final Seeds SEEDS = Seeds.of(5, 25, 3);
 
   private final Map<String, Integer> numTasks = new TreeMap<>();
   private final Set<String> members = new TreeSet<>();

@@ -1,0 +1,102 @@
+package io.gofka.simulation;
+
+import io.gofka.log.tier.owner.CopiesSimulationTest;
+import io.gofka.log.tier.owner.OwnerMutants;
+import io.gofka.simulation.balancing.BalancingMutants;
+import io.gofka.simulation.balancing.BalancingSimulation;
+import io.gofka.streams.simulation.StreamsMutants;
+import io.gofka.streams.simulation.StreamsSimulation;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.LongConsumer;
+
+/** A simulation with the mutants that it has to find. Loaded anew for each mutant. */
+public enum Hunter implements LongConsumer {
+  STREAMS,
+  RAFT,
+  METADATA,
+  FORMATION,
+  REPLICATION,
+  LAST_COPY,
+  COMPACTION,
+  SCHEMAS,
+  MIRRORS,
+  TIERS,
+  BUCKET_OWNERS,
+  GROUPS,
+  TRANSACTIONS,
+  LOST_EPOCHS,
+  ALL_GROUPS,
+  BALANCING;
+
+  List<Mutant> mutants() {
+    return switch (this) {
+      case STREAMS -> StreamsMutants.all();
+      case RAFT -> RaftMutants.all();
+      case METADATA -> MetadataMutants.all();
+      case FORMATION -> FormationMutants.all();
+      case REPLICATION -> ReplicationMutants.all();
+      case LAST_COPY -> LastCopyMutants.all();
+      case COMPACTION -> CompactionMutants.all();
+      case SCHEMAS -> SchemaMutants.all();
+      case MIRRORS -> MirrorMutants.all();
+      case TIERS -> TierMutants.all();
+      case BUCKET_OWNERS -> OwnerMutants.all();
+      case GROUPS -> GroupMutants.all();
+      case TRANSACTIONS ->
+          TransactionMutants.all().stream()
+              .filter(mutant -> !TransactionMutants.LOST_EPOCHS.contains(mutant))
+              .toList();
+      case LOST_EPOCHS -> TransactionMutants.LOST_EPOCHS;
+      case ALL_GROUPS -> AllGroupsMutants.all();
+      case BALANCING -> BalancingMutants.all();
+    };
+  }
+
+  /** Runs a seed, and throws what it finds. */
+  @Override
+  public void accept(long seed) {
+    switch (this) {
+      case STREAMS -> StreamsSimulation.withFaults(seed);
+      case RAFT, METADATA -> RaftSimulation.run(seed, false).check();
+      case FORMATION -> FormationSimulation.run(seed, false).check();
+      case REPLICATION, GROUPS -> {
+        FaultSequence.run(seed, false).check();
+        ReplicationSimulation.run(seed, false).check();
+      }
+      case LAST_COPY -> LastCopySimulation.run(seed, false).check();
+      case COMPACTION -> CompactionSimulation.run(seed, false).check();
+      case SCHEMAS -> SchemaSimulation.run(seed, false).check();
+      case MIRRORS -> MirrorSimulation.run(seed, false).check();
+      case TIERS -> TierSimulation.run(seed, false).check();
+      case BUCKET_OWNERS -> CopiesSimulationTest.run(seed);
+      case TRANSACTIONS -> runTransactions(seed, Blackouts.NONE);
+      case LOST_EPOCHS -> {
+        runTransactions(seed, Blackouts.AMID_TAKEOVERS);
+        runTransactions(seed, Blackouts.AMID_TAKEOVERS_WITHOUT_ELR);
+      }
+      case ALL_GROUPS -> AllGroupsSimulation.run(seed, false).check();
+      case BALANCING -> BalancingSimulation.run(seed);
+    }
+  }
+
+  private static void runTransactions(long seed, Blackouts blackouts) {
+    TransactionSimulation.run(seed, OptionalInt.empty(), blackouts, false).check();
+  }
+
+  /** Seeds of a formation are cheap, and few of them have three competing attempts. */
+  int maxSeeds() {
+    return this == FORMATION ? 20_000 : 500;
+  }
+
+  /** The packages below {@code io.gofka} that could hold on to a mutated class. */
+  Set<String> packages() {
+    return switch (this) {
+      case STREAMS -> Set.of("simulation", "streams");
+      case RAFT, METADATA, FORMATION -> Set.of("simulation", "metadata");
+      case BALANCING -> Set.of("simulation", "metadata", "tools.balance", "balancing");
+      default -> Set.of("simulation", "metadata", "log", "coordinator", "broker", "mirror");
+    };
+  }
+}

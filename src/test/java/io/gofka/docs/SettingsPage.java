@@ -47,8 +47,8 @@ final class SettingsPage {
 
       - Below each name stands the environment variable that overrides the file. `GOFKA_` in front of it
         (`GOFKA_SERVER_PORT`) is allowed and takes precedence.
-      - Durations of the node's own settings are written `250ms`, `5s`, `10m`, `2h` or `7d`; a number without a unit counts
-        in ms. Kafka's settings are plain numbers in the unit shown.
+      - [Durations and sizes](configuration.md#durations-and-sizes) may have a unit, as in `7d` or `1GiB`. A plain number counts
+        in ms for the node's own durations, and in the unit shown for Kafka's settings.
       - In paths, `~` is the home directory. “–” means that there is no default value.
 
       """;

@@ -1,5 +1,6 @@
 package io.gofka.cli.access;
 
+import io.gofka.common.Units;
 import io.gofka.cli.text.Bytes;
 import io.gofka.tools.admin.Quota;
 import java.math.BigDecimal;
@@ -64,7 +65,7 @@ record QuotaWords(Map<String, Optional<String>> entity, List<String> limits) {
     if (text.matches("\\d{1,18}(\\.\\d{1,18})?")) {
       return Optional.of(Double.parseDouble(text));
     }
-    return isSize(name) ? Bytes.parse(text).map(Long::doubleValue) : Optional.empty();
+    return isSize(name) ? Units.sizeBytes(text).map(Long::doubleValue) : Optional.empty();
   }
 
   private static boolean isSize(String name) {

@@ -1,12 +1,12 @@
 package io.gofka.cli.text;
 
 import io.gofka.common.Counts;
-import io.gofka.tools.admin.SettingValues;
+import io.gofka.common.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Durations as people write and read them. */
+/** Durations as people read them. */
 public final class Ages {
   /** Above it, the next smaller unit tells nothing that anybody needs. */
   private static final int ONE_UNIT_FROM = 10;
@@ -53,8 +53,5 @@ public final class Ages {
     return rest == 0 ? first : first + " " + rest + " " + unit.next.symbol;
   }
 
-  /** Reads {@code 90s}, {@code 1h}, {@code 1h30m} or {@code 7d}; empty for anything else. */
-  public static Optional<Duration> parse(String text) {
-    return SettingValues.duration(text);
-  }
+  
 }

@@ -1,10 +1,10 @@
 package io.gofka.cli.text;
 
-import io.gofka.tools.admin.SettingValues;
+import io.gofka.common.SettingValues;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Sizes as people write and read them. */
+/** Sizes as people read them. */
 public final class Bytes {
   private static final String[] UNITS = {"KiB", "MiB", "GiB", "TiB", "PiB"};
   private static final int STEP = 1024;
@@ -24,8 +24,5 @@ public final class Bytes {
     return String.format(Locale.ROOT, "%.1f %s", size, UNITS[unit]);
   }
 
-  /** Reads {@code 512KiB} or {@code 1 GiB}; empty for anything else. */
-  public static Optional<Long> parse(String text) {
-    return SettingValues.size(text);
-  }
+  
 }

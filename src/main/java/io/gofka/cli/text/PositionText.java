@@ -1,5 +1,7 @@
 package io.gofka.cli.text;
 
+import java.time.Duration;
+import io.gofka.common.Units;
 import io.gofka.client.Position;
 import io.gofka.tools.inspect.TimeText;
 import java.time.ZoneId;
@@ -26,7 +28,7 @@ public final class PositionText {
       default ->
           OFFSET.matcher(text).matches()
               ? Optional.of(Position.offset(Long.parseLong(text)))
-              : Ages.parse(text)
+              : Units.durationMs(text).map(Duration::ofMillis)
                   .map(Position::ago)
                   .or(() -> TimeText.parse(text, ZoneId.systemDefault()).map(Position::at));
     };

@@ -1,6 +1,6 @@
 package io.gofka.cli.text;
 
-import io.gofka.tools.admin.SettingValues;
+import io.gofka.common.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

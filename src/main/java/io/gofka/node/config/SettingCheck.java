@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import io.gofka.common.SettingValues;
 import io.gofka.common.SimilarName;
 import io.gofka.node.config.file.FileText;
 import io.gofka.platform.config.BrokerConfigs;
@@ -21,8 +22,7 @@ import java.util.stream.Stream;
 
 /** Checks the name and the value of one setting. */
 public final class SettingCheck {
-  /** With a unit; Kafka itself accepts only numbers of ms. */
-  private static final Pattern DURATION = Pattern.compile("\\s*\\d.*[A-Za-z]\\s*");
+  
 
   private static final Pattern COMMENT = Pattern.compile("(^|\\s)#");
   private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1", Pattern.DOTALL);
@@ -40,7 +40,7 @@ public final class SettingCheck {
 
   /**
    * The setting with its value in the form that the rest of the code reads. Converts forms that
-   * Kafka doesn't have: {@code yes}, {@code 5 s}, and {@code ~} in paths.
+   * Kafka doesn't have: {@code yes}, {@code 5 s}, {@code 1GiB}, and {@code ~} in paths.
    *
    * @throws IllegalArgumentException when the value is ambiguous; the message is what it must be
    */
@@ -72,12 +72,7 @@ public final class SettingCheck {
     if (key.name().equals("advertised.listeners") && value.contains("://:")) {
       return value.replaceAll("://:(?=\\d+\\s*(,|$))", "://" + hostName() + ":");
     }
-    boolean duration = key.name().endsWith(".ms") && DURATION.matcher(value).matches();
-    try {
-      return duration ? Long.toString(Durations.parseMs(value)) : value;
-    } catch (IllegalArgumentException noDuration) {
-      return value; // The next check refuses it.
-    }
+    return SettingValues.isTime(key.name()) ? Durations.withUnit(value).map(String::valueOf).orElse(value) : SettingValues.parse(key.name(), value);
   }
 
   /** What Kafka advertises for a listener without a host. */

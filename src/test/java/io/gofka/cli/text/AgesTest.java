@@ -25,23 +25,5 @@ class AgesTest {
     assertEquals(text, Ages.text(Duration.ofMillis(ms)));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "90s, 90000",
-    "500ms, 500",
-    "1h, 3600000",
-    "1h30m, 5400000",
-    "1 h 30 min, 5400000",
-    "7d, 604800000",
-    "2w, 1209600000"
-  })
-  void agesAreReadAsPeopleWriteThem(String text, long ms) {
-    assertEquals(Optional.of(Duration.ofMillis(ms)), Ages.parse(text));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"", "1", "h", "1x", "1hour", "-1h", "1h-2m", "999999999999999w", "1h x"})
-  void everythingElseIsNoAge(String text) {
-    assertEquals(Optional.empty(), Ages.parse(text));
-  }
+  
 }

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.message;
 
+import io.gofka.common.Units;
 import io.gofka.client.Gofka;
 import io.gofka.client.Position;
 import io.gofka.dashboard.feed.Query;
@@ -44,7 +45,7 @@ record Selection(
     Optional<String> key,
     RecordFilter filter,
     List<Field> columns) {
-  private static final Pattern AGO = Pattern.compile("(\\d{1,9})(s|m|h|d)");
+  
 
   /**
    * Reads {@code topic}, {@code p}, {@code from} and {@code until} (a time in ISO 8601, or an age
@@ -139,16 +140,8 @@ record Selection(
   }
 
   private static Position time(String name, String text) {
-    Matcher ago = AGO.matcher(text.toLowerCase(Locale.ROOT));
-    if (ago.matches()) {
-      long amount = Long.parseLong(ago.group(1));
-      return Position.ago(
-          switch (ago.group(2)) {
-            case "s" -> Duration.ofSeconds(amount);
-            case "m" -> Duration.ofMinutes(amount);
-            case "h" -> Duration.ofHours(amount);
-            default -> Duration.ofDays(amount);
-          });
+    Optional<Long> ageMs = Units.durationMs(text.toLowerCase(Locale.ROOT));
+if (ageMs.isPresent()) { return Position.ago(Duration.ofMillis(ageMs.get()));
     }
     try {
       return Position.at(Instant.parse(text));

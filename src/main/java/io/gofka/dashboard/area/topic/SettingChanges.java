@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.topic;
 
+import io.gofka.common.SettingValues;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.value.NamedResource;
 import io.gofka.dashboard.call.Arguments;
@@ -46,7 +47,7 @@ public final class SettingChanges {
     String undone = "The settings of " + owner + " were not changed.";
     Map<String, String> changed = new TreeMap<>();
     for (Map.Entry<String, Object> each : wanted.object("set")) {
-      changed.put(each.getKey(), String.valueOf(each.getValue()));
+      changed.put(each.getKey(), SettingValues.parse(each.getKey(), String.valueOf(each.getValue())));
       keys.find(each.getKey())
           .filter(key -> !key.sensitive() && key.check(changed.get(each.getKey())).isPresent())
           .ifPresent(key -> refuse(undone, key, changed.get(each.getKey())));

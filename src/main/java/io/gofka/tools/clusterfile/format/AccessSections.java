@@ -6,7 +6,7 @@ import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.AclWords.Resource;
 import io.gofka.tools.admin.Quota;
-import io.gofka.tools.admin.SettingValues;
+import io.gofka.common.SettingValues;
 import io.gofka.tools.clusterfile.ClusterFile.Limits;
 import io.gofka.tools.clusterfile.ClusterFile.User;
 import io.gofka.tools.clusterfile.ClusterFile.UserGroup;

@@ -1,7 +1,7 @@
 package io.gofka.tools.clusterfile.format;
 
 import io.gofka.client.value.TopicNames;
-import io.gofka.tools.admin.SettingValues;
+import io.gofka.common.SettingValues;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterFile.Topic;
 import io.gofka.tools.clusterfile.ClusterFileException;

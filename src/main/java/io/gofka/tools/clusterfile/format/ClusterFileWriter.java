@@ -9,7 +9,7 @@ import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.AclWords.Resource;
 import io.gofka.tools.admin.Quota;
-import io.gofka.tools.admin.SettingValues;
+import io.gofka.common.SettingValues;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.Settings;

@@ -1,6 +1,6 @@
 package io.gofka.tools.clusterfile.plan;
 
-import io.gofka.tools.admin.SettingValues;
+import io.gofka.common.SettingValues;
 import io.gofka.tools.clusterfile.ManagedElsewhere;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

@@ -1,5 +1,6 @@
 package io.gofka.client.consume;
 
+import io.gofka.common.WarningInterval;
 import io.gofka.client.consume.order.Consumption;
 import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.HandlerTask;
@@ -25,9 +26,10 @@ final class Commits implements Committing {
   private final Consumption consumption;
   private final ClusterAccess.Member member;
   private Future<Void> last = Future.succeededFuture();
-  private boolean isFailing;
+  private final WarningInterval warnings = new WarningInterval(WARN_EVERY_MS);
+private boolean isFailing;
   private boolean isStopped;
-  private long warnedAtMs;
+  
 
   Commits(String group, Consumption consumption, ClusterAccess.Member member) {
     this.group = group;
@@ -44,8 +46,8 @@ final class Commits implements Committing {
   }
 
   private void onResult(Throwable failure, long nowMs) {
-    if (failure != null && (!isFailing || nowMs - warnedAtMs >= WARN_EVERY_MS)) {
-      warnedAtMs = nowMs;
+    if (failure != null && (!isFailing || warnings.isOver(nowMs))) {
+      warnings.begin(nowMs);
       LOG.warn(
           "group {}: offsets can't be committed now, which is tried again each second. After a"
               + " restart, records would come again. {}",

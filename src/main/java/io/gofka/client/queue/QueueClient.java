@@ -1,5 +1,6 @@
 package io.gofka.client.queue;
 
+import io.gofka.common.WarningInterval;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.Remedy;
@@ -70,10 +71,10 @@ public final class QueueClient {
   /** Of every topic that was ever assigned: a session may still answer for a deleted one. */
   private final Map<UUID, String> names = new HashMap<>();
 
-  private Set<PartitionId> assigned = Set.of();
+  private final WarningInterval warnings = new WarningInterval(WARN_EVERY_MS);
+private Set<PartitionId> assigned = Set.of();
   private Future<?> looking = Future.succeededFuture();
   private long timer = -1;
-  private long warnAgainAtMs = Long.MIN_VALUE;
   private boolean isIncomplete;
   private boolean isClosed;
 
@@ -220,9 +221,7 @@ public final class QueueClient {
       fail(cause);
       return;
     }
-    long nowMs = Clock.SYSTEM.nowMs();
-    if (nowMs >= warnAgainAtMs) {
-      warnAgainAtMs = nowMs + WARN_EVERY_MS;
+    if (warnings.tryBegin(Clock.SYSTEM.nowMs())) {
       LOG.warn("queue {}: no records from {} now: {}", group, source, cause.getMessage());
     }
     look();

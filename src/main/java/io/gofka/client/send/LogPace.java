@@ -1,5 +1,6 @@
 package io.gofka.client.send;
 
+import io.gofka.common.WarningInterval;
 import java.util.Optional;
 
 /**
@@ -9,19 +10,16 @@ import java.util.Optional;
 final class LogPace {
   private static final long PAUSE_MS = 1_000;
 
-  private boolean started;
-  private long quietUntilMs;
+  private final WarningInterval interval = new WarningInterval(PAUSE_MS);
   private long unlogged;
 
   /** The line to log now, if any. */
   synchronized Optional<String> line(long nowMs, String message) {
-    if (started && nowMs < quietUntilMs) {
+    if (!interval.tryBegin(nowMs)) {
       unlogged++;
       return Optional.empty();
     }
     String line = unlogged == 0 ? message : message + " (and " + unlogged + " more before it)";
-    started = true;
-    quietUntilMs = nowMs + PAUSE_MS;
     unlogged = 0;
     return Optional.of(line);
   }

@@ -1,5 +1,6 @@
 package io.gofka.streams.instance;
 
+import io.gofka.common.WarningInterval;
 import io.gofka.common.Loggers;
 import io.gofka.streams.access.Threads;
 import java.util.HashMap;
@@ -14,7 +15,7 @@ final class Warnings {
 
   private final String application;
   private final Threads threads;
-  private final Map<Object, Long> warnedAtMs = new HashMap<>();
+  private final Map<Object, WarningInterval> intervals = new HashMap<>();
 
   Warnings(String application, Threads threads) {
     this.application = application;
@@ -37,12 +38,6 @@ final class Warnings {
   }
 
   private boolean isDue(Object subject) {
-    long nowMs = threads.now().nowMs();
-    Long lastMs = warnedAtMs.get(subject);
-    boolean isDue = lastMs == null || nowMs - lastMs >= EVERY_MS;
-    if (isDue) {
-      warnedAtMs.put(subject, nowMs);
-    }
-    return isDue;
+    return intervals.computeIfAbsent(subject, first -> new WarningInterval(EVERY_MS)).tryBegin(threads.now().nowMs());
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import io.gofka.common.WarningInterval;
 import io.gofka.client.observe.Span;
 import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Times;
@@ -35,7 +36,7 @@ final class TaskContext {
   final Map<String, BatchedState> states = new LinkedHashMap<>();
 
   final List<TaskEffect> effects = new ArrayList<>();
-  private final Map<TaskEffect.Subject, Long> warnedAtMs = new EnumMap<>(TaskEffect.Subject.class);
+  private final Map<TaskEffect.Subject, WarningInterval> warnings = new EnumMap<>(TaskEffect.Subject.class);
   private final boolean storesOrigins;
   private Now now;
   long skipped;
@@ -141,9 +142,8 @@ final class TaskContext {
    * @param cause may be {@code null}
    */
   void warn(TaskEffect.Subject subject, Throwable cause, Supplier<String> text) {
-    Long lastMs = warnedAtMs.get(subject);
-    if (lastMs == null || now.nowMs() - lastMs >= WARN_EVERY_MS) {
-      warnedAtMs.put(subject, now.nowMs());
+    WarningInterval interval = warnings.computeIfAbsent(subject, first -> new WarningInterval(WARN_EVERY_MS));
+if (interval.tryBegin(now.nowMs())) {
       effects.add(new TaskEffect.Warning(subject, text.get(), Optional.ofNullable(cause)));
     }
   }

@@ -159,14 +159,14 @@ document.addEventListener('click', event => {
 });
 events.addEventListener('refused', ({ detail }) => {
   const main = document.getElementById('main');
-  const needsWholeCluster = detail.includes('shows the whole cluster');
+  const needsWholeCluster = detail.code === 'CLUSTER_AUTHORIZATION_FAILED';
   if (main.querySelector('.health .said')?.textContent) {
-    toast(detail);
+    toast(detail.message);
   } else if (needsWholeCluster && shows === 1 && open.name === 'now') { // The user hasn't chosen this page.
     history.replaceState(null, '', url(`/topics${location.hash}`));
     show();
   } else {
-    render(note('bad', ...sentences(detail), needsWholeCluster ? html`<a class="btn" href="/topics">Your topics</a>` : undefined), main);
+    render(note('bad', ...sentences(detail.message), needsWholeCluster ? html`<a class="btn" href="/topics">Your topics</a>` : undefined), main);
   }
 });
 show();

@@ -33,8 +33,16 @@ export const connection = { live: true, since: Date.now() };
 /** Whether live updates pause, and how many changes have come since then. */
 export const live = { paused: false, waiting: 0 };
 
-/** What the node refused, in words for the user. */
-export class Refused extends Error {}
+const NO_ANSWER = 504;
+
+/** What the node refused, in words for the user. `failureCode` is the HTTP API's status, and `code` its error code, where the node tells them. */
+export class Refused extends Error {
+  constructor(message, { failureCode, code } = {}) {
+    super(message);
+    this.code = code;
+    this.outcomeUnknown = failureCode === NO_ANSWER;
+  }
+}
 
 /** The time in milliseconds since 1970 by the node's clock, to compare with the times in views. */
 export const now = () => Date.now() + ahead;
@@ -80,7 +88,7 @@ async function connect() {
   socket.onclose = async () => {
     replies.forEach(reply => {
       clearTimeout(reply.late);
-      reply.reject(new Refused('The connection to the node was lost. Nobody knows whether this was done.'));
+      reply.reject(new Refused('The connection to the node was lost. Nobody knows whether this was done.', { failureCode: NO_ANSWER }));
     });
     replies.clear();
     leaveIfLoggedOut();
@@ -115,14 +123,14 @@ function receive(frame) {
   if (reply) {
     replies.delete(frame.address);
     clearTimeout(reply.late);
-    if (frame.type === 'err') reply.reject(new Refused(frame.message));
+    if (frame.type === 'err') reply.reject(new Refused(frame.message, frame));
     else reply.resolve(frame.body);
     return;
   }
   const view = views.get(frame.address);
   if (!view) return;
   view.refused = frame.type === 'err';
-  if (view.refused) view.fail(new Refused(frame.message ?? 'This view is not available.'));
+  if (view.refused) view.fail(new Refused(frame.message ?? 'This view is not available.', frame));
   else if (frame.type === 'rec') change(view, frame.body);
 }
 
@@ -135,7 +143,7 @@ function request(address, body) {
     const replyAddress = `reply-${nextReply++}`;
     const late = setTimeout(() => {
       replies.delete(replyAddress);
-      reject(new Refused('The node did not answer for a minute. Nobody knows whether this was done.'));
+      reject(new Refused('The node did not answer for a minute. Nobody knows whether this was done.', { failureCode: NO_ANSWER }));
     }, ANSWER_MS);
     replies.set(replyAddress, { resolve, reject, late });
     write({ type: 'send', address, replyAddress, headers: {}, body });
@@ -224,7 +232,7 @@ export function watch(name, query, show, fail = refused, { always = false } = {}
 }
 
 function refused(cause) {
-  events.dispatchEvent(new CustomEvent('refused', { detail: cause.message }));
+  events.dispatchEvent(new CustomEvent('refused', { detail: cause }));
 }
 
 function drawWaiting() {

@@ -104,7 +104,7 @@ export function open({ topic, query, ranges }) {
         draw();
       }
     } catch (refused) {
-      problem = refused.message.includes('Nobody knows') ? `But the first 200 of those may be sent: ${refused.message} Look at their topics before you go on.` : refused.message;
+      problem = refused.outcomeUnknown ? `But the first 200 of those may be sent: ${refused.message} Look at their topics before you go on.` : refused.message;
     }
     sending = undefined;
     if (closed) toast(`${told({})} ${problem}`);

@@ -48,7 +48,7 @@ function log(view) {
     ${observers.length ? html`<div class="voter rule"></div>${observers.map(node => voter(node, { ...place, reads: true }))}` : nothing}</div>`;
 }
 
-const election = one => html`<li><span class="no ${/on purpose/.test(one.why) ? 'fault' : ''}">${one.term}</span><div><b>${one.name} leads.</b> <span class="quiet">${one.why}</span></div>
+const election = one => html`<li><span class="no">${one.term}</span><div><b>${one.name} leads.</b> <span class="quiet">${one.why}</span></div>
   <span class="num small quiet">${one.ms ? html`${span(one.ms / 1000)} without a leader<br>` : nothing}${timeAgo(one.at, ' ago')}</span></li>`;
 
 export function open(main) {

@@ -20,14 +20,18 @@ import java.util.Optional;
  *
  * @param code for programs: an error code of Kafka's protocol, or one of the client's
  * @param message for users
+ * @param hint follows the message, except in JSON
  */
-public record CommandError(String code, String message) {
-  private static final String NO_CONNECTION = "The cluster can't be reached: ";
+public record CommandError(String code, String message, String hint) {
 
   public static final String JSON_OPTION = "--json";
 
   /** Code for a mistake in the command line. */
   static final String USAGE = "USAGE";
+
+  public CommandError(String code, String message) {
+    this(code, message, "");
+  }
 
   /** The code and the sentence for a failure of the client. */
   public static CommandError of(Throwable thrown) {
@@ -68,8 +72,9 @@ public record CommandError(String code, String message) {
     String remedy =
         switch (refusal.code()) {
           case RegistryException.UNREACHABLE ->
-              refusal.getMessage().startsWith("The topic _schemas")
-                  ? " 'gofka topics _schemas' shows its leader and replicas."
+              refusal.isAnswer()
+                  ? " 'gofka topics _schemas' shows whether the registry's topic has a leader."
+                      + " For another registry, give its URL with --registry."
                   : " Check that the registry runs, or give its URL with --registry.";
           case RegistryException.NOT_LOGGED_IN, 40101 ->
               " Give --registry-user, or --registry-login to send it the cluster's login, which"
@@ -84,7 +89,7 @@ public record CommandError(String code, String message) {
     return new CommandError(
         kind == Kind.LOGIN_REFUSED ? ErrorCode.SASL_AUTHENTICATION_FAILED.toString() : kind.name(),
         switch (kind) {
-          case UNREACHABLE -> NO_CONNECTION + problem;
+          case UNREACHABLE -> "The cluster can't be reached: " + problem;
           case TIMED_OUT ->
               "No answer: %s. The cluster may have lost the majority of its controllers."
                   .formatted(problem);
@@ -92,7 +97,10 @@ public record CommandError(String code, String message) {
           case UNSUPPORTED -> "The node doesn't support this request: " + problem;
           case LOGIN_REFUSED, TLS_REFUSED -> problem;
           case UNREADABLE -> "The node's answer can't be read: " + problem;
-        });
+        },
+        kind == Kind.UNREACHABLE
+            ? ". Check that a node runs, or give its address with --bootstrap."
+            : "");
   }
 
   /** Brokers often refuse a request with nothing but the code. */
@@ -117,14 +125,8 @@ public record CommandError(String code, String message) {
   }
 
   public void print(PrintWriter errors, boolean json) {
-    errors.println(json ? new JsonObject().put("error", json()).encode() : forPeople());
+    errors.println(json ? new JsonObject().put("error", json()).encode() : message + hint);
     errors.flush();
-  }
-
-  private String forPeople() {
-    return message.startsWith(NO_CONNECTION)
-        ? message + ". Check that a node runs, or give its address with --bootstrap."
-        : message;
   }
 
   JsonObject json() {

@@ -1,5 +1,6 @@
 package io.gofka.cli;
 
+import io.gofka.common.ConnectionFailure;
 import io.gofka.common.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +30,7 @@ final class Reachability {
         connect(address, waitMs);
         return Optional.empty();
       } catch (IOException failure) {
-        problem = address + ": " + reason(failure);
+        problem = address + ": " + ConnectionFailure.reason(failure);
       }
     }
     return Optional.of(problem);
@@ -48,14 +49,5 @@ final class Reachability {
       }
     }
     throw last;
-  }
-
-  private static String reason(IOException failure) {
-    if (failure instanceof UnknownHostException) {
-      return "unknown host";
-    }
-    // Windows appends the name of a system call.
-    return String.valueOf(failure.getMessage())
-        .replaceFirst("Connection refused.*", "connection refused");
   }
 }

@@ -7,8 +7,11 @@ import java.util.Objects;
  * values; the client gets it if the response has a field for it.
  *
  * <p>Has no stack trace, because it is a regular answer and not a bug.
+ *
+ * <p>Only the code and the message cross the bus or the network, so a subclass must be caught
+ * before.
  */
-public final class ApiException extends RuntimeException {
+public class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final ErrorCode errorCode;

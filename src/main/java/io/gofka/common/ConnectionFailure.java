@@ -12,21 +12,43 @@ import java.util.concurrent.TimeoutException;
  * functions.
  */
 public final class ConnectionFailure {
+  private static final String REFUSED = "connection refused";
+  private static final String RESET = "connection reset";
+
   /** Part of a system message, and the description. */
   private static final Map<String, String> WORDS =
       new TreeMap<>(
           Map.of(
-              "connection refused", "connection refused",
-              "connection reset", "connection reset",
-              "broken pipe", "connection reset",
-              "forcibly closed by the remote host", "connection reset",
-              "established connection was aborted", "connection reset",
-              "operation timed out", "no answer",
-              "connection timed out", "no answer",
-              "no route to host", "no route to host",
-              "network is unreachable", "network is unreachable"));
+              "connection refused",
+              REFUSED,
+              "connection reset",
+              RESET,
+              "broken pipe",
+              RESET,
+              "forcibly closed by the remote host",
+              RESET,
+              "established connection was aborted",
+              RESET,
+              "operation timed out",
+              "no answer",
+              "connection timed out",
+              "no answer",
+              "no route to host",
+              "no route to host",
+              "network is unreachable",
+              "network is unreachable"));
 
   private ConnectionFailure() {}
+
+  /** Whether no process listens at the port. The JDK tells that only in the system's message. */
+  public static boolean isRefused(Throwable cause) {
+    return reason(cause).equals(REFUSED);
+  }
+
+  /** Whether the other side has ended an open connection abruptly. */
+  public static boolean isReset(Throwable cause) {
+    return reason(cause).equals(RESET);
+  }
 
   /** The reason, without the address. */
   public static String reason(Throwable cause) {

@@ -1,15 +1,12 @@
 package io.gofka.common;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Values of settings with units, such as {@code 7d} and {@code 1GiB}. Kafka has ms and bytes. */
 public final class SettingValues {
   /** Release 0.3.0 reads at most four digits before the unit of a size in a cluster file. */
-private static final int MAX_SIZE_AMOUNT = 9_999;
+  private static final int MAX_SIZE_AMOUNT = 9_999;
 
   private static final List<String> SIZE_UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB");
   private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,17}");
@@ -24,7 +21,10 @@ private static final int MAX_SIZE_AMOUNT = 9_999;
     return name.endsWith("bytes") || name.endsWith("_byte_rate");
   }
 
-  /** The value as Kafka takes it. A text that {@link Units} can't read stays as it is, so that the setting's own check refuses it by name. */
+  /**
+   * The value as Kafka takes it. A text that {@link Units} can't read stays as it is, so that the
+   * setting's own check refuses it by name.
+   */
   public static String parse(String name, String text) {
     if (isTime(name)) {
       return Units.durationMs(text).map(String::valueOf).orElse(text);
@@ -39,14 +39,13 @@ private static final int MAX_SIZE_AMOUNT = 9_999;
     }
     List<String> units = isTime(name) ? List.of("s", "min", "h", "d") : SIZE_UNITS;
     long number = Long.parseLong(value);
-String best = value;
+    String best = value;
     for (String unit : units) {
       long step = Long.parseLong(parse(name, "1" + unit));
-if (number % step == 0 && (isTime(name) || number / step <= MAX_SIZE_AMOUNT)) { best = number / step + unit;
+      if (number % step == 0 && (isTime(name) || number / step <= MAX_SIZE_AMOUNT)) {
+        best = number / step + unit;
       }
     }
     return best;
   }
-
-  
 }

@@ -1,18 +1,19 @@
 package io.gofka.common;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.function.ToLongFunction;
-import java.util.Optional;
-import java.util.Locale;
-import java.math.BigInteger;
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * Reads durations and sizes that have a unit. What a bare number means is the caller's rule.
  *
  * <p>A result is rounded down to whole milliseconds or bytes. It is empty for any other text, for
- * an amount beyond a long, and for an amount between 0 and 1. The dashboard's {@code units.js} reads
- * the same forms for its previews; the tests of both share the cases in {@code units.csv}.
+ * an amount beyond a long, and for an amount between 0 and 1. The dashboard's {@code units.js}
+ * reads the same forms for its previews; the tests of both share the cases in {@code units.csv}.
  */
 public final class Units {
   private static final Pattern PART =

@@ -28,13 +28,29 @@ public final class RegistryException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final int code;
+  private final boolean isAnswer;
 
   /**
    * @param code the REST API's error_code; it begins with the digits of the HTTP status
    */
   public RegistryException(int code, String message) {
+    this(code, message, false);
+  }
+
+  private RegistryException(int code, String message, boolean isAnswer) {
     super(message);
     this.code = code;
+    this.isAnswer = isAnswer;
+  }
+
+  /** An error that a registry has sent over HTTP. */
+  public static RegistryException answered(int code, String message) {
+    return new RegistryException(code, message, true);
+  }
+
+  /** Whether a registry has sent this error. With {@link #UNREACHABLE}, it runs but can't serve. */
+  public boolean isAnswer() {
+    return isAnswer;
   }
 
   public int code() {

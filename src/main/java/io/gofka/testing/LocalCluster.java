@@ -2,6 +2,8 @@ package io.gofka.testing;
 
 import io.gofka.node.StartException;
 import io.gofka.node.config.ConfigMistakesException;
+import io.gofka.node.config.Mistake;
+import io.gofka.node.config.SettingCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,18 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
 /** A {@link GofkaCluster}: passes each call to its nodes or to its client. */
 final class LocalCluster implements GofkaCluster {
-  /** Without the prefix of Kafka's settings, this hint would repeat what the user has written. */
-  private static final Pattern NODE_SETTING =
-      Pattern.compile("^(\\S+) .*\\(did you mean \\1\\?\\)$");
 
   private static final String NEEDS_KAFKA_NAME =
-      "$1 is a name of Gofka's files, but setting takes Kafka's names: see docs/settings.md";
+      " is a name of Gofka's files, but setting takes Kafka's names: see docs/settings.md";
 
   private static final String NO_HEADERS = "headers must not be null; Map.of() stands for none";
 
@@ -58,9 +56,19 @@ final class LocalCluster implements GofkaCluster {
   /** As the user has written them. */
   private static String byKafkaNames(ConfigMistakesException wrong) {
     return wrong.mistakes().stream()
-        .map(mistake -> mistake.message().replaceFirst("^[^:]*: (kafka\\.)?", ""))
-        .map(text -> NODE_SETTING.matcher(text).replaceFirst(NEEDS_KAFKA_NAME))
+        .map(LocalCluster::byKafkaName)
         .collect(Collectors.joining("; "));
+  }
+
+  private static String byKafkaName(Mistake mistake) {
+    String name = withoutPrefix(mistake.key());
+    boolean isNodeSetting =
+        SettingCheck.allowed(mistake.key()).isEmpty() && SettingCheck.allowed(name).isPresent();
+    return isNodeSetting ? name + NEEDS_KAFKA_NAME : withoutPrefix(mistake.problem());
+  }
+
+  private static String withoutPrefix(String setting) {
+    return setting.replaceFirst("^kafka\\.", "");
   }
 
   /** A cluster that is closed again unless it can be used. */

@@ -3,6 +3,7 @@ package io.gofka.chaos.area;
 import io.gofka.chaos.story.StoryReport;
 import io.gofka.common.Role;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.NoReport;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.Query;
@@ -89,6 +90,6 @@ final class ChaosView implements View {
         .put("leads", leads.getOrDefault(node.id(), PartitionCount.NONE).own())
         .put("allowed", node.section(Abilities.SECTION).allowed())
         .put("processes", !Abilities.ownersOf(cluster, node.nodeId()).isEmpty())
-        .put("lost", node.lost().orElse(""));
+        .put("lost", node.lost().map(NoReport::why).orElse(""));
   }
 }

@@ -1,7 +1,7 @@
 package io.gofka.cli.access;
 
-import io.gofka.common.Units;
 import io.gofka.cli.text.Bytes;
+import io.gofka.common.Units;
 import io.gofka.tools.admin.Quota;
 import java.math.BigDecimal;
 import java.util.ArrayList;

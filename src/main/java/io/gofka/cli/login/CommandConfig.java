@@ -217,9 +217,11 @@ public final class CommandConfig {
       throw mistake(IssuerSettings.ISSUER + " takes no other mechanism than " + Login.BEARER);
     }
     try {
-      return SaslProperties.read(values, Optional.empty(), Optional.of(tokens)).orElseThrow();
+      return SaslProperties.read(
+              values, Optional.empty(), Optional.of(tokens), IssuerSettings.ISSUER)
+          .orElseThrow();
     } catch (WrongSetting wrong) {
-      throw mistake(wrong.getMessage().replace("login or bearerToken", IssuerSettings.ISSUER));
+      throw mistake(wrong.getMessage());
     }
   }
 

@@ -1,10 +1,8 @@
 package io.gofka.cli.text;
 
 import io.gofka.common.Counts;
-import io.gofka.common.SettingValues;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** Durations as people read them. */
 public final class Ages {
@@ -52,6 +50,4 @@ public final class Ages {
     long rest = ms % unit.ms / unit.next.ms;
     return rest == 0 ? first : first + " " + rest + " " + unit.next.symbol;
   }
-
-  
 }

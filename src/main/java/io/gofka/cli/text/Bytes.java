@@ -1,8 +1,6 @@
 package io.gofka.cli.text;
 
-import io.gofka.common.SettingValues;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Sizes as people read them. */
 public final class Bytes {
@@ -23,6 +21,4 @@ public final class Bytes {
     }
     return String.format(Locale.ROOT, "%.1f %s", size, UNITS[unit]);
   }
-
-  
 }

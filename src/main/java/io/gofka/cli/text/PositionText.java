@@ -1,9 +1,9 @@
 package io.gofka.cli.text;
 
-import java.time.Duration;
-import io.gofka.common.Units;
 import io.gofka.client.Position;
+import io.gofka.common.Units;
 import io.gofka.tools.inspect.TimeText;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,7 +28,8 @@ public final class PositionText {
       default ->
           OFFSET.matcher(text).matches()
               ? Optional.of(Position.offset(Long.parseLong(text)))
-              : Units.durationMs(text).map(Duration::ofMillis)
+              : Units.durationMs(text)
+                  .map(Duration::ofMillis)
                   .map(Position::ago)
                   .or(() -> TimeText.parse(text, ZoneId.systemDefault()).map(Position::at));
     };

@@ -16,10 +16,7 @@ public final class Attempts {
     if (cause instanceof ClientException failure) {
       isMaybeDone |= failure.kind() == Kind.DISCONNECTED || failure.kind() == Kind.TIMED_OUT;
       return isMaybeDone && failure.kind() == Kind.UNREACHABLE
-          ? failure
-              .fault()
-              .map(fault -> new ClientException(Kind.DISCONNECTED, fault))
-              .orElseGet(() -> new ClientException(Kind.DISCONNECTED, failure.getMessage()))
+          ? failure.as(Kind.DISCONNECTED)
           : failure;
     }
     return isMaybeDone

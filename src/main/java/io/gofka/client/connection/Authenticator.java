@@ -2,6 +2,7 @@ package io.gofka.client.connection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.client.connection.ClientException.Detail;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.ScramClient.Salting;
 import io.gofka.common.ErrorCode;
@@ -88,7 +89,7 @@ final class Authenticator {
   }
 
   private ClientException withoutSecret(Channel channel, ClientException cause) {
-    return new ClientException(cause.kind(), denied(channel, cause.getMessage()).getMessage());
+    return denied(channel, cause.getMessage()).as(cause.kind());
   }
 
   private Future<Long> logIn(Channel channel, String with, String secret) {
@@ -114,7 +115,9 @@ final class Authenticator {
 
   private ClientException denied(Channel channel, String why) {
     return new ClientException(
-        Kind.LOGIN_REFUSED, channel.address() + ": " + login.user() + " can't log in: " + why);
+        Kind.LOGIN_REFUSED,
+        channel.address() + ": " + login.user() + " can't log in: " + why,
+        Detail.LOGIN);
   }
 
   private Future<byte[]> salted(Salting wanted, String password) {

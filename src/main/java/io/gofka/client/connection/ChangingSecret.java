@@ -2,6 +2,7 @@ package io.gofka.client.connection;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.gofka.client.connection.ClientException.Detail;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.ClientSettings.Pauses;
 import io.gofka.common.Backoff;
@@ -123,7 +124,8 @@ public final class ChangingSecret implements Secret {
     }
     nextTryMs = clock.nowMs() + failures.get().nextMs();
     Kind kind = cause instanceof ClientException typed ? typed.kind() : Kind.UNREACHABLE;
-    return new ClientException(kind, name + ": " + why);
+    return new ClientException(
+        kind, name + ": " + why, cause instanceof TimeoutException ? Detail.SILENCE : Detail.NONE);
   }
 
   @Override

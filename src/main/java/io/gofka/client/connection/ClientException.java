@@ -43,26 +43,35 @@ public final class ClientException extends RuntimeException {
     }
   }
 
+  /** What has failed, where the kind doesn't tell it. */
+  enum Detail {
+    NONE,
+    ANSWER_TOO_LARGE,
+    /** A node, or the source of a secret, has not answered in time. */
+    SILENCE,
+    LOGIN
+  }
+
   private final Kind kind;
-  private final boolean isAnswerTooLarge;
+  private final Detail detail;
   private final transient Fault fault;
 
   public ClientException(Kind kind, String message) {
-    this(kind, message, false);
+    this(kind, message, Detail.NONE);
   }
 
   ClientException(Kind kind, Fault fault) {
-    this(kind, fault.message(), false, fault);
+    this(kind, fault.message(), Detail.NONE, fault);
   }
 
-  ClientException(Kind kind, String message, boolean isAnswerTooLarge) {
-    this(kind, message, isAnswerTooLarge, null);
+  ClientException(Kind kind, String message, Detail detail) {
+    this(kind, message, detail, null);
   }
 
-  private ClientException(Kind kind, String message, boolean isAnswerTooLarge, Fault fault) {
+  private ClientException(Kind kind, String message, Detail detail, Fault fault) {
     super(message, null, false, false);
     this.fault = fault;
-    this.isAnswerTooLarge = isAnswerTooLarge;
+    this.detail = detail;
     this.kind = Objects.requireNonNull(kind, "kind");
   }
 
@@ -72,7 +81,23 @@ public final class ClientException extends RuntimeException {
 
   /** Whether the client has closed the connection, because an answer exceeded its limit. */
   public boolean isAnswerTooLarge() {
-    return isAnswerTooLarge;
+    return detail == Detail.ANSWER_TOO_LARGE;
+  }
+
+  /** Whether the login has failed, also for a temporary cause such as a KDC that is down. */
+  public boolean isOfLogin() {
+    return kind == Kind.LOGIN_REFUSED || detail == Detail.LOGIN;
+  }
+
+  boolean isSilence() {
+    return detail == Detail.SILENCE;
+  }
+
+  /** This failure of one step or attempt, as the failure of the whole request. */
+  ClientException as(Kind outcome) {
+    // A greeting that is too large says nothing about the size of the request's answer.
+    return new ClientException(
+        outcome, getMessage(), isAnswerTooLarge() ? Detail.NONE : detail, fault);
   }
 
   /** Present if further attempts are of no use for now. */

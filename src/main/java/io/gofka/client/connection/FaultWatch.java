@@ -35,8 +35,9 @@ public final class FaultWatch {
   /**
    * @param sinceMs when the first of the failed connections was begun
    * @param lastMs when the last has failed
+   * @param isMute whether the node has accepted the last connection, but not answered
    */
-  private record Failing(long sinceMs, long lastMs, String reason) {}
+  private record Failing(long sinceMs, long lastMs, String reason, boolean isMute) {}
 
   private final ClientLoop loop;
   private final NodeAddresses addresses;
@@ -93,7 +94,7 @@ public final class FaultWatch {
           if (result.succeeded()) {
             onConnected(result.result());
           } else if (isTemporary(result.cause())) {
-            onFailed(address, beganMs, result.cause().getMessage());
+            onFailed(address, beganMs, (ClientException) result.cause());
           }
         });
   }
@@ -105,11 +106,12 @@ public final class FaultWatch {
     checkLater();
   }
 
-  private void onFailed(HostPort address, long beganMs, String problem) {
+  private void onFailed(HostPort address, long beganMs, ClientException problem) {
     failing.values().removeIf(old -> beganMs - old.lastMs >= patienceMs);
     Failing before = failing.get(address);
     long sinceMs = before == null ? beganMs : Math.min(beganMs, before.sinceMs);
-    failing.put(address, new Failing(sinceMs, nowMs(), problem.replace(address + ": ", "")));
+    String reason = problem.getMessage().replace(address + ": ", "");
+    failing.put(address, new Failing(sinceMs, nowMs(), reason, problem.isSilence()));
   }
 
   private void checkLater() {
@@ -206,7 +208,7 @@ public final class FaultWatch {
 
   /** A node that closes or refuses connections may be starting. */
   private boolean isMute(HostPort address) {
-    return failing.get(address).reason.contains(KafkaConnection.NOT_ANSWERED);
+    return failing.get(address).isMute;
   }
 
   // ---- Timeouts

@@ -1,5 +1,6 @@
 package io.gofka.client.connection;
 
+import io.gofka.client.connection.ClientException.Detail;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.common.Clock;
 import io.gofka.common.ConnectionFailure;
@@ -29,8 +30,6 @@ import java.util.function.IntFunction;
  * all futures complete there.
  */
 public final class KafkaConnection {
-  /** In the message of a request that has timed out. */
-  static final String NOT_ANSWERED = " not answered in ";
 
   private static final String SOFTWARE_NAME = "gofka";
 
@@ -93,7 +92,7 @@ public final class KafkaConnection {
             cause ->
                 Future.failedFuture(
                     cause instanceof ClientException failure && failure.kind().isTemporary()
-                        ? new ClientException(Kind.UNREACHABLE, failure.getMessage())
+                        ? failure.as(Kind.UNREACHABLE)
                         : cause));
   }
 
@@ -326,7 +325,7 @@ public final class KafkaConnection {
             late ->
                 close(
                     Kind.TIMED_OUT,
-                    pending.key.apiName() + NOT_ANSWERED + pending.timeoutMs + " ms"));
+                    pending.key.apiName() + " not answered in " + pending.timeoutMs + " ms"));
     socket
         .write(frame)
         .onFailure(cause -> close(Kind.DISCONNECTED, ConnectionFailure.reason(cause)));
@@ -467,7 +466,9 @@ public final class KafkaConnection {
   }
 
   private ClientException failure(Kind kind, String reason) {
-    return new ClientException(kind, address + ": " + reason, isAnswerTooLarge);
+    Detail detail = kind == Kind.TIMED_OUT ? Detail.SILENCE : Detail.NONE;
+    return new ClientException(
+        kind, address + ": " + reason, isAnswerTooLarge ? Detail.ANSWER_TOO_LARGE : detail);
   }
 
   private static long nowMs() {

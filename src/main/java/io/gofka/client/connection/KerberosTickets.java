@@ -99,7 +99,7 @@ public final class KerberosTickets implements Secret {
 
   /** The JDK waits longer for a silent KDC than a login does, so it gives no reason. */
   private static Throwable withRemedy(Throwable failure) {
-    return failure.getMessage().endsWith("no answer in " + TIMEOUT_MS + " ms")
+    return failure instanceof ClientException typed && typed.isSilence()
         ? new ClientException(Kind.UNREACHABLE, failure.getMessage() + "; " + CHECK_KDC)
         : failure;
   }

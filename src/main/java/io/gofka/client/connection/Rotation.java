@@ -36,7 +36,7 @@ final class Rotation {
         || (kind == Kind.TLS_REFUSED && tlsChanges && accepting.contains(address))) {
       refusedSinceMs = OptionalLong.of(refusedSinceMs.orElse(nowMs));
       if (nowMs - refusedSinceMs.getAsLong() < GRACE_MS) {
-        return new ClientException(Kind.UNREACHABLE, cause.getMessage());
+        return ((ClientException) cause).as(Kind.UNREACHABLE);
       }
     }
     return cause;

@@ -1,6 +1,5 @@
 package io.gofka.client.consume;
 
-import io.gofka.common.WarningInterval;
 import io.gofka.client.consume.order.Consumption;
 import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.HandlerTask;
@@ -8,6 +7,7 @@ import io.gofka.client.consume.order.PartitionStay;
 import io.gofka.client.group.StartingPoint;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.WarningInterval;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,9 +27,8 @@ final class Commits implements Committing {
   private final ClusterAccess.Member member;
   private Future<Void> last = Future.succeededFuture();
   private final WarningInterval warnings = new WarningInterval(WARN_EVERY_MS);
-private boolean isFailing;
+  private boolean isFailing;
   private boolean isStopped;
-  
 
   Commits(String group, Consumption consumption, ClusterAccess.Member member) {
     this.group = group;

@@ -15,7 +15,7 @@ public final class WrongGroupType {
    */
   public static Optional<GroupType> namedIn(String message) {
     return Arrays.stream(GroupType.values())
-        .filter(type -> message != null && message.endsWith(" It is a " + type + " group."))
+        .filter(type -> message != null && message.endsWith(GroupType.errorSuffix(type.toString())))
         .findFirst();
   }
 

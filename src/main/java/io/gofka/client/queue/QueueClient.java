@@ -1,6 +1,5 @@
 package io.gofka.client.queue;
 
-import io.gofka.common.WarningInterval;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.Remedy;
@@ -17,6 +16,7 @@ import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
+import io.gofka.common.WarningInterval;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public final class QueueClient {
   private final Map<UUID, String> names = new HashMap<>();
 
   private final WarningInterval warnings = new WarningInterval(WARN_EVERY_MS);
-private Set<PartitionId> assigned = Set.of();
+  private Set<PartitionId> assigned = Set.of();
   private Future<?> looking = Future.succeededFuture();
   private long timer = -1;
   private boolean isIncomplete;

@@ -50,11 +50,19 @@ public final class SaslProperties {
    */
   public static Optional<Login> read(
       Map<String, String> all, Optional<String> mechanism, Optional<Login> given) {
+    return read(all, mechanism, given, "login or bearerToken");
+  }
+
+  /**
+   * @param givenBy how the user has given that login, for messages
+   */
+  public static Optional<Login> read(
+      Map<String, String> all, Optional<String> mechanism, Optional<Login> given, String givenBy) {
     if (given.isEmpty() && asksForKerberos(all, mechanism)) {
       return Optional.of(KerberosProperties.read(all).login());
     }
     if (given.isPresent() && mechanism.equals(Optional.of(Login.GSSAPI))) {
-      throw new WrongSetting(MECHANISM, "GSSAPI can't be used together with login or bearerToken");
+      throw new WrongSetting(MECHANISM, "GSSAPI can't be used together with " + givenBy);
     }
     SaslProperties properties = new SaslProperties(all);
     boolean isBearer =
@@ -71,7 +79,7 @@ public final class SaslProperties {
       throw new WrongSetting(
           name,
           given.isPresent()
-              ? "can't be used together with login or bearerToken"
+              ? "can't be used together with " + givenBy
               : "is not supported" + (isBearer ? " for this login" : " for a password"));
     }
     for (String name : properties.options.keySet()) {

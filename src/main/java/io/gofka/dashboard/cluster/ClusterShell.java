@@ -320,7 +320,8 @@ public final class ClusterShell implements Cluster {
         address,
         node.map(FollowedNode::heardAtMs).orElse(0L),
         address.isEmpty()
-            ? Optional.of("it accepts no connections from other nodes")
+            ? Optional.of(
+                new NoReport(NoReport.Kind.GONE, "it accepts no connections from other nodes"))
             : node.flatMap(followed -> followed.lost(Clock.SYSTEM.nowMs())),
         node.map(FollowedNode::report).orElseGet(Report::new));
   }

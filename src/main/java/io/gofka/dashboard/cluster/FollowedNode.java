@@ -23,8 +23,7 @@ final class FollowedNode {
   private long heardAtMs;
   private long nextTryMs;
   private long pauseMs = LEAST_PAUSE_MS;
-  private String trouble = "";
-  private boolean gone;
+  private NoReport trouble = NoReport.SILENCE;
 
   FollowedNode(long nowMs) {
     followedSinceMs = nowMs;
@@ -67,31 +66,24 @@ final class FollowedNode {
     number = newNumber;
     heardMs = nowMs;
     heardAtMs = timestampMs;
-    trouble = "";
-    gone = false;
+    trouble = NoReport.SILENCE;
   }
 
-  /**
-   * There was no report.
-   *
-   * @param why in words for people
-   * @param forGood whether waiting won't help: the process has ended, or has no reports
-   */
-  void onFailure(String why, boolean forGood, long nowMs) {
+  void onFailure(NoReport why, long nowMs) {
     asked = false;
     number = 0;
     nextTryMs = nowMs + pauseMs;
     pauseMs = Math.min(MOST_PAUSE_MS, 2 * pauseMs);
     trouble = why;
-    gone = forGood;
   }
 
   /** Why there is no news; empty while reports come in time, and shortly after the begin. */
-  Optional<String> lost(long nowMs) {
-    if (!gone && nowMs - Math.max(heardMs, followedSinceMs) < LOST_MS) {
+  Optional<NoReport> lost(long nowMs) {
+    if (trouble.kind() == NoReport.Kind.LATE
+        && nowMs - Math.max(heardMs, followedSinceMs) < LOST_MS) {
       return Optional.empty();
     }
-    return Optional.of(trouble.isEmpty() ? "it doesn't answer" : trouble);
+    return Optional.of(trouble);
   }
 
   /** When the last report came, in milliseconds since 1970; 0 before the first. */

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.cluster;
 
-import io.gofka.cluster.rpc.report.ReportLinks;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import java.util.Optional;
@@ -22,7 +21,7 @@ public record NodeState(
     Set<Role> roles,
     Optional<HostPort> address,
     long heardAtMs,
-    Optional<String> lost,
+    Optional<NoReport> lost,
     Report report) {
   public NodeState {
     roles = Set.copyOf(roles);
@@ -30,7 +29,7 @@ public record NodeState(
 
   /** Whether its release is an older one that has no reports; nothing is wrong with it. */
   public boolean isOfOldRelease() {
-    return lost.filter(ReportLinks.OLD_RELEASE::equals).isPresent();
+    return lost.filter(it -> it.kind() == NoReport.Kind.OLD_RELEASE).isPresent();
   }
 
   /** A section of the report; empty when the node has not sent it, or when it can't be read. */

@@ -1,9 +1,7 @@
 package io.gofka.dashboard.cluster;
 
 import io.gofka.cluster.rpc.report.ReportFrame;
-import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -112,23 +110,13 @@ final class OtherNodesShell {
         .map(frame -> take(node, frame))
         .onComplete(
             taken -> ask(nodeId, address, node),
-            cause -> node.onFailure(why(cause), isForGood(cause), nowMs()));
+            cause -> node.onFailure(NoReport.of(cause), nowMs()));
   }
 
   private static FollowedNode take(FollowedNode node, ReportFrame frame) {
     JsonObject sections = ReceivedJson.sections(frame.sections());
     node.onReport(frame.number(), frame.whole(), sections, nowMs(), Clock.SYSTEM.timestampMs());
     return node;
-  }
-
-  private static String why(Throwable cause) {
-    return cause instanceof ApiException refused ? refused.getMessage() : "it doesn't answer";
-  }
-
-  private static boolean isForGood(Throwable cause) {
-    return cause instanceof ApiException refused
-        && (refused.errorCode() == ErrorCode.BROKER_NOT_AVAILABLE
-            || refused.errorCode() == ErrorCode.UNSUPPORTED_VERSION);
   }
 
   private static long nowMs() {

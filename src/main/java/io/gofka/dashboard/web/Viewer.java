@@ -125,6 +125,7 @@ final class Viewer {
             .put("type", "err")
             .put("address", address)
             .put("failureCode", cause.kind().status())
+            .put("code", cause.code())
             .put("failureType", "RECIPIENT_FAILURE")
             .put("message", cause.getMessage()));
   }

@@ -1,7 +1,7 @@
 package io.gofka.log.tier;
 
 import io.gofka.common.ApiException;
-import io.gofka.log.tier.format.Envelope;
+import io.gofka.log.tier.format.DamagedObjectException;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
 /**
- * Gets whole objects, on a worker. A failure is a BucketException, damage an ApiException with
- * KAFKA_STORAGE_ERROR.
+ * Gets whole objects, on a worker. A failure is a BucketException, damage a {@link
+ * DamagedObjectException}.
  */
 public final class TierObjects {
   /** Most manifests need no second request. */
@@ -42,7 +42,8 @@ public final class TierObjects {
   static void checkSize(Bucket bucket, Piece piece) {
     long size = getStart(bucket, piece.key(), ByteBuffer.allocate(1));
     if (size != piece.sizeBytes()) {
-      throw Envelope.damaged(piece.key(), "it has " + size + " bytes, not " + piece.sizeBytes());
+      throw new DamagedObjectException(
+          piece.key(), "it has " + size + " bytes, not " + piece.sizeBytes());
     }
   }
 
@@ -52,7 +53,7 @@ public final class TierObjects {
       return bucket.get(key.toString(), 0, target);
     } catch (BucketException failure) {
       if (failure.isShortObject()) {
-        throw Envelope.damaged(key, "it is empty");
+        throw new DamagedObjectException(key, "it is empty");
       }
       throw failure;
     }
@@ -60,7 +61,7 @@ public final class TierObjects {
 
   /** Whether the failure shows that an object is missing or damaged, and not only out of reach. */
   public static boolean isLost(Throwable failure) {
-    return Envelope.isDamage(failure)
+    return failure instanceof DamagedObjectException
         || (failure instanceof BucketException refused && refused.isMissingObject());
   }
 

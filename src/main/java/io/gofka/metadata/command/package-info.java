@@ -12,13 +12,12 @@
  * <p><b>To add a command:</b>
  *
  * <ol>
- *   <li>Add a constant to {@link io.gofka.metadata.command.Commands}.
- *       For a request of Kafka's protocol that is all. A command that only nodes send also needs
- *       schemas for request and reply in {@code src/main/resources/schemas}, and uses their
- *       generated classes; {@link io.gofka.metadata.command.Commands#REPLICAS_FAILED} is a small
- *       example.
- *   <li>Decide it: add a line to the table in the constructor of {@code MetadataDecisions}, which names a method in one of
- *       the {@code …Decisions} classes.
+ *   <li>Add a constant to {@link io.gofka.metadata.command.Commands}. For a request of Kafka's
+ *       protocol that is all. A command that only nodes send also needs schemas for request and
+ *       reply in {@code src/main/resources/schemas}, and uses their generated classes; {@link
+ *       io.gofka.metadata.command.Commands#REPLICAS_FAILED} is a small example.
+ *   <li>Decide it: add a line to the table in the constructor of {@code MetadataDecisions}, which
+ *       names a method in one of the {@code …Decisions} classes.
  *   <li>Send it: API handlers call {@code BrokerContext.askController}, verticles send a {@link
  *       io.gofka.metadata.command.CommandRequest}.
  * </ol>

@@ -1,11 +1,8 @@
 package io.gofka.node.config;
 
-import java.util.Optional;
 import io.gofka.common.Units;
-import java.math.BigDecimal;
 import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The durations in a node's configuration: the forms of {@link Units}, or a number of ms. */
@@ -13,7 +10,6 @@ final class Durations {
   static final String TEXT = "a duration such as 250ms, 5s, 10m, 2h or 7d, or a number of ms";
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
-  
 
   private Durations() {}
 
@@ -23,10 +19,15 @@ final class Durations {
    * @throws IllegalArgumentException when the text is no duration
    */
   static long parseMs(String text) {
-    return hasNoUnit(text) ? Long.parseLong(text.strip()) : withUnit(text).orElseThrow(() -> new IllegalArgumentException("not a duration: " + text)); }
+    return hasNoUnit(text)
+        ? Long.parseLong(text.strip())
+        : withUnit(text).orElseThrow(() -> new IllegalArgumentException("not a duration: " + text));
+  }
 
-/** In ms. A node's configuration also takes a capital M for minutes. */
-static Optional<Long> withUnit(String text) { return Units.durationMs(text.toLowerCase(Locale.ROOT)); }
+  /** In ms. A node's configuration also takes a capital M for minutes. */
+  static Optional<Long> withUnit(String text) {
+    return Units.durationMs(text.toLowerCase(Locale.ROOT));
+  }
 
   /** Whether the text is a bare number, which means ms. */
   static boolean hasNoUnit(String text) {

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
  * @param key name of the setting; empty when the mistake concerns the whole file
  * @param value as it was written; empty when it must not be shown
  * @param allowed what the value must be, or why the setting is refused
- * @param message all of this in one line
+ * @param problem all of this in one line, without the place
  */
-public record Mistake(String where, String key, String value, String allowed, String message) {
+public record Mistake(String where, String key, String value, String allowed, String problem) {
   /** Longer values are cut. */
   private static final int MAX_SHOWN = 200;
 
@@ -25,7 +25,7 @@ public record Mistake(String where, String key, String value, String allowed, St
           "(?is).*(secre?t(?!_required)|password|jaas|login\\.user|registry\\.(url|token)).*");
 
   public static Mistake inFile(String where, String problem) {
-    return new Mistake(where, "", "", problem, where + ": " + problem);
+    return new Mistake(where, "", "", problem, problem);
   }
 
   public static Mistake badValue(Setting setting, String allowed) {
@@ -39,16 +39,14 @@ public record Mistake(String where, String key, String value, String allowed, St
     if (isSecret(setting)) {
       return refused(setting, "", "it must be " + allowed);
     }
-    String start =
-        setting.where() + ": " + oneLine(setting.name()) + " is \"" + oneLine(shown) + "\"";
+    String start = oneLine(setting.name()) + " is \"" + oneLine(shown) + "\"";
     return new Mistake(
         setting.where(), setting.key(), shown, allowed, start + ", but must be " + allowed);
   }
 
   /** The value is valid, but not for this node or this release. */
   static Mistake unsupported(Setting setting, String reason) {
-    String start =
-        setting.where() + ": " + oneLine(setting.name()) + " is \"" + oneLine(setting.value());
+    String start = oneLine(setting.name()) + " is \"" + oneLine(setting.value());
     return new Mistake(
         setting.where(),
         setting.key(),
@@ -66,7 +64,11 @@ public record Mistake(String where, String key, String value, String allowed, St
         setting.key(),
         isSecret(setting) ? "" : value,
         reason,
-        setting.where() + ": " + oneLine(name) + " is not accepted: " + reason);
+        oneLine(name) + " is not accepted: " + reason);
+  }
+
+  public String message() {
+    return where + ": " + problem;
   }
 
   private static boolean isSecret(Setting setting) {

@@ -5,6 +5,7 @@ import static io.gofka.platform.config.KeyBuilder.ofForm;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.platform.config.KeyBuilder;
+import io.gofka.platform.config.ValueForm;
 import io.gofka.platform.config.ValueRule;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -24,7 +25,10 @@ final class NodeKeyForms {
   static final String POSITIVE_DURATION = Durations.TEXT + ", more than 0";
 
   static final ValueRule DURATION_RULE =
-      new ValueRule(POSITIVE_DURATION, text -> Durations.parseMs((String) text) != 0);
+      new ValueRule(
+          POSITIVE_DURATION,
+          text -> Durations.parseMs((String) text) != 0,
+          ValueForm.Simple.DURATION);
 
   private NodeKeyForms() {}
 
@@ -47,7 +51,8 @@ final class NodeKeyForms {
   }
 
   static KeyBuilder<Long> ofDuration(String name, long defaultMs) {
-    return ofForm(name, Durations.format(defaultMs), POSITIVE_DURATION, NodeKeyForms::positiveMs);
+    return ofForm(name, Durations.format(defaultMs), POSITIVE_DURATION, NodeKeyForms::positiveMs)
+        .form(ValueForm.Simple.DURATION);
   }
 
   static String name(String text) {

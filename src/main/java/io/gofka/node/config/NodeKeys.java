@@ -12,6 +12,7 @@ import io.gofka.common.Role;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.KeySection;
 import io.gofka.platform.config.KeysWithoutEffect;
+import io.gofka.platform.config.ValueForm;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -206,17 +207,18 @@ public final class NodeKeys {
   static final ConfigKey<Long> MAX_LAG_TIMEOUT =
       CLUSTER_KEYS.add(
           ofForm(
-              "broker.max_lag_timeout",
-              null,
-              NodeKeyForms.POSITIVE_DURATION,
-              NodeKeyForms::positiveMs),
+                  "broker.max_lag_timeout",
+                  null,
+                  NodeKeyForms.POSITIVE_DURATION,
+                  NodeKeyForms::positiveMs)
+              .form(ValueForm.Simple.DURATION),
           "Time that a follower may lag behind its leader before it leaves the in-sync replicas."
               + " The same as kafka.replica.lag.time.max.ms, whose value is the default.");
 
   static final ConfigKey<Long> JOINING_DURATION =
       CLUSTER_KEYS.add(
-          ofForm(
-              "broker.consumer_group.joining_duration", null, Durations.TEXT, Durations::parseMs),
+          ofForm("broker.consumer_group.joining_duration", null, Durations.TEXT, Durations::parseMs)
+              .form(ValueForm.Simple.DURATION),
           "Time that an empty group waits for more members before its first rebalance. The same as"
               + " kafka.group.initial.rebalance.delay.ms, whose value is the default.");
 
@@ -360,7 +362,7 @@ public final class NodeKeys {
 
   /** Whether a duration is written as a bare number other than 0. */
   static boolean isDurationWithoutUnit(String key, String text) {
-    return find(key).filter(it -> it.allowed().startsWith(Durations.TEXT)).isPresent()
+    return find(key).filter(it -> it.form() == ValueForm.Simple.DURATION).isPresent()
         && Durations.hasNoUnit(text)
         && Durations.parseMs(text) > 0;
   }

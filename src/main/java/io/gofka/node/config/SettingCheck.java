@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 
 /** Checks the name and the value of one setting. */
 public final class SettingCheck {
-  
 
   private static final Pattern COMMENT = Pattern.compile("(^|\\s)#");
   private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1", Pattern.DOTALL);
@@ -72,7 +71,9 @@ public final class SettingCheck {
     if (key.name().equals("advertised.listeners") && value.contains("://:")) {
       return value.replaceAll("://:(?=\\d+\\s*(,|$))", "://" + hostName() + ":");
     }
-    return SettingValues.isTime(key.name()) ? Durations.withUnit(value).map(String::valueOf).orElse(value) : SettingValues.parse(key.name(), value);
+    return SettingValues.isTime(key.name())
+        ? Durations.withUnit(value).map(String::valueOf).orElse(value)
+        : SettingValues.parse(key.name(), value);
   }
 
   /** What Kafka advertises for a listener without a host. */

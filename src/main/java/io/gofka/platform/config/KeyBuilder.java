@@ -21,6 +21,7 @@ public final class KeyBuilder<T> {
   private final Function<String, T> parser;
   private final List<Inherited> inherited = new ArrayList<>();
   private UpdateMode updateMode = UpdateMode.READ_ONLY;
+  private ValueForm form = ValueForm.Simple.OTHER;
   private boolean internal;
   private Optional<String> noEffect = Optional.empty();
 
@@ -52,18 +53,19 @@ public final class KeyBuilder<T> {
   @SuppressWarnings("unchecked")
   static <T> KeyBuilder<T> of(ConfigType type, String name, String defaultText, ValueRule rule) {
     String allowed = rule.describe(type);
-    return new KeyBuilder<>(
-        name,
-        type,
-        defaultText,
-        allowed,
-        text -> {
-          Object value = type.parse(text);
-          if (!rule.test().test(value)) {
-            throw new IllegalArgumentException(allowed);
-          }
-          return (T) value;
-        });
+    return new KeyBuilder<T>(
+            name,
+            type,
+            defaultText,
+            allowed,
+            text -> {
+              Object value = type.parse(text);
+              if (!rule.test().test(value)) {
+                throw new IllegalArgumentException(allowed);
+              }
+              return (T) value;
+            })
+        .form(rule.form());
   }
 
   static KeyBuilder<Boolean> ofBoolean(String name, boolean byDefault) {
@@ -124,6 +126,7 @@ public final class KeyBuilder<T> {
     String defaultText = brokerKey.defaultText().orElse(null);
     return new KeyBuilder<>(
             name, brokerKey.type(), defaultText, brokerKey.allowed(), brokerKey.parser())
+        .form(brokerKey.form())
         .from(brokerKey);
   }
 
@@ -133,9 +136,15 @@ public final class KeyBuilder<T> {
         new KeyBuilder<>(name, type, defaultText, allowed, parser.andThen(conversion));
     converted.inherited.addAll(inherited);
     converted.updateMode = updateMode;
+    converted.form = form;
     converted.internal = internal;
     converted.noEffect = noEffect;
     return converted;
+  }
+
+  public KeyBuilder<T> form(ValueForm ofValues) {
+    form = ofValues;
+    return this;
   }
 
   KeyBuilder<T> clusterWide() {
@@ -175,6 +184,7 @@ public final class KeyBuilder<T> {
         type,
         Optional.ofNullable(defaultText),
         allowed,
+        form,
         parser,
         documentation,
         updateMode,

@@ -17,7 +17,7 @@ import java.util.Objects;
  */
 public final class KeysWithoutEffect {
   /** Allows only the default of a setting, or an empty text if it has none. */
-  static final String ONLY_DEFAULT = "the default";
+  private static final String ONLY_DEFAULT = "the default";
 
   /** For the settings of features that Gofka lacks. */
   static final String NO_MEANING = "A setting of Apache Kafka.";
@@ -89,7 +89,8 @@ public final class KeysWithoutEffect {
       return new ValueRule(
           ONLY_DEFAULT,
           value ->
-              value.equals(byDefault) || (further != null && type.format(value).matches(further)));
+              value.equals(byDefault) || (further != null && type.format(value).matches(further)),
+          ValueForm.Simple.ONLY_DEFAULT);
     }
     return ValueRule.atLeast(Long.parseLong(after("at least ", allowed)));
   }

@@ -39,7 +39,7 @@ final class UnsupportedKeys {
       return Optional.empty();
     }
     String reason =
-        key.allowed().endsWith(KeysWithoutEffect.ONLY_DEFAULT)
+        key.form() == ValueForm.Simple.ONLY_DEFAULT
             ? key.noEffect().orElseThrow() + byDefault(key)
             : "its value must be " + key.allowed();
     return Optional.of(

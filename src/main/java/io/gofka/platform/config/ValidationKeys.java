@@ -109,8 +109,8 @@ public final class ValidationKeys {
 
     private static KeyBuilder<Strategy> strategy(String name) {
       var known =
-          new ValueRule(
-              "one of " + String.join(", ", new TreeSet<>(STRATEGIES.keySet())),
+          ValueRule.choice(
+              List.copyOf(new TreeSet<>(STRATEGIES.keySet())),
               text -> STRATEGIES.containsKey(withoutPackage((String) text)));
       return KeyBuilder.ofText(name, "TopicNameStrategy", known)
           .as(text -> STRATEGIES.get(withoutPackage(text)));

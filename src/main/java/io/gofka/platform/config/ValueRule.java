@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  *     when every value of the type is allowed
  * @param test whether a parsed value is allowed
  */
-public record ValueRule(String text, Predicate<Object> test) {
+public record ValueRule(String text, Predicate<Object> test, ValueForm form) {
   public static final ValueRule ANY = new ValueRule("", value -> true);
 
   /** Begins a text that lists all allowed values, so that the type needs no mention. */
@@ -20,6 +20,10 @@ public record ValueRule(String text, Predicate<Object> test) {
   public ValueRule {
     Objects.requireNonNull(text, "text");
     Objects.requireNonNull(test, "test");
+  }
+
+  public ValueRule(String text, Predicate<Object> test) {
+    this(text, test, ValueForm.Simple.OTHER);
   }
 
   /** What a value of this type must be, for error messages and documentation. */
@@ -62,7 +66,7 @@ public record ValueRule(String text, Predicate<Object> test) {
 
   /** For texts: allows an empty one, which stands for the default. */
   ValueRule orEmpty() {
-    return new ValueRule(text, value -> value.equals("") || test.test(value));
+    return new ValueRule(text, value -> value.equals("") || test.test(value), form);
   }
 
   /** For lists: doesn't allow an empty one. */
@@ -78,14 +82,16 @@ public record ValueRule(String text, Predicate<Object> test) {
 
   static ValueRule oneOf(String... choices) {
     List<String> allowed = List.of(choices);
-    return new ValueRule("one of " + String.join(", ", choices), allowed::contains);
+    return choice(allowed, allowed::contains);
+  }
+
+  static ValueRule choice(List<String> words, Predicate<Object> test) {
+    return new ValueRule("one of " + String.join(", ", words), test, new ValueForm.Choice(words));
   }
 
   static ValueRule oneOfIgnoringCase(String... choices) {
     List<String> allowed = List.of(choices);
-    return new ValueRule(
-        "one of " + String.join(", ", choices),
-        value -> allowed.stream().anyMatch(((String) value)::equalsIgnoreCase));
+    return choice(allowed, value -> allowed.stream().anyMatch(((String) value)::equalsIgnoreCase));
   }
 
   /** Allows lists of these words, including an empty one. */

@@ -20,12 +20,18 @@ final class AvroCompatibility {
 
   private final Set<String> reasons = new LinkedHashSet<>();
   private final Set<Schema> explained = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final String defaultName;
   private long steps;
 
-  private AvroCompatibility() {}
+  private AvroCompatibility(String defaultName) {
+    this.defaultName = defaultName;
+  }
 
-  static List<String> reasons(Schema reader, Schema writer) {
-    AvroCompatibility check = new AvroCompatibility();
+  /**
+   * @param defaultName what the reasons call a default that the reader's field lacks
+   */
+  static List<String> reasons(Schema reader, Schema writer, String defaultName) {
+    AvroCompatibility check = new AvroCompatibility(defaultName);
     try {
       check.compare(reader, writer, "");
     } catch (AvroRuntimeException e) {
@@ -130,7 +136,11 @@ final class AvroCompatibility {
     Schema writer = found.getWriterFragment();
     switch (found.getType()) {
       case READER_FIELD_MISSING_DEFAULT_VALUE ->
-          add(path, "has no default in the reader's schema, and is missing in the writer's schema");
+          add(
+              path,
+              "has no "
+                  + defaultName
+                  + " in the reader's schema, and is missing in the writer's schema");
       case MISSING_ENUM_SYMBOLS ->
           add(
               path,

@@ -51,7 +51,7 @@ final class Flaws {
   /** A reader fails when it needs an invalid default, so such a default counts as missing. */
   List<String> whyItCantRead(Schema writer) {
     if (!validDefaults.containsValue(false)) {
-      return AvroCompatibility.reasons(root, writer);
+      return AvroCompatibility.reasons(root, writer, "default");
     }
     JsonNode tree = JsonText.schema(root.toString().getBytes(UTF_8));
     removeInvalidDefaults(root, tree);
@@ -59,9 +59,7 @@ final class Flaws {
         new Schema.Parser(NameValidator.NO_VALIDATION)
             .setValidateDefaults(false)
             .parse(tree.toString());
-    return AvroCompatibility.reasons(reader, writer).stream()
-        .map(reason -> reason.replace("has no default", "has no valid default"))
-        .toList();
+    return AvroCompatibility.reasons(reader, writer, "valid default");
   }
 
   private static List<Schema> parts(Schema type) {

@@ -237,7 +237,7 @@ final class RegistryConnection implements Transport {
         && error.getValue("error_code") instanceof Integer code
         && error.getValue("message") instanceof String message) {
       route.proxy().ifPresent(proxy -> provenProxies.put(server, proxy));
-      throw new RegistryException(
+      throw RegistryException.answered(
           code / 100 == status ? code : status,
           message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS)));
     }

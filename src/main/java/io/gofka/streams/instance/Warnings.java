@@ -1,7 +1,7 @@
 package io.gofka.streams.instance;
 
-import io.gofka.common.WarningInterval;
 import io.gofka.common.Loggers;
+import io.gofka.common.WarningInterval;
 import io.gofka.streams.access.Threads;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,6 +38,8 @@ final class Warnings {
   }
 
   private boolean isDue(Object subject) {
-    return intervals.computeIfAbsent(subject, first -> new WarningInterval(EVERY_MS)).tryBegin(threads.now().nowMs());
+    return intervals
+        .computeIfAbsent(subject, first -> new WarningInterval(EVERY_MS))
+        .tryBegin(threads.now().nowMs());
   }
 }

@@ -1,7 +1,7 @@
 package io.gofka.streams.task;
 
-import io.gofka.common.WarningInterval;
 import io.gofka.client.observe.Span;
+import io.gofka.common.WarningInterval;
 import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.BatchedState;
@@ -36,7 +36,8 @@ final class TaskContext {
   final Map<String, BatchedState> states = new LinkedHashMap<>();
 
   final List<TaskEffect> effects = new ArrayList<>();
-  private final Map<TaskEffect.Subject, WarningInterval> warnings = new EnumMap<>(TaskEffect.Subject.class);
+  private final Map<TaskEffect.Subject, WarningInterval> warnings =
+      new EnumMap<>(TaskEffect.Subject.class);
   private final boolean storesOrigins;
   private Now now;
   long skipped;
@@ -142,8 +143,9 @@ final class TaskContext {
    * @param cause may be {@code null}
    */
   void warn(TaskEffect.Subject subject, Throwable cause, Supplier<String> text) {
-    WarningInterval interval = warnings.computeIfAbsent(subject, first -> new WarningInterval(WARN_EVERY_MS));
-if (interval.tryBegin(now.nowMs())) {
+    WarningInterval interval =
+        warnings.computeIfAbsent(subject, first -> new WarningInterval(WARN_EVERY_MS));
+    if (interval.tryBegin(now.nowMs())) {
       effects.add(new TaskEffect.Warning(subject, text.get(), Optional.ofNullable(cause)));
     }
   }

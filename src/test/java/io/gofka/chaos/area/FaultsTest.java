@@ -14,6 +14,7 @@ import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.ClusterEvent;
+import io.gofka.dashboard.cluster.NoReport;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.Report;
@@ -228,7 +229,7 @@ class FaultsTest {
             Set.of(Role.BROKER),
             address,
             0,
-            Optional.of("it doesn't answer"),
+            Optional.of(new NoReport(NoReport.Kind.LATE, "it doesn't answer")),
             new Report()));
   }
 

@@ -3,10 +3,8 @@ package io.gofka.cli.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class AgesTest {
   @ParameterizedTest
@@ -24,6 +22,4 @@ class AgesTest {
   void twoUnitsAreShownAtMost(long ms, String text) {
     assertEquals(text, Ages.text(Duration.ofMillis(ms)));
   }
-
-  
 }

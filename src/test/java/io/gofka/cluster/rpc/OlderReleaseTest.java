@@ -1,6 +1,7 @@
 package io.gofka.cluster.rpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.cluster.rpc.metadata.Leaders;
@@ -83,6 +84,7 @@ class OlderReleaseTest {
     ApiException refused =
         assertThrows(ApiException.class, () -> looking.call(() -> question.get().mapEmpty()));
     assertEquals("runs a release without reports", refused.getMessage());
+    assertInstanceOf(ReportLinks.OldReleaseException.class, refused);
     assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.errorCode());
     assertEquals(List.of(), List.copyOf(unknown));
   }

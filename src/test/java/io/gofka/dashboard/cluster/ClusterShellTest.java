@@ -127,7 +127,7 @@ class ClusterShellTest {
     }
 
     private Optional<String> lost(String nodeId) {
-      return on(() -> Future.succeededFuture(shell.nodes().get(nodeId).lost()));
+      return on(() -> Future.succeededFuture(shell.nodes().get(nodeId).lost().map(NoReport::why)));
     }
   }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,9 @@ class FollowedNodeTest {
   void nodeIsLostAfterTwoSecondsWithoutNewsAndKeepsItsLastReport() {
     whole(1, report(1, 1), START_MS);
     assertEquals(Optional.empty(), node.lost(START_MS + 1_999));
-    assertEquals(Optional.of("it doesn't answer"), node.lost(START_MS + 2_000));
+    assertEquals(
+        Optional.of(new NoReport(NoReport.Kind.LATE, "it doesn't answer")),
+        node.lost(START_MS + 2_000));
     assertEquals(report(1, 1), node.report().json());
     assertEquals(AT_MS + START_MS, node.heardAtMs());
   }
@@ -63,8 +67,12 @@ class FollowedNodeTest {
   void endedProcessIsLostAtOnceAndItsSuccessorComesBackByItself() {
     whole(1, report(1, 1), START_MS);
     assertTrue(node.asks(START_MS + 1));
-    node.onFailure("its process has ended", true, START_MS + 1);
-    assertEquals(Optional.of("its process has ended"), node.lost(START_MS + 1));
+    node.onFailure(
+        NoReport.of(new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "its process has ended")),
+        START_MS + 1);
+    assertEquals(
+        Optional.of(new NoReport(NoReport.Kind.GONE, "its process has ended")),
+        node.lost(START_MS + 1));
 
     assertFalse(node.asks(START_MS + 250));
     assertEquals(0, node.known());
@@ -77,9 +85,13 @@ class FollowedNodeTest {
   void brokenConnectionIsNoLossWhenReportsGoOnInTime() {
     whole(1, report(1, 1), START_MS);
     assertTrue(node.asks(START_MS + 1));
-    node.onFailure("the connection broke", false, START_MS + 1);
+    node.onFailure(
+        NoReport.of(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "the connection broke")),
+        START_MS + 1);
     assertEquals(Optional.empty(), node.lost(START_MS + 1_000));
-    assertEquals(Optional.of("the connection broke"), node.lost(START_MS + 2_000));
+    assertEquals(
+        Optional.of(new NoReport(NoReport.Kind.LATE, "the connection broke")),
+        node.lost(START_MS + 2_000));
   }
 
   @Test
@@ -87,7 +99,9 @@ class FollowedNodeTest {
     long nowMs = START_MS;
     for (int i = 0; i < 100; i++) {
       assertTrue(node.asks(nowMs));
-      node.onFailure("its process has ended", true, nowMs);
+      node.onFailure(
+          NoReport.of(new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "its process has ended")),
+          nowMs);
       nowMs += 1_000;
     }
   }

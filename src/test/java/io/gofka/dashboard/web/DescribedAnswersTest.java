@@ -20,9 +20,9 @@ class DescribedAnswersTest {
   /** Method, path as described, and optionally a query or body. */
   private static final String REQUESTS =
       """
-      POST /topics {'name':'orders','partitions':1}
+      POST /topics {'name':'orders','partitions':1,'settings':{'retention.bytes':'10240MiB'}}
       POST /topics/{topic}/records {'key':'k','value':'v'}
-      PUT /topics/{topic}/settings {'set':{'retention.ms':'86400000'}}
+      PUT /topics/{topic}/settings {'set':{'retention.ms':'1h30m'}}
       PUT /brokers/{broker}/settings {'set':{'log.retention.ms':'86400000'}}
       POST /groups/{group}/move {'topic':'orders','to':'start'}
       POST /schemas/{subject} {'schema':'{\\'type\\':\\'record\\',\\'name\\':\\'A\\',\\'fields\\':[]}'}

@@ -268,7 +268,7 @@ class NodeConfigReaderTest {
           broker.heartbeat_interval: 0         | a duration
           broker.heartbeat_interval: 5s        | less than kraft.timeout, which is 5s
           broker.metadata_interval: 5 parsecs  | a duration
-          broker.max_lag_timeout: 1.0005s      | a duration
+          broker.max_lag_timeout: 0.0005s      | a duration
           broker.consumer_group.joining_duration: 400d | a whole number (32 bits)
           kraft.timeout: 100ms                 | more than broker.heartbeat_interval
           kraft.timeout: -5s                   | a duration

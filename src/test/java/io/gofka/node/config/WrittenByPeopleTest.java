@@ -152,6 +152,13 @@ class WrittenByPeopleTest {
   }
 
   @Test
+  void kafkasSizesMayHaveAUnit() {
+    NodeConfig config = files().read("a.yaml", "kafka.log.retention.bytes: 10240MiB");
+    assertEquals(
+        10L << 30, TopicConfig.of(config.kafka(), Map.of()).get(TopicConfigs.RETENTION_BYTES));
+  }
+
+  @Test
   void kafkasTimesMayHaveAUnit() {
     NodeConfig config = files().read("a.yaml", "kafka: {log.retention.ms: 7d, log.roll.ms: 5 min}");
     assertEquals(

@@ -25,11 +25,26 @@ class ModulesIT {
   @Test
   void modulesDoWhatTheirTestsSay() throws IOException {
     BROWSER.open(Browser.pageOf(NODE.broker()) + "/");
-    Object results = BROWSER.run("return (async () => {" + script() + "})()");
+    Object results =
+        BROWSER.run("return (async () => {" + resource("/dashboard/modules.js") + "})()");
     Map<Object, Object> failures = new TreeMap<>((Map<?, ?>) results);
     assertEquals(true, failures.size() > 5, "tests that have run: " + failures.keySet());
     failures.values().removeIf(""::equals);
     assertEquals(Map.of(), failures);
+  }
+
+  @Test
+  void pageReadsUnitsAsTheNodeDoes() throws IOException {
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/");
+    for (String line : resource("/units.csv").lines().skip(1).toList()) {
+      String[] cells = line.split(" \\| ", -1);
+      for (String text : cells[1].split(";", -1)) {
+        String script =
+            "return import('/js/units.js').then(units => units.written('%s', '%s'))"
+                .formatted(cells[0], text);
+        assertEquals(cells[2].equals("-") ? text : cells[2], BROWSER.run(script), text);
+      }
+    }
   }
 
   @Test
@@ -81,8 +96,8 @@ class ModulesIT {
     assertTrue(BROWSER.url().endsWith("/manual/deploy#sizing"), BROWSER.url());
   }
 
-  private static String script() throws IOException {
-    try (InputStream stream = ModulesIT.class.getResourceAsStream("/dashboard/modules.js")) {
+  private static String resource(String name) throws IOException {
+    try (InputStream stream = ModulesIT.class.getResourceAsStream(name)) {
       assertNotNull(stream);
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -534,7 +534,9 @@ class KerberosIT {
     Kdc away = kdc.withClockAhead(0);
     away.close();
 
-    assertTold("the KDC can't be reached", gofka(away, "doctor --user Ann --keytab " + annKeytab));
+    var doctor = gofka(away, "doctor --user Ann --keytab " + annKeytab);
+    assertTold("the KDC can't be reached", doctor);
+    assertTold("kvno", doctor);
   }
 
   @Test

@@ -30,8 +30,14 @@ import java.util.SplittableRandom;
  * until {@link #close(String)}. To be used on one event loop only.
  */
 public final class ReportLinks {
-  /** Message of the error UNSUPPORTED_VERSION for a node of an older release. */
-  public static final String OLD_RELEASE = "runs a release without reports";
+  /** The node belongs to the cluster, but its release has no reports. */
+  public static final class OldReleaseException extends ApiException {
+    private static final long serialVersionUID = 1L;
+
+    private OldReleaseException() {
+      super(ErrorCode.UNSUPPORTED_VERSION, "runs a release without reports");
+    }
+  }
 
   private final Vertx vertx;
   private final Bus bus;
@@ -110,7 +116,7 @@ public final class ReportLinks {
 
   private static Future<Void> requireReports(NodeConnection connection) {
     return connection.version() < Limits.DASHBOARD_VERSION
-        ? Future.failedFuture(new ApiException(ErrorCode.UNSUPPORTED_VERSION, OLD_RELEASE))
+        ? Future.failedFuture(new OldReleaseException())
         : Future.succeededFuture();
   }
 

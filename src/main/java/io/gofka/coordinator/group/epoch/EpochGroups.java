@@ -120,7 +120,7 @@ public final class EpochGroups<G extends EpochGroup<?, ?>> {
     String actual = table.find(groupId).map(Group::type).orElse(GroupType.CLASSIC.toString());
     String text =
         isTaken(groupId)
-            ? " is not a " + type + " group. It is a " + actual + " group."
+            ? " is not a " + type + " group." + GroupType.errorSuffix(actual)
             : " not found.";
     return new ApiException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + text);
   }

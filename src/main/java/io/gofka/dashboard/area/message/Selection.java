@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.common.Units;
 import io.gofka.client.Gofka;
 import io.gofka.client.Position;
+import io.gofka.common.Units;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.tools.inspect.DataFormat;
 import io.gofka.tools.inspect.DecodedRecord;
@@ -21,8 +21,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,7 +43,6 @@ record Selection(
     Optional<String> key,
     RecordFilter filter,
     List<Field> columns) {
-  
 
   /**
    * Reads {@code topic}, {@code p}, {@code from} and {@code until} (a time in ISO 8601, or an age
@@ -141,7 +138,8 @@ record Selection(
 
   private static Position time(String name, String text) {
     Optional<Long> ageMs = Units.durationMs(text.toLowerCase(Locale.ROOT));
-if (ageMs.isPresent()) { return Position.ago(Duration.ofMillis(ageMs.get()));
+    if (ageMs.isPresent()) {
+      return Position.ago(Duration.ofMillis(ageMs.get()));
     }
     try {
       return Position.at(Instant.parse(text));

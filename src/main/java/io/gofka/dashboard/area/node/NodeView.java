@@ -92,7 +92,7 @@ final class NodeView implements View {
             .ifPresent(it -> shown.put("setAside", RecordJson.of(it)));
       }
     } else {
-      shown.put("lost", node.lost().get());
+      shown.put("lost", node.lost().get().why());
     }
     return shown;
   }

@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.topic;
 
-import io.gofka.common.SettingValues;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.value.NamedResource;
+import io.gofka.common.SettingValues;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
@@ -10,6 +10,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigSet;
 import io.gofka.platform.config.ConfigType;
+import io.gofka.platform.config.ValueForm;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
@@ -25,8 +26,6 @@ public final class SettingChanges {
   public static final Field RESET =
       Field.optional("reset", Field.Type.LIST, "Names of settings that lose their own value.");
 
-  private static final String ONE_OF = "one of ";
-
   private SettingChanges() {}
 
   /** All values that are allowed, when there are few. */
@@ -34,9 +33,7 @@ public final class SettingChanges {
     if (key.type() == ConfigType.BOOLEAN) {
       return List.of("false", "true");
     }
-    return key.allowed().startsWith(ONE_OF)
-        ? List.of(key.allowed().substring(ONE_OF.length()).split(", "))
-        : List.of();
+    return key.form() instanceof ValueForm.Choice choice ? choice.words() : List.of();
   }
 
   /** Carries out the fields {@link #SET} and {@link #RESET}. */
@@ -47,7 +44,8 @@ public final class SettingChanges {
     String undone = "The settings of " + owner + " were not changed.";
     Map<String, String> changed = new TreeMap<>();
     for (Map.Entry<String, Object> each : wanted.object("set")) {
-      changed.put(each.getKey(), SettingValues.parse(each.getKey(), String.valueOf(each.getValue())));
+      changed.put(
+          each.getKey(), SettingValues.parse(each.getKey(), String.valueOf(each.getValue())));
       keys.find(each.getKey())
           .filter(key -> !key.sensitive() && key.check(changed.get(each.getKey())).isPresent())
           .ifPresent(key -> refuse(undone, key, changed.get(each.getKey())));

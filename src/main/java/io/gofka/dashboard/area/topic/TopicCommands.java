@@ -1,9 +1,9 @@
 package io.gofka.dashboard.area.topic;
 
-import io.gofka.common.SettingValues;
 import io.gofka.client.Gofka;
 import io.gofka.client.NewTopic;
 import io.gofka.client.Position;
+import io.gofka.common.SettingValues;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -139,7 +139,10 @@ final class TopicCommands {
       topic = topic.replicas((int) copies.getAsLong());
     }
     for (Map.Entry<String, Object> setting : wanted.object("settings")) {
-      topic = topic.setting(setting.getKey(), SettingValues.parse(setting.getKey(), String.valueOf(setting.getValue())));
+      topic =
+          topic.setting(
+              setting.getKey(),
+              SettingValues.parse(setting.getKey(), String.valueOf(setting.getValue())));
     }
     return topic;
   }

@@ -10,10 +10,8 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /** Kind, version and checksum around a body. The checksum also reveals another object's bytes. */
-public final class Envelope {
+final class Envelope {
   static final int BYTES = 2 * Integer.BYTES;
-
-  private static final String DAMAGED = " is damaged: ";
 
   private Envelope() {}
 
@@ -47,21 +45,10 @@ public final class Envelope {
       require(!in.hasRemaining(), "it has bytes after its end");
       return read;
     } catch (BufferUnderflowException | ArithmeticException impossible) {
-      throw damaged(key, "a number in it is impossible");
+      throw new DamagedObjectException(key, "a number in it is impossible");
     } catch (IllegalArgumentException refused) {
-      throw damaged(key, refused.getMessage());
+      throw new DamagedObjectException(key, refused.getMessage());
     }
-  }
-
-  public static ApiException damaged(ObjectKey key, String why) {
-    return new ApiException(
-        ErrorCode.KAFKA_STORAGE_ERROR,
-        "The object " + key + DAMAGED + why + ". Put it back from a backup of the bucket.");
-  }
-
-  /** False for the format of a later release: such an object must not be replaced. */
-  public static boolean isDamage(Throwable failure) {
-    return failure instanceof ApiException && failure.getMessage().contains(DAMAGED);
   }
 
   /** A count from the object, checked before anything is allocated for it. */

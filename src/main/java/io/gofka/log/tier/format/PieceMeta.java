@@ -89,7 +89,7 @@ public record PieceMeta(
    */
   public ProducerState producerState(ObjectKey key, long timestampMs, ProducerMemory memory) {
     return ProducerState.decode(producers, timestampMs, memory)
-        .orElseThrow(() -> Envelope.damaged(key, "its producers can't be read"));
+        .orElseThrow(() -> new DamagedObjectException(key, "its producers can't be read"));
   }
 
   public byte[] encode(ObjectKey key) {
@@ -120,7 +120,7 @@ public record PieceMeta(
     PieceMeta meta = decode(piece.metaKey(), object);
     if (meta.chunks.get(0).endOffset() <= piece.baseOffset()
         || !meta.piece(piece.key(), piece.baseOffset(), piece.uploadedMs()).equals(piece)) {
-      throw Envelope.damaged(piece.metaKey(), "it doesn't match the manifest");
+      throw new DamagedObjectException(piece.metaKey(), "it doesn't match the manifest");
     }
     return meta;
   }

@@ -2,7 +2,7 @@ package io.gofka.log.tier.verify;
 
 import io.gofka.common.ApiException;
 import io.gofka.log.tier.TierObjects;
-import io.gofka.log.tier.format.Envelope;
+import io.gofka.log.tier.format.DamagedObjectException;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
@@ -174,12 +174,10 @@ final class PartitionCheck {
   private <T> Optional<T> read(Expected object, Supplier<T> download) {
     try {
       return Optional.of(download.get());
-    } catch (ApiException undecodable) {
-      if (Envelope.isDamage(undecodable)) {
-        report(object, State.DAMAGED, "Its checksum or its content is wrong.");
-      } else { // The format of a later release is no reason to give up records.
-        report(object, State.UNREADABLE, undecodable.getMessage());
-      }
+    } catch (DamagedObjectException damaged) {
+      report(object, State.DAMAGED, "Its checksum or its content is wrong.");
+    } catch (ApiException laterFormat) { // No reason to give up records.
+      report(object, State.UNREADABLE, laterFormat.getMessage());
     } catch (BucketException failed) {
       if (failed.isMissingObject()) {
         report(object, State.MISSING, "");

@@ -160,6 +160,6 @@ final class YamlLayout {
 
   private Mistake wrong(int index, String name, String problem) {
     String where = file + ":" + (index + 1);
-    return new Mistake(where, name, "", problem, where + ": " + name + " " + problem);
+    return new Mistake(where, name, "", problem, name + " " + problem);
   }
 }

@@ -1,12 +1,12 @@
 package io.gofka.tools.clusterfile.format;
 
 import io.gofka.common.Scram;
+import io.gofka.common.SettingValues;
 import io.gofka.common.UserGroupNames;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.AclWords.Resource;
 import io.gofka.tools.admin.Quota;
-import io.gofka.common.SettingValues;
 import io.gofka.tools.clusterfile.ClusterFile.Limits;
 import io.gofka.tools.clusterfile.ClusterFile.User;
 import io.gofka.tools.clusterfile.ClusterFile.UserGroup;

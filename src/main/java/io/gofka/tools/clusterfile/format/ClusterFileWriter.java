@@ -3,13 +3,13 @@ package io.gofka.tools.clusterfile.format;
 import static io.gofka.tools.clusterfile.format.ClusterFileReader.SETTINGS;
 
 import io.gofka.common.Scram;
+import io.gofka.common.SettingValues;
 import io.gofka.schema.Reference;
 import io.gofka.schema.Schema;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.AclWords.Resource;
 import io.gofka.tools.admin.Quota;
-import io.gofka.common.SettingValues;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.Settings;

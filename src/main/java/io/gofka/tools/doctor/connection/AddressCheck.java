@@ -110,7 +110,8 @@ final class AddressCheck {
         onGreeted(new GreetingCheck(address, tls(), probes, threads, patience).run(socket));
         return logIn(probes, versions);
       } catch (IOException notConnected) {
-        failure = failure == null || isRefusal(notConnected) ? notConnected : failure;
+        failure =
+            failure == null || ConnectionFailure.isRefused(notConnected) ? notConnected : failure;
       }
       if (Clock.SYSTEM.nowMs() >= endMs) {
         break;
@@ -119,12 +120,8 @@ final class AddressCheck {
     throw notConnected(failure);
   }
 
-  private static boolean isRefusal(IOException failure) {
-    return ConnectionFailure.reason(failure).equals("connection refused");
-  }
-
   private Obstacle notConnected(IOException failure) {
-    if (isRefusal(failure)) {
+    if (ConnectionFailure.isRefused(failure)) {
       return new Obstacle(
           Check.PORT,
           Cause.PORT_CLOSED,

@@ -67,7 +67,7 @@ record LoginCauses(HostPort address, ClientSecurity security) {
   /** The client's own message has the remedy for each cause that it knows. */
   private Optional<Obstacle> ofKerberos(Kind kind, Throwable failure) {
     if (security.login().filter(Login::isKerberos).isEmpty()
-        || !(kind == Kind.LOGIN_REFUSED || Words.reason(failure).contains("can't log in"))) {
+        || !(Failures.original(failure) instanceof ClientException known && known.isOfLogin())) {
       return Optional.empty();
     }
     return Optional.of(

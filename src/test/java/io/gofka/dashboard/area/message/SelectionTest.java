@@ -80,4 +80,11 @@ class SelectionTest {
     var refused = assertThrows(IllegalArgumentException.class, () -> of(query));
     assertTrue(refused.getMessage().startsWith(message), refused.getMessage());
   }
+
+  @Test
+  void agesHaveTheFormsOfAllDurations() {
+    assertEquals(Position.ago(Duration.ofMinutes(90)), of("from=1h30m").from());
+    assertEquals(Position.ago(Duration.ofDays(7)), of("until=1w").until());
+    assertEquals(Position.ago(Duration.ofMinutes(10)), of("from=10M").from());
+  }
 }

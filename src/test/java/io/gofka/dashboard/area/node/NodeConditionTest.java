@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Role;
 import io.gofka.dashboard.area.node.NodeCondition.Level;
+import io.gofka.dashboard.cluster.NoReport;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.Report;
 import io.gofka.metadata.image.BrokerImage;
@@ -26,7 +27,9 @@ class NodeConditionTest {
         Set.of(Role.BROKER),
         Optional.empty(),
         silentMs < 0 ? 0 : NOW_MS - silentMs,
-        silentMs == 0 ? Optional.empty() : Optional.of("connection refused"),
+        silentMs == 0
+            ? Optional.empty()
+            : Optional.of(new NoReport(NoReport.Kind.GONE, "connection refused")),
         new Report());
   }
 
@@ -101,7 +104,8 @@ class NodeConditionTest {
               Set.of(Role.BROKER, Role.CONTROLLER),
               Optional.empty(),
               heardAtMs,
-              Optional.of("runs a release without reports"),
+              Optional.of(
+                  new NoReport(NoReport.Kind.OLD_RELEASE, "runs a release without reports")),
               new Report());
       for (NodeCondition condition :
           java.util.List.of(

@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Role;
+import io.gofka.dashboard.cluster.NoReport;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.Report;
 import io.gofka.dashboard.cluster.TestCluster;
@@ -76,7 +77,7 @@ class NodesSentenceTest {
             other.roles(),
             Optional.empty(),
             0,
-            Optional.of("runs a release without reports"),
+            Optional.of(new NoReport(NoReport.Kind.OLD_RELEASE, "runs a release without reports")),
             new Report()));
     assertEquals(
         "1 of 2 nodes runs an older release. That release has no reports; its figures come with the"

@@ -133,7 +133,7 @@ class ClusterFileReaderTest {
             "c.yaml:13: cluster can only be true; otherwise leave it out",
             "c.yaml:14: 'write' is not an operation on a group; these are: read, delete, describe, describe-configs, alter-configs, all",
             "c.yaml:15: host is an IP address, a subnet or *, not 'db1'",
-            "c.yaml:17: producer_byte_rate is a number or a size such as 1MiB, not '1MB'",
+            "c.yaml:17: producer_byte_rate is a number or a size such as 1MiB, not '1M'",
             "c.yaml:18: the quota user=a is already in line 17",
             "c.yaml:22: none.avsc: the file doesn't exist",
             "c.yaml:23: a version has both id and version, or neither",
@@ -158,7 +158,7 @@ class ClusterFileReaderTest {
               - {principal: a, allow: write, group: g}
               - {principal: a, allow: read, group: g, host: db1}
             quotas:
-              - {user: a, limits: {producer_byte_rate: 1MB}}
+              - {user: a, limits: {producer_byte_rate: 1M}}
               - {user: a, limits: {request_percentage: 5}}
             schemas:
               s:

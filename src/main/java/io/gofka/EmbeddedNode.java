@@ -87,7 +87,8 @@ public final class EmbeddedNode implements AutoCloseable {
   /**
    * Stops the node, and returns when its data is in a clean state.
    *
-   * @throws IllegalStateException when it did not stop cleanly; no data is lost
+   * @throws IllegalStateException when it did not stop cleanly, as when a disk hangs for a minute;
+   *     no data is lost
    */
   @Override
   public void close() {

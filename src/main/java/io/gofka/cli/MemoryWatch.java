@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,16 +106,8 @@ public final class MemoryWatch {
     if (failure instanceof OutOfMemoryError) {
       end();
     }
-    if (!isLateResult(failure)) {
-      System.err.print("Exception in thread \"" + thread.getName() + "\" ");
-      failure.printStackTrace();
-    }
-  }
-
-  /** A worker can outlast the node's stop. No event loop is left to take its result then. */
-  static boolean isLateResult(Throwable failure) {
-    return failure instanceof RejectedExecutionException
-        && "event executor terminated".equals(failure.getMessage());
+    System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+    failure.printStackTrace();
   }
 
   /** Without a clean stop, which needs memory. The next start recovers as after a crash. */

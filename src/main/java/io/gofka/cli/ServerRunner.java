@@ -198,9 +198,6 @@ public final class ServerRunner {
   private static void stop(RunningNode node, Logger log) {
     try {
       node.awaitTurnToStop().toCompletionStage().toCompletableFuture().get();
-      if (Loggers.isLogback()) {
-        LateResultFilter.install();
-      }
       node.stop()
           .toCompletionStage()
           .toCompletableFuture()

@@ -2,15 +2,8 @@ package io.gofka.node;
 
 import io.gofka.common.internals.Channels;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
-import io.netty.channel.DefaultChannelPromise;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SingleThreadIoEventLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.channels.ClosedChannelException;
@@ -18,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadFactory;
 
 /**
  * All connections and open ports of one Vert.x instance, so that they can be cut as those of a
@@ -29,41 +20,20 @@ final class Connections {
   private final Map<Channel, EventLoop> open = new ConcurrentHashMap<>();
   private volatile boolean cut;
 
-  /** Event loops that tell this object about their channels. */
-  EventLoopGroup loops(int threads, ThreadFactory factory, IoHandlerFactory io) {
-    return new MultiThreadIoEventLoopGroup(threads, factory, io) {
-      @Override
-      protected IoEventLoop newChild(Executor executor, IoHandlerFactory ioOfLoop, Object... more) {
-        return new Loop(this, executor, ioOfLoop);
-      }
-    };
-  }
-
-  private final class Loop extends SingleThreadIoEventLoop {
-    Loop(MultiThreadIoEventLoopGroup group, Executor executor, IoHandlerFactory io) {
-      super(group, executor, io);
+  /** Notes a channel that is being registered. After the cut, closes it and returns false. */
+  boolean admit(ChannelPromise registration, EventLoop loop) {
+    Channel channel = registration.channel();
+    open.put(channel, loop);
+    channel.closeFuture().addListener(closed -> open.remove(channel));
+    if (!cut) { // Only now, because cut() may not have seen this channel.
+      return true;
     }
-
-    @Override
-    public ChannelFuture register(Channel channel) {
-      return register(new DefaultChannelPromise(channel, this));
+    open.remove(channel);
+    channel.unsafe().closeForcibly();
+    if (channel.parent() == null) { // Otherwise Netty would log that it can't accept a client.
+      registration.tryFailure(new ClosedChannelException());
     }
-
-    @Override
-    public ChannelFuture register(ChannelPromise promise) {
-      Channel channel = promise.channel();
-      open.put(channel, this);
-      channel.closeFuture().addListener(closed -> open.remove(channel));
-      if (cut) { // Only now, because cut() may not have seen this channel.
-        open.remove(channel);
-        Channels.closeUnregistered(channel);
-        // Netty would log that a client could not be accepted.
-        return channel.parent() == null
-            ? promise.setFailure(new ClosedChannelException())
-            : promise;
-      }
-      return super.register(promise);
-    }
+    return false;
   }
 
   /** Cuts all of them; completes when that is done. */

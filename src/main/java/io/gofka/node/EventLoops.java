@@ -1,5 +1,7 @@
 package io.gofka.node;
 
+import io.gofka.common.internals.Contexts;
+import io.gofka.common.internals.Deployments;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
@@ -8,12 +10,12 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -39,6 +41,7 @@ public final class EventLoops {
   private final List<EventLoop> data;
   private final EventLoop control;
   private final EventLoop page;
+  private volatile boolean refusesStarts;
 
   /**
    * @param loops those for data, then the others
@@ -118,19 +121,27 @@ public final class EventLoops {
     vertx.blockedThreadChecker().setThreadBlockedHandler(log::onLongEvent);
   }
 
-  /** A running verticle with its context. */
-  public record Deployed(Deployable verticle, ContextInternal context) {
+  /**
+   * A running verticle.
+   *
+   * @param outside belongs to no verticle. The steps after a start or a stop run there, so that
+   *     their timers don't end with this verticle.
+   */
+  public record Deployed(Deployable verticle, Context context, Context outside) {
+    private Future<Deployed> start() {
+      return call(context, () -> verticle.deploy(context).map(this))
+          .recover(cause -> close().transform(closed -> Future.failedFuture(cause)));
+    }
+
+    /** Stops the verticle, and then ends its timers, listeners, sockets and worker pools. */
     public Future<?> stop() {
-      Promise<Object> stopped = Promise.promise();
-      context.runOnContext(
-          v -> {
-            try {
-              verticle.undeploy(context).onComplete(done -> stopped.handle(done.mapEmpty()));
-            } catch (Exception failure) {
-              stopped.fail(failure);
-            }
-          });
-      return stopped.future();
+      return call(
+          outside,
+          () -> call(context, () -> verticle.undeploy(context).mapEmpty()).eventually(this::close));
+    }
+
+    private Future<Void> close() {
+      return context.owner().undeploy(context.deploymentID());
     }
   }
 
@@ -144,23 +155,32 @@ public final class EventLoops {
 
   /** A new context on a data loop. */
   public Context dataContext(int loop) {
-    return vertx.contextBuilder().withEventLoop(data.get(loop)).build();
+    return Contexts.createOn(vertx, data.get(loop));
   }
 
   /** Runs an action on a data loop. */
   <T> Future<T> callOnDataLoop(int loop, Supplier<Future<T>> action) {
-    return call(data.get(loop), action);
+    return call(dataContext(loop), action::get);
   }
 
   /** Runs an action on the control loop. */
   public <T> Future<T> callOnControlLoop(Supplier<Future<T>> action) {
-    return call(control, action);
+    return call(Contexts.createOn(vertx, control), action::get);
   }
 
-  private <T> Future<T> call(EventLoop loop, Supplier<Future<T>> action) {
-    ContextInternal context = vertx.contextBuilder().withEventLoop(loop).build();
+  /** The future completes on the context. It is not bound to the context, and so may outlive it. */
+  private static <T> Future<T> call(Context context, Callable<Future<T>> action) {
     Promise<T> done = Promise.promise();
-    context.runOnContext(v -> action.get().onComplete(done));
+    Promise<T> onContext = Contexts.promise(context);
+    onContext.future().onComplete(done);
+    context.runOnContext(
+        v -> {
+          try {
+            action.call().onComplete(onContext);
+          } catch (Exception failure) {
+            onContext.fail(failure);
+          }
+        });
     return done.future();
   }
 
@@ -172,20 +192,33 @@ public final class EventLoops {
     return start(page, verticle);
   }
 
+  /**
+   * From now on, starts fail. A verticle whose start is under way stops as soon as it has started.
+   */
+  void refuseStarts() {
+    refusesStarts = true;
+  }
+
   private Future<Deployed> start(EventLoop loop, Deployable verticle) {
-    ContextInternal context = vertx.contextBuilder().withEventLoop(loop).build();
-    Promise<Deployed> started = Promise.promise();
-    context.runOnContext(
-        v -> {
-          try {
-            verticle
-                .deploy(context)
-                .onSuccess(done -> started.complete(new Deployed(verticle, context)))
-                .onFailure(started::fail);
-          } catch (Exception failure) {
-            started.fail(failure);
-          }
-        });
-    return started.future();
+    if (refusesStarts) {
+      return refused();
+    }
+    Context outside = Contexts.createOn(vertx, loop);
+    return call(
+        outside,
+        () ->
+            Deployments.open(outside)
+                .compose(context -> new Deployed(verticle, context, outside).start())
+                .compose(this::keepUnlessRefused));
+  }
+
+  private Future<Deployed> keepUnlessRefused(Deployed started) {
+    return refusesStarts
+        ? started.stop().transform(stopped -> refused())
+        : Future.succeededFuture(started);
+  }
+
+  private static Future<Deployed> refused() {
+    return Future.failedFuture(new IllegalStateException("the node is stopping"));
   }
 }

@@ -6,6 +6,7 @@ import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Loggers;
 import io.gofka.common.MovableClock;
+import io.gofka.common.internals.Contexts;
 import io.gofka.common.tls.FileTls;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.LogAddresses;
@@ -26,6 +27,7 @@ import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Registry;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -85,7 +87,8 @@ public final class GofkaNode implements RunningNode {
   private final NodeBroker broker;
   private final NodeHttp http;
   private volatile Optional<URI> page = Optional.empty();
-  private Optional<Future<Void>> end = Optional.empty();
+  private final NodeStop ending;
+  private boolean isStopping;
   private final Runnable ignoreClock;
 
   private GofkaNode(
@@ -99,7 +102,10 @@ public final class GofkaNode implements RunningNode {
     this.directories = directories;
     EventLoops loops = EventLoops.of(vertx, EventLoops.dataLoops(run.processors()));
     this.stages = new Stages(loops);
+    this.ending = new NodeStop(stages, vertx, directories);
     Bus bus = new Bus(vertx);
+    // The audit log's timer must not end with the listener whose request has set it.
+    Context auditLoop = loops.dataContext(0);
     Promise<String> broken = Promise.promise();
     this.context =
         new NodeContext(
@@ -112,7 +118,8 @@ public final class GofkaNode implements RunningNode {
             new LogShards(run.processors()),
             new NodePermissions(
                 vertx, bus, loops, config.kafka(), config.server().nodeId(), broken),
-            new AuditLog((delayMs, action) -> vertx.setTimer(delayMs, id -> action.run())),
+            new AuditLog(
+                (delayMs, action) -> Contexts.setTimer(auditLoop, delayMs, id -> action.run())),
             broken);
     this.traffic = new NodeTraffic(bus, loops);
     this.registration = new NodeRegistration(bus, config, context.incarnationId());
@@ -305,26 +312,27 @@ public final class GofkaNode implements RunningNode {
         : Future.succeededFuture();
   }
 
-  /** Completes when all who wait for a date have done what is due then. */
+  /**
+   * Completes when all who wait for a date have done what is due then. A node that starts or stops
+   * meanwhile compacts its logs later.
+   */
   private CompletionStage<Void> onClockMoved(MovableClock.Moved moved) {
-    context.bus().announce(PlatformAddresses.CLOCK_MOVED, moved);
-    Future<Void> told = context.bus().delivered(PlatformAddresses.CLOCK_MOVED);
-    return (config.server().isBroker() ? told.compose(v -> compacted()) : told).toCompletionStage();
+    return ending.unlessStopped(() -> catchUpWith(moved)).otherwiseEmpty().toCompletionStage();
   }
 
-  /** A node that starts or stops meanwhile compacts its logs later. */
-  private Future<Void> compacted() {
-    return context
-        .bus()
-        .request(LogAddresses.LOG_AWAIT_CLEAN, new CleanLog.AwaitAll())
-        .otherwiseEmpty();
+  private Future<Void> catchUpWith(MovableClock.Moved moved) {
+    bus().announce(PlatformAddresses.CLOCK_MOVED, moved);
+    Future<Void> told = bus().delivered(PlatformAddresses.CLOCK_MOVED);
+    return isBroker()
+        ? told.compose(v -> bus().request(LogAddresses.LOG_AWAIT_CLEAN, new CleanLog.AwaitAll()))
+        : told;
   }
 
   /** Asks the dashboard, as the page of another node does. */
   public Future<JsonObject> ask(String call, JsonObject request) {
-    return context
-        .bus()
-        .request(ReportAddresses.DASHBOARD_CALL, new PassedCall(call, request.toBuffer()))
+    PassedCall passed = new PassedCall(call, request.toBuffer());
+    return ending
+        .unlessStopped(() -> bus().request(ReportAddresses.DASHBOARD_CALL, passed))
         .map(JsonObject::new);
   }
 
@@ -358,7 +366,7 @@ public final class GofkaNode implements RunningNode {
     return broker.registry();
   }
 
-  /** For tests that send requests to single verticles. */
+  /** Also for tests that send requests to single verticles. */
   Bus bus() {
     return context.bus();
   }
@@ -375,34 +383,35 @@ public final class GofkaNode implements RunningNode {
 
   @Override
   public synchronized Future<Void> awaitTurnToStop() {
-    if (end.isPresent() || broken().isComplete()) {
+    if (isStopping || broken().isComplete()) {
       return Future.succeededFuture();
     }
-    return context
-        .bus()
-        .request(CommandAddresses.STOPPING, new AskToStop.Stopping())
+    return ending
+        .unlessStopped(() -> bus().request(CommandAddresses.STOPPING, new AskToStop.Stopping()))
         .<Void>mapEmpty()
         .otherwiseEmpty();
   }
 
   @Override
   public synchronized Future<Void> stop() {
-    ignoreClock.run();
-    if (end.isEmpty()) {
-      end =
-          Optional.of(
-              broker
-                  .shutDown()
-                  .compose(
-                      epoch -> stages.stop().map(clean -> clean ? epoch : OptionalLong.empty()))
-                  // Only now are the logs completely on disk.
-                  .onSuccess(directories::storeCleanEpoch)
-                  .transform(stopped -> others.loaded())
-                  .transform(loaded -> context.vertx().close())
-                  .onComplete(closed -> directories.close())
-                  .mapEmpty());
+    return stopAfter(broker::shutDown);
+  }
+
+  /**
+   * @param departure from the cluster; completes with the epoch of a controlled shutdown
+   */
+  private Future<Void> stopAfter(Supplier<Future<OptionalLong>> departure) {
+    if (!isStopping) {
+      isStopping = true;
+      ignoreClock.run();
+      departure.get().onComplete(ending::begin, cause -> ending.begin(OptionalLong.empty()));
     }
-    return end.get();
+    return ending.ended();
+  }
+
+  /** For tests: as if the stop's time limit had passed. */
+  void giveUpStop() {
+    ending.giveUp();
   }
 
   /**
@@ -411,19 +420,10 @@ public final class GofkaNode implements RunningNode {
    * tests.
    */
   public synchronized Future<Void> kill() {
-    context.broken().tryComplete("The node was killed"); // A start waits for that.
     Future<Void> cut = run.cut();
-    ignoreClock.run();
-    if (end.isEmpty()) {
-      // The rest is about memory and threads: nobody outside notices it.
-      end =
-          Optional.of(
-              cut.compose(done -> stages.stop())
-                  .transform(stopped -> others.loaded())
-                  .transform(loaded -> context.vertx().close())
-                  .onComplete(closed -> directories.close())
-                  .mapEmpty());
-    }
-    return end.get();
+    // The rest is about memory and threads: nobody outside notices it.
+    Future<Void> ended = stopAfter(() -> cut.map(OptionalLong.empty()));
+    context.broken().tryComplete("The node was killed"); // A start waits for that.
+    return ended;
   }
 }

@@ -61,7 +61,6 @@ import io.gofka.schema.Registry;
 import io.gofka.schema.language.Languages;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -437,13 +436,10 @@ final class NodeBroker {
 
   /** A single node stores its clean stop only if it has transactions. */
   private Future<OptionalLong> shutDownAlone() {
-    // Bound to no context, because the stop ends after Vert.x is closed.
-    Promise<OptionalLong> epoch = Promise.promise();
-    node.bus()
+    return node.bus()
         .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .map(image -> image.topic(TopicImage.TRANSACTION_STATE).isPresent())
         .map(isUsed -> isUsed ? registration.onlyBrokerEpoch() : OptionalLong.empty())
-        .onComplete(epoch::complete, cause -> epoch.complete(OptionalLong.empty()));
-    return epoch.future();
+        .otherwise(OptionalLong.empty());
   }
 }

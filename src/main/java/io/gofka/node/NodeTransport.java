@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.common.internals.VertxWorkers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -19,43 +20,24 @@ import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * The usual transport of Vert.x, with servers that close {@link LateConnections}.
- *
- * @param connections learns of all channels, if the node can be killed
+ * The usual transport of Vert.x, with {@link NodeThreads}, and with servers that close {@link
+ * LateConnections}.
  */
-record NodeTransport(Transport usual, Optional<Connections> connections) implements Transport {
+record NodeTransport(Transport usual, NodeThreads threads) implements Transport {
   /** A Vert.x instance with this transport: native if the system has one, otherwise NIO. */
   static Vertx makeVertx(VertxOptions options, Optional<Connections> connections) {
     var ofSystem = io.vertx.core.transport.Transport.nativeTransport();
     var usual =
         ofSystem != null && ofSystem.available() ? ofSystem : io.vertx.core.transport.Transport.NIO;
-    return Vertx.builder()
-        .with(options)
-        .withTransport(
-            new Choice(usual.name(), new NodeTransport(usual.implementation(), connections)))
-        .build();
-  }
-
-  /** The form in which Vert.x's builder takes a transport. */
-  private record Choice(String name, Transport implementation)
-      implements io.vertx.core.transport.Transport {
-    @Override
-    public boolean available() {
-      return implementation.isAvailable();
-    }
-
-    @Override
-    public Throwable unavailabilityCause() {
-      return implementation.unavailabilityCause();
-    }
+    NodeThreads threads = new NodeThreads(connections);
+    return VertxWorkers.createVertx(
+        options, new NodeTransport(usual.implementation(), threads), threads);
   }
 
   @Override
   public EventLoopGroup eventLoopGroup(
-      int type, int threads, ThreadFactory threadFactory, int ioRatio) {
-    return connections
-        .map(known -> known.loops(threads, threadFactory, ioHandlerFactory()))
-        .orElseGet(() -> usual.eventLoopGroup(type, threads, threadFactory, ioRatio));
+      int type, int count, ThreadFactory threadFactory, int ioRatio) {
+    return threads.createLoops(count, threadFactory, ioHandlerFactory());
   }
 
   @Override

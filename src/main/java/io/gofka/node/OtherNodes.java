@@ -36,7 +36,6 @@ final class OtherNodes {
   private final NodeConfig config;
   private final LogShards shards;
   private final Optional<NodeTls> tls;
-  private volatile Future<Void> loading = Future.succeededFuture();
 
   OtherNodes(Vertx vertx, Bus bus, Stages stages, NodeConfig config, LogShards shards) {
     this.vertx = vertx;
@@ -53,15 +52,14 @@ final class OtherNodes {
   /** Loads classes and certificates, which takes time and is therefore started early. */
   Future<Void> load() {
     if (config.opensNodePort()) {
-      loading =
-          vertx.executeBlocking(
-              () -> {
-                ProtocolClasses.load();
-                loadTls();
-                return null;
-              });
+      return vertx.executeBlocking(
+          () -> {
+            ProtocolClasses.load();
+            loadTls();
+            return null;
+          });
     }
-    return loading;
+    return Future.succeededFuture();
   }
 
   private void loadTls() {
@@ -75,11 +73,6 @@ final class OtherNodes {
   /** Empty without TLS between nodes. Doesn't block once {@link #load} has completed. */
   Optional<FileTls> tls() {
     return config.opensNodePort() ? tls.map(NodeTls::load) : Optional.empty();
-  }
-
-  /** Completes when no worker loads classes any more. */
-  Future<Void> loaded() {
-    return loading;
   }
 
   /**

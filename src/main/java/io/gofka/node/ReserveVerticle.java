@@ -6,8 +6,6 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 
@@ -20,7 +18,6 @@ final class ReserveVerticle extends VerticleBase {
 
   private final Set<FileReserve> reserves;
   private final long intervalMs;
-  private final List<Upkeep> upkeeps = new ArrayList<>();
 
   /** The common pool would start one more thread at each interval, until it has all of them. */
   private WorkerExecutor workers;
@@ -38,24 +35,15 @@ final class ReserveVerticle extends VerticleBase {
           if (reserve.isUsed()) {
             LOG.warn("{}", reserve);
           }
-          Upkeep upkeep = new Upkeep(reserve);
-          upkeeps.add(upkeep);
-          upkeep.start();
+          new Upkeep(reserve).start();
         });
     return Future.succeededFuture();
-  }
-
-  /** Waits for attempts under way, before their threads end. */
-  @Override
-  public Future<?> stop() {
-    return Future.join(upkeeps.stream().map(Upkeep::stop).toList()).eventually(workers::close);
   }
 
   /** One attempt at a time: a disk that doesn't answer blocks one thread, not all. */
   private final class Upkeep {
     private final FileReserve reserve;
     private Future<Void> attempt = Future.succeededFuture();
-    private long timerId;
 
     Upkeep(FileReserve reserve) {
       this.reserve = reserve;
@@ -63,12 +51,7 @@ final class ReserveVerticle extends VerticleBase {
 
     void start() {
       maybeRestore();
-      timerId = vertx.setPeriodic(intervalMs, id -> maybeRestore());
-    }
-
-    Future<Void> stop() {
-      vertx.cancelTimer(timerId);
-      return attempt;
+      vertx.setPeriodic(intervalMs, id -> maybeRestore());
     }
 
     private void maybeRestore() {

@@ -29,6 +29,9 @@ public interface RunningNode {
     return Future.succeededFuture();
   }
 
-  /** Refuses new requests, completes those in progress, and leaves the data in a clean state. */
+  /**
+   * Refuses new requests, completes those in progress, and leaves the data in a clean state. Fails
+   * if that takes too long.
+   */
   Future<Void> stop();
 }

@@ -20,7 +20,6 @@ public final class Stages {
 
   private final EventLoops loops;
   private final Deque<List<EventLoops.Deployed>> stages = new ConcurrentLinkedDeque<>();
-  private volatile boolean stopping;
 
   public Stages(EventLoops loops) {
     this.loops = loops;
@@ -32,17 +31,12 @@ public final class Stages {
 
   /** Starts a stage of one verticle on the control loop. */
   Future<Void> control(Deployable verticle) {
-    return stopping ? refused() : loops.startOnControlLoop(verticle).map(this::add);
+    return loops.startOnControlLoop(verticle).map(this::add);
   }
 
   /** Starts a stage of one verticle on the loop of the HTTP server. */
   Future<Void> page(Deployable verticle) {
-    return stopping ? refused() : loops.startOnPageLoop(verticle).map(this::add);
-  }
-
-  /** A start that is still going on must not leave anything behind that nobody stops. */
-  private static <T> Future<T> refused() {
-    return Future.failedFuture(new IllegalStateException("the node is stopping"));
+    return loops.startOnPageLoop(verticle).map(this::add);
   }
 
   private Void add(EventLoops.Deployed deployed) {
@@ -52,9 +46,6 @@ public final class Stages {
 
   /** Starts a stage of several verticles, distributed over the data loops. */
   Future<Void> data(int count, IntFunction<Deployable> verticles) {
-    if (stopping) {
-      return refused();
-    }
     List<EventLoops.Deployed> stage = begin();
     List<Future<?>> started = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -76,7 +67,7 @@ public final class Stages {
    * cleanly.
    */
   Future<Boolean> stop() {
-    stopping = true;
+    loops.refuseStarts();
     return stop(true);
   }
 

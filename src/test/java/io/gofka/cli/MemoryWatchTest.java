@@ -1,26 +1,20 @@
 package io.gofka.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.EmbeddedNode;
 import io.gofka.Main;
 import io.gofka.common.Loggers;
-import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,18 +108,6 @@ class MemoryWatchTest {
   @Test
   void nodeEndsWhenATaskHasFailedForLackOfMemory() throws IOException {
     assertEnded(run("logged", "-XX:+UseSerialGC"));
-  }
-
-  @Test
-  void resultForAClosedEventLoopIsNoFault() throws Exception {
-    Vertx vertx = Vertx.vertx();
-    Context loop = vertx.getOrCreateContext();
-    Hang.await(vertx.close());
-
-    var late = assertThrows(RuntimeException.class, () -> loop.runOnContext(result -> {}));
-
-    assertTrue(MemoryWatch.isLateResult(late), late::toString);
-    assertFalse(MemoryWatch.isLateResult(new RejectedExecutionException("the queue is full")));
   }
 
   @Test

@@ -27,7 +27,7 @@ class ReserveVerticleTest {
     FileReserve reserve = FileReserve.in(directory);
     Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     for (int i = 0; i < STOPS; i++) {
-      Vertx vertx = Vertx.vertx(EventLoops.options(1)).exceptionHandler(failures::add);
+      Vertx vertx = GofkaNode.makeVertx().exceptionHandler(failures::add);
       Stages stages = new Stages(EventLoops.of(vertx, 1));
       stages
           .control(new ReserveVerticle(Set.of(reserve), 1))

@@ -15,9 +15,11 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.stream.ChunkedWriteHandler;
+import io.netty.util.NettyRuntime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
@@ -74,7 +77,7 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
 
   private Optional<ListenerLogin> login = Optional.empty();
   private NetServer server;
-  private long sweeper;
+  private WorkerExecutor tlsWorkers;
   private boolean stopping;
   private long drainTimeoutMs = DRAIN_TIMEOUT_MS;
 
@@ -121,7 +124,11 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
             .setTcpNoDelay(true)
             .setTcpKeepAlive(true)
             .setAcceptBacklog(settings.backlog());
-    sweeper = vertx.setPeriodic(SWEEP_INTERVAL_MS, timer -> sweep());
+    if (handshakes.isPresent()) {
+      int threads = Math.max(1, NettyRuntime.availableProcessors() - 1);
+      tlsWorkers = vertx.createSharedWorkerExecutor("gofka-tls", threads);
+    }
+    vertx.setPeriodic(SWEEP_INTERVAL_MS, timer -> sweep());
     gate.open(this);
     server = vertx.createNetServer(options).connectHandler(this::onConnect);
     return server.listen();
@@ -135,7 +142,13 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
    */
   public void requireTls(TlsEngines tls, int loops) {
     int places = Math.max(1, TlsHandshakes.PLACES / loops);
-    handshakes = Optional.of(new TlsHandshakes(tls, places, refusals, Clock.SYSTEM::nowMs));
+    handshakes =
+        Optional.of(
+            new TlsHandshakes(tls, places, refusals, Clock.SYSTEM::nowMs, this::computeHandshake));
+  }
+
+  private void computeHandshake(Runnable task) {
+    tlsWorkers.executeBlocking(Executors.callable(task), false);
   }
 
   /** The port that is bound, also when the settings left the choice to the system. */
@@ -332,9 +345,7 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     List.copyOf(arrivals).forEach(NetSocket::close);
     handshakes.ifPresent(TlsHandshakes::close);
     // Calls each connection's shutdown handler, and closes those that are left after the time.
-    return server
-        .shutdown(drainTimeoutMs, TimeUnit.MILLISECONDS)
-        .onComplete(closed -> vertx.cancelTimer(sweeper));
+    return server.shutdown(drainTimeoutMs, TimeUnit.MILLISECONDS);
   }
 
   /** For tests: replaces {@link #DRAIN_TIMEOUT_MS}. Call it before the verticle is undeployed. */

@@ -8,15 +8,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.util.NettyRuntime;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -37,7 +31,6 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
   static final int RECORD_BYTES = 16_367;
 
   private static final byte HANDSHAKE_RECORD = 0x16;
-  private static final Executor THREADS = threads();
 
   private enum State {
     SILENT,
@@ -78,21 +71,6 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     this.channel = channel;
     this.admittedMs = admittedMs;
     this.secured = secured;
-  }
-
-  /** The queue is bounded by the places: tasks of closed connections are skipped. */
-  private static Executor threads() {
-    int count = Math.max(1, NettyRuntime.availableProcessors() - 1);
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            count,
-            count,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            new DefaultThreadFactory("gofka-tls", true));
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
   }
 
   long admittedMs() {
@@ -176,7 +154,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     if (state != State.SECURED) {
       greeted = true;
       tasks.incrementAndGet();
-      THREADS.execute(
+      owner.compute(
           () -> {
             try {
               if (channel.isOpen()) {

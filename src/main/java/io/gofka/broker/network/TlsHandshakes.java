@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -32,13 +33,16 @@ final class TlsHandshakes {
   private final int places;
   private final LogLimiter log;
   private final LongSupplier clockMs;
+  private final Executor workers;
 
   // Each in the order in which they were added.
   private final Set<TlsHandshake> all = new LinkedHashSet<>();
   private final Set<TlsHandshake> waiting = new LinkedHashSet<>();
   private final Set<TlsHandshake> running = new LinkedHashSet<>();
 
-  TlsHandshakes(TlsEngines tls, int places, LogLimiter log, LongSupplier clockMs) {
+  TlsHandshakes(
+      TlsEngines tls, int places, LogLimiter log, LongSupplier clockMs, Executor workers) {
+    this.workers = workers;
     this.tls = tls;
     this.places = places;
     this.log = log;
@@ -110,6 +114,11 @@ final class TlsHandshakes {
   /** The listener ends. */
   void close() {
     tls.close();
+  }
+
+  /** The workers' queue is bounded by the places: tasks of closed connections are skipped. */
+  void compute(Runnable task) {
+    workers.execute(task);
   }
 
   /** For any thread. */

@@ -48,11 +48,6 @@ public final class ValidationVerticle extends BusVerticle implements ContentChec
   }
 
   @Override
-  public Future<?> stop() {
-    return super.stop().eventually(() -> workers.close());
-  }
-
-  @Override
   public ContentCheck begin(
       TopicIdPartition partition, SchemaValidation settings, String clientId) {
     return new BatchCheck(validator.orElseGet(this::create), partition, settings, clientId);

@@ -1,5 +1,6 @@
 package io.gofka.client.connection;
 
+import io.gofka.common.internals.VertxWorkers;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -24,18 +25,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ClientThreads {
   private static final long IDLE_SECONDS = 10;
 
+  /** How long the event loop stays for the result of a worker that ignores its interrupt. */
+  private static final long MAX_WORKER_WAIT_MS = 5_000;
+
   private ClientThreads() {}
 
   /** One event loop is enough for a client, and it reads no files from jars. */
   public static Vertx ownVertx() {
-    return Vertx.vertx(
-        new VertxOptions()
-            .setEventLoopPoolSize(1)
-            .setUseDaemonThread(true)
-            .setFileSystemOptions(
-                new FileSystemOptions()
-                    .setFileCachingEnabled(false)
-                    .setClassPathResolvingEnabled(false)));
+    Vertx vertx =
+        Vertx.vertx(
+            new VertxOptions()
+                .setEventLoopPoolSize(1)
+                .setUseDaemonThread(true)
+                .setFileSystemOptions(
+                    new FileSystemOptions()
+                        .setFileCachingEnabled(false)
+                        .setClassPathResolvingEnabled(false)));
+    VertxWorkers.awaitAtClose(vertx, MAX_WORKER_WAIT_MS);
+    return vertx;
   }
 
   /** At most so many threads; further tasks wait in their order. */

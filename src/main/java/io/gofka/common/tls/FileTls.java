@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
@@ -29,7 +28,7 @@ import org.slf4j.Logger;
 public final class FileTls implements AutoCloseable {
   private static final Logger LOG = Loggers.of(FileTls.class);
 
-  static final long LOOK_INTERVAL_MS = 1_000;
+  private static final long LOOK_INTERVAL_MS = 1_000;
   private static final Duration EXPIRY_NOTICE = Duration.ofDays(7);
 
   /**
@@ -81,31 +80,14 @@ public final class FileTls implements AutoCloseable {
             LOOK_INTERVAL_MS,
             tick -> {
               if (looking.compareAndSet(false, true)) {
-                startLook(vertx, looking);
+                vertx
+                    .executeBlocking(() -> look(now()), false)
+                    .onFailure(bug -> LOG.error("{} can't check its TLS files", owner, bug))
+                    .onComplete(done -> looking.set(false));
               }
             });
     stopWatching = () -> vertx.cancelTimer(timer);
     return this;
-  }
-
-  private void startLook(Vertx vertx, AtomicBoolean looking) {
-    try {
-      // A listener of this future would need the event loop, which a stop may have ended.
-      var unused = vertx.executeBlocking(() -> lookOnWorker(looking), false);
-    } catch (RejectedExecutionException closing) {
-      close(); // Vert.x ends its worker threads before its event loops.
-    }
-  }
-
-  private boolean lookOnWorker(AtomicBoolean looking) {
-    try {
-      return look(now());
-    } catch (RuntimeException | LinkageError bug) {
-      LOG.error("{} can't check its TLS files", owner, bug);
-      return false;
-    } finally {
-      looking.set(false);
-    }
   }
 
   private static Instant now() {

@@ -3,7 +3,9 @@ package io.gofka.platform.bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.Contexts;
 import io.netty.channel.EventLoop;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -42,9 +44,11 @@ public class Bus {
   /** At least twice the time that a request may ask to wait, so that its handler answers first. */
   private static final long REPLY_TIMEOUT_MS = 600_000;
 
+  private final Vertx vertx;
   private final EventBus eventBus;
   private final DeliveryOptions options;
   private final Map<String, Local<?, ?>> owners = new ConcurrentHashMap<>();
+  private final Map<EventLoop, Context> senders = new ConcurrentHashMap<>();
 
   /** The event loops with listeners, by the name of the announcement. */
   private final Map<String, Set<EventLoop>> listening = new ConcurrentHashMap<>();
@@ -65,6 +69,7 @@ public class Bus {
    *     WaitingRequest} that may take longer
    */
   Bus(Vertx vertx, long replyTimeoutMs) {
+    this.vertx = vertx;
     this.eventBus = vertx.eventBus();
     this.options = options(replyTimeoutMs);
     eventBus.registerCodec(new ByReferenceCodec());
@@ -88,6 +93,7 @@ public class Bus {
   /** For tests that deliver messages without Vert.x. */
   protected Bus() {
     this.eventBus = null; // Subclasses override all methods that use it.
+    this.vertx = null;
     this.options = null;
   }
 
@@ -97,10 +103,32 @@ public class Bus {
     if (owner != null && owner.context.nettyEventLoop().inEventLoop()) {
       return callDirectly(address.name(), owner, message);
     }
-    return eventBus
-        .<Reply<R>>request(address.name(), message, optionsFor(message))
-        .map(reply -> reply.body().value())
-        .recover(cause -> Future.failedFuture(asApiException(address, cause)));
+    Context caller = vertx.getOrCreateContext();
+    Promise<R> answer = Contexts.promise(caller);
+    Contexts.callAs(
+            senderBeside(caller),
+            () -> eventBus.<Reply<R>>request(address.name(), message, optionsFor(message)))
+        .onComplete(
+            (reply, cause) -> {
+              if (cause == null) {
+                answer.complete(reply.body().value());
+              } else {
+                answer.fail(asApiException(address, cause));
+              }
+            });
+    return answer.future();
+  }
+
+  /**
+   * A context of no verticle on the caller's loop. Vert.x would drop the reply to a verticle that
+   * has stopped, but the caller has to release the buffers of the request and of the reply.
+   */
+  private Context senderBeside(Context caller) {
+    EventLoop loop = Contexts.eventLoop(caller);
+    Context sender = senders.get(loop);
+    return sender != null
+        ? sender
+        : senders.computeIfAbsent(loop, first -> Contexts.createOn(vertx, loop));
   }
 
   /**

@@ -22,7 +22,6 @@ import io.gofka.protocol.message.HeartbeatRequest;
 import io.gofka.protocol.message.HeartbeatResponse;
 import io.gofka.support.Hang;
 import io.gofka.support.WireClient;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -43,12 +42,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -462,6 +459,7 @@ class KafkaServerVerticleTest {
 
   /** Listeners are closed while the node runs, whose contexts live as long as it does. */
   @Test
+  @SuppressWarnings("UnusedVariable") // The assignment of null lets the collector take it.
   void nothingIsLeftOfAListenerThatIsClosed() throws Exception {
     start(false);
     ListenerSettings settings =
@@ -476,31 +474,16 @@ class KafkaServerVerticleTest {
             -1,
             50,
             RecordTransfer.SENDFILE);
-    Context context = vertx.getOrCreateContext();
-    AtomicReference<KafkaServerVerticle> other =
-        new AtomicReference<>(
-            new KafkaServerVerticle(
-                settings, gate, RequestQuota.UNLIMITED, registry, new LoopTraffic(), 1));
-    await(onContext(context, () -> other.get().deploy(context)));
-    await(onContext(context, () -> other.get().undeploy(context)));
-    WeakReference<KafkaServerVerticle> left = new WeakReference<>(other.getAndSet(null));
+    var other =
+        new KafkaServerVerticle(
+            settings, gate, RequestQuota.UNLIMITED, registry, new LoopTraffic(), 1);
+    await(vertx.deployVerticle(other).compose(vertx::undeploy));
+    WeakReference<KafkaServerVerticle> left = new WeakReference<>(other);
+    other = null;
     long deadline = System.nanoTime() + Hang.LIMIT.toNanos();
     while (left.get() != null) {
       assertTrue(System.nanoTime() < deadline, "something still holds it");
       System.gc();
     }
-  }
-
-  private static Future<Void> onContext(Context context, Callable<Future<?>> action) {
-    Promise<Void> done = Promise.promise();
-    context.runOnContext(
-        now -> {
-          try {
-            action.call().<Void>mapEmpty().onComplete(done);
-          } catch (Exception failure) {
-            done.fail(failure);
-          }
-        });
-    return done.future();
   }
 }

@@ -42,7 +42,8 @@ class TlsHandshakesTest {
           new TlsEngines(TLS, "TEST", ""),
           1,
           new LogLimiter(Loggers.of(TlsHandshakesTest.class)),
-          () -> nowMs);
+          () -> nowMs,
+          Runnable::run);
 
   @AfterEach
   void close() {

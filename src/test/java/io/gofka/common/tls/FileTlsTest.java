@@ -12,8 +12,6 @@ import io.gofka.support.InCi;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +25,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
@@ -65,50 +61,6 @@ class FileTlsTest {
 
   private Path file(String text) {
     return write(folder.resolve("node.pem"), text);
-  }
-
-  @Test
-  void reloadThatOutlastsVertxEndsWithoutAnException() throws Exception {
-    FileTls tls = load(LOCATION, file(ONE.keyPem() + ONE.chainPem()));
-    CompletableFuture<Thread> reloading = new CompletableFuture<>();
-    CompletableFuture<Void> closed = new CompletableFuture<>();
-    tls.onChange(
-        () -> {
-          reloading.complete(Thread.currentThread());
-          closed.join();
-        });
-    file(TWO.keyPem() + TWO.chainPem());
-    Vertx vertx = Vertx.vertx();
-    var unused = tls.watch(vertx);
-    List<Throwable> uncaught = new CopyOnWriteArrayList<>();
-    Thread worker = reloading.get();
-    worker.setUncaughtExceptionHandler((thread, failure) -> uncaught.add(failure));
-
-    vertx.close().await();
-    closed.complete(null);
-    worker.join();
-
-    assertEquals(List.of(), uncaught);
-  }
-
-  /** A Vert.x that closes ends its worker threads before its event loops. */
-  @Test
-  void lookThatIsDueWhileVertxClosesEndsWithoutAnException() throws Exception {
-    FileTls tls = load(LOCATION, file(ONE.keyPem() + ONE.chainPem()));
-    List<Throwable> unhandled = new CopyOnWriteArrayList<>();
-    Vertx vertx = Vertx.vertx().exceptionHandler(unhandled::add);
-    ((VertxInternal) vertx).workerPool().executor().shutdown();
-
-    CompletableFuture<Long> afterTheLook = new CompletableFuture<>();
-    vertx.runOnContext(
-        loop -> {
-          var unused = tls.watch(vertx);
-          vertx.setTimer(FileTls.LOOK_INTERVAL_MS + 1, afterTheLook::complete);
-        });
-    afterTheLook.get();
-    vertx.close().await();
-
-    assertEquals(List.of(), unhandled);
   }
 
   @Test

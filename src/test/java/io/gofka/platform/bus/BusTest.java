@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.internals.Deployments;
 import io.gofka.common.tls.LogLines;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -51,6 +52,21 @@ class BusTest {
           }
         });
     return await(done.future());
+  }
+
+  /** The reply may have buffers that only the caller releases. */
+  @Test
+  void replyReachesAVerticleThatHasStopped() throws Exception {
+    Promise<Thread> reply = Promise.promise();
+    Promise<Thread> received = Promise.promise();
+    on(owner, () -> bus.serve(WHO, asked -> reply.future()));
+    Context caller = await(Deployments.open(newLoop()));
+    on(caller, () -> Future.succeededFuture(bus.request(WHO, "").onComplete(received)));
+    await(vertx.undeploy(caller.deploymentID()));
+
+    reply.complete(Thread.currentThread());
+
+    assertEquals(Thread.currentThread(), await(received.future()));
   }
 
   @Test

@@ -87,11 +87,6 @@ public final class RestoreVerticle extends BusVerticle {
         .compose(next -> handlers.serve(BORROW, this::borrow));
   }
 
-  @Override
-  public Future<?> stop() {
-    return super.stop().eventually(() -> workers.close());
-  }
-
   private Future<List<String>> borrow(Borrowing asked) {
     long deadlineMs = clock.nowMs() + asked.maxWaitMs();
     Runnable checkTime =

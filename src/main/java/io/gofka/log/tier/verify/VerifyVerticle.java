@@ -42,11 +42,6 @@ public final class VerifyVerticle extends BusVerticle {
     return handlers.serve(VERIFY_PAGE, this::verify);
   }
 
-  @Override
-  public Future<?> stop() {
-    return super.stop().eventually(() -> workers.close());
-  }
-
   private Future<VerifiedPage> verify(VerifyQuery query) {
     if (pendingPages >= MAX_PENDING_PAGES) {
       throw new ApiException(

@@ -1,0 +1,78 @@
+package io.gofka.common.internals;
+
+import io.netty.channel.EventLoop;
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.impl.ContextBuilderImpl;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.deployment.Deployment;
+import io.vertx.core.internal.deployment.DeploymentContext;
+import java.util.Set;
+
+/** Deployments on a chosen {@link EventLoop}. {@code deployVerticle} takes the loops in turn. */
+public final class Deployments {
+  private Deployments() {}
+
+  /**
+   * The context of a new deployment, on the same event loop as {@code beside}. Its undeployment
+   * ends the timers, bus consumers, servers, clients and worker pools that were created on it. The
+   * caller starts and stops the verticle.
+   */
+  public static Future<Context> open(Context beside) {
+    ContextInternal loop = (ContextInternal) beside;
+    OnLoop deployment = new OnLoop(loop);
+    return loop.owner()
+        .deploymentManager()
+        .deploy(null, loop, deployment)
+        .map(known -> deployment.context);
+  }
+
+  private static final class OnLoop implements Deployment {
+    private final CloseFuture resources = new CloseFuture();
+    private ContextInternal context;
+
+    OnLoop(ContextInternal loop) {
+      this.context = loop;
+    }
+
+    @Override
+    public Future<?> deploy(DeploymentContext known) {
+      ContextBuilderImpl builder = (ContextBuilderImpl) context.toBuilder();
+      context = builder.withDeployment(known.id()).withCloseFuture(resources).build();
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<?> undeploy() {
+      return context.succeededFuture().compose(onItsLoop -> resources.close());
+    }
+
+    @Override
+    public Future<?> cleanup() {
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Set<Context> contexts() {
+      return Set.of(context);
+    }
+
+    @Override
+    public Set<Deployable> instances() {
+      return Set.of();
+    }
+
+    @Override
+    public DeploymentOptions options() {
+      return new DeploymentOptions();
+    }
+
+    @Override
+    public String identifier() {
+      return "gofka";
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.gofka.node;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Ends a node: stops its {@link Stages}, closes Vert.x with its {@link NodeThreads}, stores that
+ * the stop was clean, and unlocks the directories.
+ *
+ * <p>A stop that exceeds its time limit closes the ports, fails, and is not stored as clean. The
+ * directories stay locked until the last worker has ended, because that worker may still write.
+ */
+final class NodeStop {
+  private static final long LIMIT_SECONDS = 60;
+
+  private final Stages stages;
+  private final Vertx vertx;
+  private final NodeDirectories directories;
+  private final Set<Promise<?>> openCalls = ConcurrentHashMap.newKeySet();
+
+  // These promises have no context, because they outlive the event loops.
+  private final Promise<Boolean> stagesStoppedCleanly = Promise.promise();
+  private final Promise<Void> ended = Promise.promise();
+
+  NodeStop(Stages stages, Vertx vertx, NodeDirectories directories) {
+    this.stages = stages;
+    this.vertx = vertx;
+    this.directories = directories;
+  }
+
+  /** Makes a call from outside the node, which fails if the node stops before it has answered. */
+  <T> Future<T> unlessStopped(Supplier<Future<T>> call) {
+    Promise<T> answer = Promise.promise();
+    openCalls.add(answer);
+    if (stagesStoppedCleanly.future().isComplete()) {
+      failOpenCalls();
+    } else {
+      call.get().onComplete(answer::tryComplete, answer::tryFail);
+    }
+    return answer.future().onComplete(done -> openCalls.remove(answer));
+  }
+
+  private void failOpenCalls() {
+    openCalls.forEach(call -> call.tryFail(new IllegalStateException("The node has stopped")));
+  }
+
+  /**
+   * To be called once.
+   *
+   * @param epoch of a controlled shutdown, if there was one
+   */
+  void begin(OptionalLong epoch) {
+    CompletableFuture<Void> inTime = ended.future().toCompletionStage().toCompletableFuture();
+    var unused =
+        inTime.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).whenComplete((done, late) -> giveUp());
+    stages
+        .stop()
+        .onComplete(clean -> stagesStoppedCleanly.tryComplete(clean.succeeded() && clean.result()));
+    stagesStoppedCleanly
+        .future()
+        .andThen(stopped -> failOpenCalls())
+        .compose(clean -> vertx.close().map(clean))
+        .andThen(
+            clean -> release(clean.succeeded() && clean.result() ? epoch : OptionalLong.empty()))
+        .onComplete(clean -> ended.tryComplete(), ended::tryFail);
+  }
+
+  private void release(OptionalLong cleanEpoch) {
+    try (directories) {
+      if (!ended.future().failed()) {
+        directories.storeCleanEpoch(cleanEpoch);
+      }
+    }
+  }
+
+  /** Does nothing if the stop has ended. */
+  void giveUp() {
+    ended.tryFail(
+        new TimeoutException(
+            "The node did not stop within "
+                + LIMIT_SECONDS
+                + " s; a disk may hang. Its directories stay locked until its threads have ended,"
+                + " and its next start recovers the logs."));
+    stagesStoppedCleanly.tryComplete(false);
+  }
+
+  Future<Void> ended() {
+    return ended.future();
+  }
+}

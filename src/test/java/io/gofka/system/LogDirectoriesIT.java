@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -28,22 +29,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -159,16 +157,19 @@ class LogDirectoriesIT {
     return Optional.ofNullable(configs.get(resource).get(RATE)).map(ConfigEntry::value);
   }
 
-  private KafkaProducer<String, String> producer() {
-    var properties = new Properties();
-    properties.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, broker.bootstrap());
-    properties.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
-    properties.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
-    properties.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 4000);
-    properties.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 3000);
-    properties.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
-    properties.put(ProducerConfig.ACKS_CONFIG, "all");
-    return new KafkaProducer<>(properties);
+  /** Without retries, a send fails when the broker refuses it. */
+  private Producer<String, String> producer(int retries) {
+    return KafkaClients.producer(
+        broker.bootstrap(),
+        Map.of(
+            "enable.idempotence",
+            "false",
+            "retries",
+            "" + retries,
+            "request.timeout.ms",
+            "" + Hang.LIMIT_MS,
+            "delivery.timeout.ms",
+            "" + 2 * Hang.LIMIT_MS));
   }
 
   private static String value(int number) {
@@ -185,12 +186,13 @@ class LogDirectoriesIT {
     Files.write(ballast, new byte[8 << 20]);
     List<String> acknowledged = new ArrayList<>();
     int next = 0;
-    try (var producer = producer()) {
+    try (var producer = producer(0)) {
       while (true) {
         try {
           producer.send(new ProducerRecord<>("full", 0, null, value(next))).get();
           acknowledged.add(value(next++));
         } catch (ExecutionException refused) {
+          assertInstanceOf(KafkaStorageException.class, refused.getCause());
           break;
         }
       }
@@ -255,7 +257,7 @@ class LogDirectoriesIT {
   void partitionMovesToAnotherDirectoryWhileItIsWritten() throws Exception {
     TopicPartition moved = topicIn("moved", large);
     List<String> sent = new ArrayList<>();
-    try (var producer = producer()) {
+    try (var producer = producer(Integer.MAX_VALUE)) {
       for (int i = 0; i < 100; i++) {
         sent.add(value(i));
         producer.send(new ProducerRecord<>("moved", 0, null, value(i)));

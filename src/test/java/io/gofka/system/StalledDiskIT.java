@@ -6,6 +6,7 @@ import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.Alone;
+import io.gofka.support.Amount;
 import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -41,7 +42,9 @@ import org.junit.jupiter.api.Test;
 @Needs(Need.GOFKA_AS_BROKER)
 @Alone
 class StalledDiskIT {
+  /** The session in the long run. In CI, the session never expires and heartbeats are counted. */
   private static final int SESSION_MS = 6_000;
+
   private static final Duration STALL = Duration.ofMillis(SESSION_MS + 3_000);
   private static final long PAUSE_NANOS = 2_000_000;
 
@@ -63,6 +66,8 @@ class StalledDiskIT {
         get(load.admin.describeCluster().nodes());
         Hang.assertWithin(Duration.ofMillis(SESSION_MS), begin, "the controller's answer");
       } while (System.nanoTime() < end);
+      int before = load.heartbeats;
+      Await.until("heartbeats are answered during the stall", () -> load.heartbeats > before + 1);
       disk.resume();
       load.finish();
     }
@@ -78,6 +83,7 @@ class StalledDiskIT {
     private final AtomicInteger read = new AtomicInteger();
     private final List<Future<RecordMetadata>> sent = new ArrayList<>();
     private final String bootstrap;
+    private volatile int heartbeats;
 
     Load(Broker broker) throws Exception {
       broker.start();
@@ -108,12 +114,20 @@ class StalledDiskIT {
       Map<String, String> settings =
           Map.of(
               "group.id", "steady",
-              "session.timeout.ms", Integer.toString(SESSION_MS),
+              "session.timeout.ms", "" + Amount.of(Hang.LIMIT_MS, SESSION_MS),
               "heartbeat.interval.ms", "500");
       try (var consumer = KafkaClients.consumer(bootstrap, settings)) {
         consumer.subscribe(List.of("plain", "synced"), new Revocations());
         while (!finished.get()) {
           read.addAndGet(consumer.poll(Duration.ofMillis(50)).count());
+          consumer
+              .metrics()
+              .forEach(
+                  (name, metric) -> {
+                    if (name.name().equals("heartbeat-total")) { // Counts answers.
+                      heartbeats = ((Number) metric.metricValue()).intValue();
+                    }
+                  });
         }
         assertEquals(0, revoked.get());
       }

@@ -30,6 +30,7 @@ import io.gofka.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterResponse;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
@@ -338,7 +339,7 @@ class ClusterCommandTest {
   @Test
   void whoRestartsNodesOneAfterTheOtherWaitsUntilAllReplicasAreInSync() {
     outage = 1;
-    assertEquals(0, run("brokers", "--wait", "30"), err::toString);
+    assertEquals(0, run("brokers", "--wait", "" + Hang.LIMIT.toSeconds()), err::toString);
     assertTrue(out.toString().endsWith("active  0        2         0\n"), out::toString);
     outage = Integer.MAX_VALUE;
     assertEquals(1, run("brokers", "--wait", "1"));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The faults of the network are faults, and end. */
 class NetworkNamespacesIT {
   private static final int PORT = 5_000;
+  private static final Duration SHORT = Duration.ofSeconds(2);
 
   /** Says so once it listens, and closes each connection as soon as it is there. */
   private static final String SERVER =
@@ -23,9 +24,9 @@ class NetworkNamespacesIT {
           + ", Listen => 9, ReuseAddr => 1) or die; print qq(listening\\n);"
           + " while ($c = $s->accept) { close $c }";
 
-  private static boolean connects(NetworkNamespaces hosts, int from, int to) {
+  private static boolean connects(NetworkNamespaces hosts, int from, int to, Duration within) {
     String connect = "exec 3<>/dev/tcp/" + hosts.address(to) + "/" + PORT;
-    List<String> command = List.of("timeout", "2", "bash", "-c", connect);
+    List<String> command = List.of("timeout", "" + within.toSeconds(), "bash", "-c", connect);
     return ForkedProcess.run(hosts.on(from, command), LIMIT).exitCode() == 0;
   }
 
@@ -46,31 +47,31 @@ class NetworkNamespacesIT {
     try (var hosts = NetworkNamespaces.create(3);
         var server = ForkedProcess.start(hosts.on(2, listen), Map.of(), null)) {
       Await.until("somebody listens", () -> server.out().contains("listening"));
-      assertTrue(connects(hosts, 1, 2));
+      assertTrue(connects(hosts, 1, 2, LIMIT));
 
       hosts.cut(1, 2);
-      assertFalse(connects(hosts, 1, 2));
-      assertTrue(connects(hosts, 3, 2));
+      assertFalse(connects(hosts, 1, 2, SHORT));
+      assertTrue(connects(hosts, 3, 2, LIMIT));
       hosts.healAll();
 
       hosts.cut(2, 1); // The answer is lost.
-      assertFalse(connects(hosts, 1, 2));
+      assertFalse(connects(hosts, 1, 2, SHORT));
       hosts.heal(2, 1);
-      assertTrue(connects(hosts, 1, 2));
+      assertTrue(connects(hosts, 1, 2, LIMIT));
 
       hosts.isolate(2);
-      assertFalse(connects(hosts, 1, 2));
-      assertFalse(connects(hosts, 3, 2));
+      assertFalse(connects(hosts, 1, 2, SHORT));
+      assertFalse(connects(hosts, 3, 2, SHORT));
       hosts.healAll();
 
       Need.TUN_DEVICE.require();
       hosts.delay(2, 200, 50);
       long begin = System.nanoTime();
-      assertTrue(connects(hosts, 1, 2));
+      assertTrue(connects(hosts, 1, 2, LIMIT));
       assertTrue(System.nanoTime() - begin >= Duration.ofMillis(400).toNanos());
       assertEquals(List.of(), addressesOfTheMachine(hosts));
       hosts.healAll();
-      assertTrue(connects(hosts, 1, 2));
+      assertTrue(connects(hosts, 1, 2, LIMIT));
     }
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicPartition;
-import io.gofka.support.ProcessorTime;
 import io.gofka.support.Seeds;
+import io.gofka.support.ThreadWork;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.BalancePlan.Share;
 import io.gofka.tools.balance.ClusterLoad.Member;
@@ -303,7 +303,7 @@ class BalancePlannerTest {
   }
 
   @Test
-  void largeClusterIsPlannedInSeconds() {
+  void largeClusterIsPlannedWithLittleWork() {
     Random random = new Random(1);
     for (int id = 0; id < 12; id++) {
       brokerIn("r" + id % 3, id);
@@ -317,9 +317,10 @@ class BalancePlannerTest {
               random.nextInt(1_000) * MB,
               false));
     }
-    ProcessorTime used = ProcessorTime.start();
+    ThreadWork work = ThreadWork.start();
     BalancePlan plan = plan();
-    used.assertBelow(Duration.ofSeconds(60));
+    work.assertAllocatedBelow(1_000_000_000);
+    work.assertProcessorTimeBelow(Duration.ofSeconds(60));
     assertTrue(spread(plan.after().values(), Share::replicas) <= 1, plan.after().toString());
     assertTrue(spread(plan.after().values(), Share::leaders) <= 1, plan.after().toString());
   }

@@ -10,7 +10,7 @@ import io.gofka.client.consume.order.HandlingRules.Lists;
 import io.gofka.client.consume.order.HandlingRules.Order;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.TopicPartition;
-import io.gofka.support.ProcessorTime;
+import io.gofka.support.ThreadWork;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -231,11 +231,15 @@ class ConsumptionTest {
 
   @Test
   void thousandsOfPartitionsMoveWithoutDelay() {
-    ProcessorTime used = ProcessorTime.start();
+    ThreadWork.assertGrowsLinearly(5_000, this::moveOfBusyPartitions);
+  }
 
+  /** The work is quadratic if each partition looks at all handlers. */
+  private Runnable moveOfBusyPartitions(int numPartitions) {
+    logs.clear();
     Consumption consumption = partitionOrder();
     List<TopicPartition> all = new ArrayList<>();
-    for (int i = 0; i < 10_000; i++) {
+    for (int i = 0; i < numPartitions; i++) {
       all.add(new TopicPartition("orders", i));
       begin(consumption, all.get(i), "a");
     }
@@ -243,11 +247,11 @@ class ConsumptionTest {
     while (tasks.size() < all.size()) {
       tasks.addAll(consumption.start(nowMs));
     }
-    List<PartitionStay> stays = consumption.onMoving(all);
-    assertTrue(tasks.stream().allMatch(HandlerTask::isInterrupted));
-    assertEquals(all.size(), consumption.onMoved(stays).size());
-    // It takes a few milliseconds, unless each partition looks at all handlers.
-    used.assertBelow(Duration.ofSeconds(20));
+    return () -> {
+      List<PartitionStay> stays = consumption.onMoving(all);
+      assertTrue(tasks.stream().allMatch(HandlerTask::isInterrupted));
+      assertEquals(all.size(), consumption.onMoved(stays).size());
+    };
   }
 
   @Test

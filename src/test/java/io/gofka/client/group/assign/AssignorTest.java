@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicPartition;
-import io.gofka.support.ProcessorTime;
 import io.gofka.support.Seeds;
+import io.gofka.support.ThreadWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -258,9 +258,10 @@ class AssignorTest {
         Set<TopicPartition> had = i == 0 ? all : Set.of(); // The others have just started.
         members.add(new Subscriber("m" + i, Optional.empty(), own, had, had, 1));
       }
-      ProcessorTime used = ProcessorTime.start();
+      ThreadWork work = ThreadWork.start();
       Map<String, List<TopicPartition>> assignment = StickyAssignment.of(topics, members);
-      used.assertBelow(Duration.ofSeconds(5));
+      work.assertAllocatedBelow(100_000_000);
+      work.assertProcessorTimeBelow(Duration.ofSeconds(5));
       assertTrue(assignment.values().stream().allMatch(own -> own.size() == 10));
     }
   }

@@ -48,7 +48,21 @@ class LeaderEpochCallsTest {
     two.close();
   }
 
+  /** Asks again after the call's fixed timeout, which a slow machine can reach. */
   private List<Integer> ask(int brokerId, FindLeaderEpochs question) {
+    for (int attemptsLeft = Hang.LIMIT_MS / TIMEOUT_MS; ; attemptsLeft--) {
+      long beganNs = System.nanoTime();
+      try {
+        return askOnce(brokerId, question);
+      } catch (ApiException failure) {
+        if (attemptsLeft == 0 || (System.nanoTime() - beganNs) / 1_000_000 < TIMEOUT_MS - 1) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  private List<Integer> askOnce(int brokerId, FindLeaderEpochs question) {
     return one.node.ask(
         ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(), new ToBroker<>(brokerId, question));
   }
@@ -78,7 +92,7 @@ class LeaderEpochCallsTest {
     two.node.serve(
         ReplicaAddresses.FIND_LEADER_EPOCHS, asked -> Promise.<List<Integer>>promise().future());
     long beganNs = System.nanoTime();
-    refusal(2, QUESTION);
+    assertThrows(ApiException.class, () -> askOnce(2, QUESTION));
     long tookMs = (System.nanoTime() - beganNs) / 1_000_000;
     assertTrue(tookMs >= TIMEOUT_MS - 1, tookMs + " ms");
     Hang.assertWithin(Duration.ofSeconds(20), beganNs, "giving up");

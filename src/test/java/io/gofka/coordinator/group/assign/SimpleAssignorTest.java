@@ -10,8 +10,8 @@ import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.support.Amount;
-import io.gofka.support.ProcessorTime;
 import io.gofka.support.Seeds;
+import io.gofka.support.ThreadWork;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -172,9 +172,10 @@ class SimpleAssignorTest {
     assign();
     IntStream.range(0, 200)
         .forEach(i -> join("m" + i, IntStream.range(i, Math.min(200, i + 2 + i % 7))));
-    ProcessorTime used = ProcessorTime.start();
+    ThreadWork work = ThreadWork.start();
     assign();
-    used.assertBelow(Duration.ofSeconds(30));
+    work.assertAllocatedBelow(150_000L * numPartitions);
+    work.assertProcessorTimeBelow(Duration.ofSeconds(30));
     assertEquals(200 * numPartitions, numMembers().size());
     members
         .keySet()

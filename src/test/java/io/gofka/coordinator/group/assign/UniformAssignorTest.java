@@ -2,14 +2,14 @@ package io.gofka.coordinator.group.assign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.assign.Assignor.Subscriber;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
-import java.lang.management.ManagementFactory;
+import io.gofka.support.ThreadWork;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -109,7 +109,7 @@ class UniformAssignorTest {
 
   @Test
   @InLongRuns
-  void thousandMembersAndHundredThousandPartitionsTakeLessThanASecond() {
+  void thousandMembersAndHundredThousandPartitionsTakeLittleWork() {
     for (int subscriptions : new int[] {1, 50}) {
       Random random = new Random(1);
       group = new AssignedGroup(new UniformAssignor(), 4);
@@ -120,13 +120,27 @@ class UniformAssignorTest {
         int[] topics = IntStream.range(member % subscriptions, 100).toArray();
         group.joinInRack("m" + member, member % 3, topics);
         if (member == 9 || member >= 998) {
-          long startNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+          ThreadWork work = ThreadWork.start();
           group.assign();
-          long tookNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNs;
-          assertTrue(member < 999 || tookNs < 1_000_000_000, tookNs + " ns");
+          work.assertAllocatedBelow(200_000_000);
+          work.assertProcessorTimeBelow(Duration.ofSeconds(5));
         }
       }
     }
+  }
+
+  @Test
+  void workGrowsLinearlyWithMembersAndPartitions() {
+    ThreadWork.assertGrowsLinearly(
+        20_000,
+        members -> {
+          Random random = new Random(1);
+          var sized = new AssignedGroup(new UniformAssignor(), 4);
+          sized.topic(0, 2 * members, partition -> replicas(random));
+          IntStream.range(0, members)
+              .forEach(member -> sized.joinInRack("m" + member, member % 3, 0));
+          return sized::assign;
+        });
   }
 
   private static List<Integer> replicas(Random random) {

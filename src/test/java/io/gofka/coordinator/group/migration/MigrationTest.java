@@ -18,8 +18,7 @@ import io.gofka.coordinator.group.migration.ClassicProtocolMember.Next;
 import io.gofka.coordinator.group.story.Cause;
 import io.gofka.coordinator.group.story.Rebalance;
 import io.gofka.coordinator.group.story.StoryText;
-import io.gofka.support.ProcessorTime;
-import java.time.Duration;
+import io.gofka.support.ThreadWork;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -416,23 +415,28 @@ class MigrationTest {
     assertEquals(inconsistent, world.joined(world.join(worker.join())).error());
   }
 
-  /** Comparing each with each would block the coordinator for half a minute. */
+  /** Comparing each with each would block the coordinator for seconds. */
   @Test
   void longListsOfProtocolsAreComparedQuickly() {
+    ThreadWork.assertGrowsLinearly(20_000, this::joinWithOtherProtocols);
+  }
+
+  private Runnable joinWithOtherProtocols(int numProtocols) {
+    world = world(POLICY, "bidirectional");
     settle(modern());
     var first = cooperative();
     first.memberId = "first";
     var empty = Bytes.copyOf(new byte[0]);
     List<JoinGroup.Protocol> many = new ArrayList<>(first.join().protocols());
-    many.addAll(Collections.nCopies(20_000, new JoinGroup.Protocol("a", empty)));
+    many.addAll(Collections.nCopies(numProtocols, new JoinGroup.Protocol("a", empty)));
     assertEquals(ErrorCode.NONE, world.joined(world.join(first.join(many))).error());
 
     JoinGroup other =
-        cooperative().join(Collections.nCopies(500_000, new JoinGroup.Protocol("b", empty)));
-    ProcessorTime used = ProcessorTime.start();
-    long request = world.join(other);
-    used.assertBelow(Duration.ofSeconds(10));
-    assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, world.joined(request).error());
+        cooperative()
+            .join(Collections.nCopies(2 * numProtocols, new JoinGroup.Protocol("b", empty)));
+    return () ->
+        assertEquals(
+            ErrorCode.INCONSISTENT_GROUP_PROTOCOL, world.joined(world.join(other)).error());
   }
 
   @Test

@@ -13,7 +13,7 @@ import io.gofka.metadata.image.AclImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.support.InLongRuns;
-import io.gofka.support.ProcessorTime;
+import io.gofka.support.ThreadWork;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ class AclAuthorizerTest {
   @Test
   @InLongRuns
   void eachOfAHundredThousandAclsIsFound() {
-    ProcessorTime used = ProcessorTime.start();
+    ThreadWork work = ThreadWork.start();
     int count = 100_000;
     AclIndex index = AclIndex.EMPTY;
     for (int i = 0; i < count; i++) {
@@ -105,7 +105,7 @@ class AclAuthorizerTest {
       assertEquals(i % 2 == 0, authorizer.may(ALICE, HERE, READ, TOPIC, "team" + i + "-orders"));
       assertEquals(i % 2 == 1, authorizer.may(ALICE, HERE, READ, TOPIC, "team" + i));
     }
-    used.assertBelow(Duration.ofMinutes(2));
+    work.assertProcessorTimeBelow(Duration.ofMinutes(2));
   }
 
   @ParameterizedTest

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.coordinator.group.streams.assign.TaskAssignor.Member;
 import io.gofka.coordinator.group.streams.assign.TaskAssignor.Tasks;
 import io.gofka.support.InLongRuns;
-import io.gofka.support.ProcessorTime;
 import io.gofka.support.Seeds;
+import io.gofka.support.ThreadWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -126,9 +126,9 @@ class TaskAssignorTest {
     numStandbys = 2;
     for (int round = 1; round <= 2; round++) {
       IntStream.range(0, 500 * round).forEach(i -> members.add("p" + i / 4 + "-" + i));
-      ProcessorTime used = ProcessorTime.start();
+      ThreadWork work = ThreadWork.start();
       assign();
-      used.assertBelow(Duration.ofSeconds(60));
+      work.assertProcessorTimeBelow(Duration.ofSeconds(60));
     }
     assertBalanced("large");
   }

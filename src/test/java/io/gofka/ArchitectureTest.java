@@ -291,7 +291,7 @@ class ArchitectureTest {
   static final ArchRule SHARDS_REACH_THE_BUCKET_ONLY_THROUGH_SHARD_TIER =
       noClasses()
           .that()
-          .resideInAnyPackage("io.gofka.log.shard", "io.gofka.log.replication")
+          .resideInAPackage("io.gofka.log.shard..")
           .and()
           .haveNameNotMatching(".*\\.(" + BEHIND_SHARD_TIER + ")(\\$.*)?")
           .should()
@@ -346,16 +346,44 @@ class ArchitectureTest {
   static final ArchRule BROKER_FOLDERS =
       inOrder("io.gofka.broker.telemetry..", "io.gofka.broker.api..", "io.gofka.broker.network..");
 
+  private static final String[] FOLDERS_OF_LOG = {
+    "io.gofka.log.disk",
+    "io.gofka.log.compact",
+    "io.gofka.log.segment",
+    "io.gofka.log.producer",
+    "io.gofka.log.partition",
+    "io.gofka.log.tier..",
+    "io.gofka.log.shard.table",
+    "io.gofka.log.shard.work",
+    "io.gofka.log.shard.tier",
+    "io.gofka.log.shard.read",
+    "io.gofka.log.shard.leader",
+    "io.gofka.log.shard.append",
+    "io.gofka.log.shard.cleaning",
+    "io.gofka.log.shard.directory",
+    "io.gofka.log.shard.replication",
+    "io.gofka.log.shard.query",
+    "io.gofka.log.shard"
+  };
+
+  @ArchTest static final ArchRule LOG_FOLDERS = inOrder(FOLDERS_OF_LOG);
+
   @ArchTest
-  static final ArchRule LOG_FOLDERS =
-      inOrder(
-          "io.gofka.log.disk",
-          "io.gofka.log.compact",
-          "io.gofka.log.segment",
-          "io.gofka.log.producer",
-          "io.gofka.log.partition",
-          "io.gofka.log.tier..",
-          "io.gofka.log.shard");
+  static final ArchRule EVERY_FOLDER_OF_THE_SHARD_HAS_ITS_PLACE_IN_THE_ORDER =
+      classes()
+          .that()
+          .resideInAPackage("io.gofka.log.shard..")
+          .should()
+          .resideInAnyPackage(FOLDERS_OF_LOG);
+
+  @ArchTest
+  static final ArchRule NO_PART_TAKES_THE_WHOLE_SHARD =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*\\.LogShard(Verticle)?(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .haveSimpleName("LogShard");
 
   /** Who asks a shard knows its messages, not its logs. */
   @ArchTest
@@ -369,8 +397,7 @@ class ArchitectureTest {
               "io.gofka.log.segment",
               "io.gofka.log.producer",
               "io.gofka.log.partition",
-              "io.gofka.log.shard",
-              "io.gofka.log.replication");
+              "io.gofka.log.shard..");
 
   @ArchTest
   static final ArchRule RAFT_FOLDERS =

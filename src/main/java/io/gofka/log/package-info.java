@@ -6,9 +6,9 @@
  * ShardQueries} serve its requests, and {@code ShardWork} runs blocking work on worker threads. A
  * {@code PartitionLog} is the log of one partition: it assigns offsets, rolls segments and applies
  * retention, and hands out everything that has to wait for the disk as a {@code DiskTask}. {@code
- * LogRecovery} opens a log. {@link io.gofka.log.shard.LogCleanerVerticle} starts compaction, {@code
- * ShardCleaning} controls its steps, {@code LogCleaning} does the work, and {@code
- * io.gofka.log.compact} has its rules.
+ * LogRecovery} opens a log. {@link io.gofka.log.shard.cleaning.LogCleanerVerticle} starts
+ * compaction, {@code ShardCleaning} controls its steps, {@code LogCleaning} does the work, and
+ * {@code io.gofka.log.compact} has its rules.
  *
  * <p>{@code ShardReplication} takes from the image which partitions this broker leads and which it
  * follows. The rules of replication are in {@code io.gofka.log.replica}; {@code ShardLeading} and
@@ -19,13 +19,12 @@
  *
  * <ul>
  *   <li>{@code message}: the requests to shards.
- *   <li>{@code shard}: owns a share of the partitions on one event loop.
+ *   <li>{@code shard}: owns a share of the partitions on one event loop, and replicates them.
  *   <li>{@code partition}: one partition's log, which consists of {@code segment}, {@code producer}
  *       and {@code disk}.
  *   <li>{@code compact}: compaction.
  *   <li>{@code replica}: leading and following one partition: what is committed, who is in sync,
  *       where a log is truncated.
- *   <li>{@code replication}: a shard's part in that.
  *   <li>{@code report}: how a starting broker finds out what its replicas have lost.
  *   <li>{@code aside}: records that a replica has given up, and that may be the last copy.
  *   <li>{@code tier}: tiered storage, the part of a log that is in a bucket.

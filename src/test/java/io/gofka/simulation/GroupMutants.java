@@ -93,7 +93,7 @@ final class GroupMutants {
               "id -> isr.contains(id));"),
           new Mutant(
               "a new replica of a log that begins within a batch is refused it",
-              "log/replication/ShardFollowing.java",
+              "log/shard/replication/ShardFollowing.java",
               "if (!isWithin) {",
               "if (true) {"));
 

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Bugs that one could make in mirrors: see {@link MirrorHistory}. */
 final class MirrorMutants {
-  private static final String SHARD = "log/shard/ShardMirrors.java";
+  private static final String SHARD = "log/shard/append/ShardMirrors.java";
   private static final String COMPARISON = "mirror/plan/Comparison.java";
 
   private MirrorMutants() {}

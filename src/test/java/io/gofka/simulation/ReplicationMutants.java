@@ -46,12 +46,12 @@ final class ReplicationMutants {
               ""),
           new Mutant(
               "a deposed leader acknowledges what waits",
-              "log/replication/ShardLeading.java",
+              "log/shard/leader/ShardLeading.java",
               "led.get().parked().takeAll().forEach(each -> each.refuse(lost(partition), why));",
               "led.get().parked().takeAll().forEach(each -> each.succeed(why.length() - 1));"),
           new Mutant(
               "everything that waits is acknowledged when something is committed",
-              "log/replication/ShardLeading.java",
+              "log/shard/leader/ShardLeading.java",
               "led.parked().takeBelow(highWatermark).forEach(",
               "led.parked().takeBelow(Long.MAX_VALUE).forEach("));
 
@@ -125,7 +125,7 @@ final class ReplicationMutants {
               "return crc.getValue() == expected || expected != 0;"),
           new Mutant(
               "a high watermark without records is not told",
-              "log/replication/ShardLeading.java",
+              "log/shard/leader/ShardLeading.java",
               "forEach(each -> each.succeed(logStartOffset));\n    }\n    push.onWatermark(partition);",
               "forEach(each -> each.succeed(logStartOffset));\n    }"),
           new Mutant(

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Bugs that one could make in tiered storage: see {@link TierSimulation}. */
 final class TierMutants {
-  private static final String ADOPTIONS = "log/replication/ShardAdoptions.java";
+  private static final String ADOPTIONS = "log/shard/replication/ShardAdoptions.java";
 
   private TierMutants() {}
 
@@ -28,7 +28,7 @@ final class TierMutants {
             "replaced.size() < 0"),
         new Mutant(
             "records above the last stable offset are uploaded",
-            "log/shard/PartitionUploads.java",
+            "log/shard/tier/PartitionUploads.java",
             "waiting(log.lastStableOffset())",
             "waiting(log.highWatermark())"),
         new Mutant(
@@ -48,12 +48,12 @@ final class TierMutants {
             ""),
         new Mutant(
             "a lost marker is replaced by a commit",
-            "log/replication/LostMarkers.java",
+            "log/shard/replication/LostMarkers.java",
             "lastMeta.abortsLater(producerId)",
             "false"),
         new Mutant(
             "a follower takes the bucket's offsets for out of range",
-            "log/shard/ShardReads.java",
+            "log/shard/read/ShardReads.java",
             "ErrorCode.NOT_LEADER_OR_FOLLOWER, \"only leaders read",
             "ErrorCode.OFFSET_OUT_OF_RANGE, \"only leaders read"),
         new Mutant(

@@ -36,12 +36,12 @@ final class TransactionMutants {
     return List.of(
         new Mutant(
             "a partition accepts records that the coordinator has not verified",
-            "log/shard/ShardVerifications.java",
+            "log/shard/append/ShardVerifications.java",
             "verification.confirmed = error == ErrorCode.NONE;",
             "verification.confirmed = true;"),
         new Mutant(
             "a marker leaves the verification of records valid",
-            "log/shard/ShardMarkers.java",
+            "log/shard/append/ShardMarkers.java",
             "appends.verifications().onMarker(marker);",
             ""),
         new Mutant(
@@ -56,7 +56,7 @@ final class TransactionMutants {
             "ids.write(step, id, ending); writeMarkers(step, id, ending, outcome);"),
         new Mutant(
             "a delayed marker is written after a later attempt",
-            "log/shard/ShardMarkers.java",
+            "log/shard/append/ShardMarkers.java",
             "if (!isLatestAttempt(marker)) {",
             "if (false) {"),
         new Mutant(

@@ -11,7 +11,8 @@
  * io.gofka.coordinator.transaction.OrphanVerticle} ends the transactions that a power failure has
  * left open.
  *
- * <p>What a partition checks is in {@code log/shard}, offsets in transactions are in {@code group}.
+ * <p>What a partition checks is in {@code log/shard/append}, offsets in transactions are in {@code
+ * group}.
  *
  * <p>A partition accepts a transaction's first records only after the coordinator has confirmed
  * that the partition belongs to the transaction. A coordinator that has been replaced answers

@@ -1,7 +1,6 @@
 package io.gofka.log.partition;
 
 import io.gofka.log.disk.LogCorruptException;
-import io.gofka.log.shard.ShardPartition;
 import java.util.Set;
 
 /**
@@ -24,7 +23,7 @@ import java.util.Set;
  *   <li>each → GONE: the partition no longer belongs to this shard.
  * </ul>
  *
- * {@link ShardPartition#become} is the only way to change the state.
+ * {@code ShardPartition.become} is the only way to change the state.
  */
 public enum LogState {
   /** No log yet: appends wait. */

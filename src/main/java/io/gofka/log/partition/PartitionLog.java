@@ -9,7 +9,6 @@ import io.gofka.log.disk.LogFiles;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.producer.ProducerState.Duplicate;
-import io.gofka.log.replication.BatchesWithOffsets;
 import io.gofka.log.segment.OpenFiles;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
@@ -322,7 +321,7 @@ public final class PartitionLog {
    * epochs. Takes as many as fit into one write. {@link #mustAnnounceGaps} has to be called before.
    * The batches are part of the log only after {@link #commit}.
    *
-   * @param batches checked, see {@link BatchesWithOffsets}; contiguous in one buffer
+   * @param batches checked, see {@code BatchesWithOffsets}; contiguous in one buffer
    * @param timestampMs wall clock
    */
   public LogAppend beginWithOffsets(List<RecordBatch> batches, long timestampMs)

@@ -1,22 +1,54 @@
 package io.gofka.log.shard;
 
-import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.common.TopicPartition;
-import io.gofka.log.message.LogAddresses;
-import io.gofka.log.message.LogDirState;
+import io.gofka.log.disk.DiskPace;
 import io.gofka.log.message.LogShards;
+import io.gofka.log.message.MeasureLogs;
+import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
-import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.replica.ReplicaAddresses;
-import io.gofka.log.replica.ReplicasUnusable;
-import io.gofka.log.replication.ReplicaSettings;
-import io.gofka.log.replication.ShardReplication;
-import io.gofka.log.replication.ShardWatermarks;
-import io.gofka.log.replication.TransferThrottles;
+import io.gofka.log.shard.append.LeaderSteps;
+import io.gofka.log.shard.append.RecordDeletion;
+import io.gofka.log.shard.append.ShardAppends;
+import io.gofka.log.shard.append.ShardDoubts;
+import io.gofka.log.shard.append.ShardMarkers;
+import io.gofka.log.shard.append.ShardMirrors;
+import io.gofka.log.shard.append.ShardWrites;
+import io.gofka.log.shard.cleaning.ShardCleaning;
+import io.gofka.log.shard.directory.LogMove;
+import io.gofka.log.shard.directory.RemovedReplicas;
+import io.gofka.log.shard.directory.SetAsideExpiry;
+import io.gofka.log.shard.directory.ShardDirectories;
+import io.gofka.log.shard.directory.ShardFolders;
+import io.gofka.log.shard.directory.ShardMoves;
+import io.gofka.log.shard.directory.ShardSetAside;
+import io.gofka.log.shard.leader.ShardLeading;
+import io.gofka.log.shard.query.ShardMeasurement;
+import io.gofka.log.shard.query.ShardQueries;
+import io.gofka.log.shard.read.ShardCommits;
+import io.gofka.log.shard.read.ShardReads;
+import io.gofka.log.shard.replication.FollowerAppends;
+import io.gofka.log.shard.replication.LogTruncations;
+import io.gofka.log.shard.replication.ReplicaSettings;
+import io.gofka.log.shard.replication.ShardAdoptions;
+import io.gofka.log.shard.replication.ShardFollowing;
+import io.gofka.log.shard.replication.ShardReplication;
+import io.gofka.log.shard.replication.ShardReports;
+import io.gofka.log.shard.replication.ShardRunFiles;
+import io.gofka.log.shard.replication.ShardWatermarks;
+import io.gofka.log.shard.replication.UnopenedLogs;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardLimits;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.tier.BucketTier;
+import io.gofka.log.shard.tier.NoBucketTier;
+import io.gofka.log.shard.tier.ShardTier;
+import io.gofka.log.shard.work.ShardAborts;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardPools;
+import io.gofka.log.shard.work.ShardWork;
+import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
@@ -25,227 +57,303 @@ import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.config.ConfigResource;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * The partitions of one shard: which ones this broker has, what may be done with them now, and
- * their regular maintenance. Requests are served by {@link ShardAppends}, {@link ShardReads} and
- * {@link ShardQueries}.
+ * Creates and connects the parts of one shard, and leads them through the start, changes of the
+ * image, and the stop. Confined to one thread; {@link Loop} provides threads, timers and messages.
  *
- * <p>Confined to one thread; {@link Loop} provides threads, timers and messages. Disk failures
- * concern only the partition that they happened to; see {@link ShardFailures}.
+ * <p>A part gets the earlier parts that it uses. It reaches a later part only through a listener or
+ * callback in this class, which the part's constructor must not call.
  */
 public final class LogShard {
-  private final int brokerId;
-  private final int shard;
-  private final LogShards shards;
-  private final ShardDirectories directories;
-  private final BiFunction<ClusterImage, String, LogConfig> configs;
+  private final PartitionTable table;
   private final Loop loop;
-  private final ShardResources resources;
-  private final ShardPools pools;
+  private final ShardLimits limits;
   private final ShardFailures failures;
   private final ShardWork work;
+  private final ShardTier tier;
+  private final ShardReads reads;
+  private final ShardLeading leading;
   private final ShardWrites writes;
-  private final ShardReplication replication;
-  private final ShardWatermarks watermarks;
-  private final ShardRunFiles runFiles;
-  private final ShardReports reports;
+  private final ShardDoubts doubts;
   private final ShardAppends appends;
   private final ShardMarkers markers;
-  private final ShardMirrors mirrors;
-  private final ShardDoubts doubts = new ShardDoubts(this);
-  private final ShardReads reads;
-  private final ShardQueries queries;
   private final RecordDeletion deletion;
+  private final ShardMirrors mirrors;
   private final ShardCleaning cleanings;
-  private final ShardOpening opening;
+  private final ShardDirectories directories;
+  private final SetAsideExpiry expiry;
   private final ShardSetAside setAside;
+  private final RemovedReplicas removed;
   private final ShardMoves moves;
+  private final ShardWatermarks watermarks;
+  private final ShardReports reports;
+  private final ShardRunFiles runFiles;
+  private final LogTruncations truncations;
+  private final ShardReplication replication;
+  private final ShardQueries queries;
+  private final DirectoryAnnouncements announcements;
+  private final ShardOpening opening;
+  private final ShardClosing closing;
   private final ShardTidying tidying;
   private final ShardMemory memory;
-  private final ShardTier tier;
-  private final Map<TopicIdPartition, ShardPartition> partitions = new HashMap<>();
-  private final ShardLimits limits;
-  private ClusterImage image = ClusterImage.EMPTY;
-  private boolean stopping;
+  private final ShardRetries retries;
   private boolean allDurable;
-  private boolean announcementDue;
 
   /**
-   * @param directories the log directories that could be opened, at least one
+   * @param opened the log directories that could be opened, at least one
    * @param offline why the others could not, by name
    * @param configs computes a topic's settings from an image
    */
-  LogShard(
+  public LogShard(
       int brokerId,
       int shard,
       LogShards shards,
-      List<LogDirectory> directories,
+      List<LogDirectory> opened,
       SortedMap<String, String> offline,
       BiFunction<ClusterImage, String, LogConfig> configs,
       ReplicaSettings replicas,
       Loop loop,
       ShardResources resources) {
-    this.brokerId = brokerId;
-    this.shard = shard;
-    this.shards = shards;
-    this.resources = resources;
-    this.pools = ShardPools.of(shard);
-    this.limits = ShardLimits.of(resources.heapBytes(), loop, shards.count());
-    this.directories = new ShardDirectories(directories, offline, shard);
-    this.configs = configs;
+    TransferThrottles throttles = resources.throttles();
+    Supplier<UUID> uniqueIds = resources.uniqueIds();
     this.loop = loop;
-    this.failures = new ShardFailures(this, loop);
-    this.work = new ShardWork(loop, pools, failures);
-    this.writes = new ShardWrites(this, loop);
-    this.replication = new ShardReplication(this, loop, brokerId, replicas);
-    this.watermarks = new ShardWatermarks(this, loop, replicas.checkpointIntervalMs());
-    this.runFiles = new ShardRunFiles(this, loop, replicas);
-    this.reports = new ShardReports(this, loop);
-    this.appends = new ShardAppends(this, loop);
-    this.markers = new ShardMarkers(appends, loop, limits.heapBytes());
-    this.mirrors = new ShardMirrors(this, loop);
-    this.reads = new ShardReads(this, loop);
-    this.queries = new ShardQueries(this);
-    this.deletion = new RecordDeletion(this, loop);
-    this.cleanings = new ShardCleaning(this, loop);
-    this.opening = new ShardOpening(this, loop, this.directories);
-    this.setAside = new ShardSetAside(this, loop);
-    this.moves = new ShardMoves(this, loop, this.directories);
-    this.tidying = new ShardTidying(this, loop);
-    this.memory = new ShardMemory(this, loop);
-    this.tier =
-        resources.uploads().isPresent() ? new BucketTier(this, loop) : new NoBucketTier(this, loop);
+    table = new PartitionTable(brokerId, replicas.brokerEpoch(), shard, shards, configs);
+    limits = ShardLimits.of(resources.heapBytes(), loop, shards.count());
+    failures = new ShardFailures(loop, new FailureListener());
+    work = new ShardWork(loop, ShardPools.of(shard), failures);
+
+    var aborts = new ShardAborts(table, loop, work, failures);
+    if (resources.uploads().isPresent()) {
+      var random = new SplittableRandom(uniqueIds.get().getLeastSignificantBits());
+      tier =
+          new BucketTier(
+              table, loop, throttles, aborts, resources.uploads().get(), random, this::onConfirmed);
+    } else {
+      tier = new NoBucketTier(table, loop);
+    }
+    reads = new ShardReads(table, loop, work, failures, aborts, tier);
+    var commits = new ShardCommits(reads);
+    leading =
+        new ShardLeading(
+            table,
+            loop,
+            work,
+            failures,
+            throttles,
+            tier,
+            commits,
+            replicas.lagTimeMaxMs(),
+            replicas.followersServeReads());
+
+    var pace = new DiskPace(resources.hasDisk());
+    writes = new ShardWrites(loop, work, failures, pace, resources.writeBack(), this::afterWrite);
+    doubts = new ShardDoubts(table);
+    appends = new ShardAppends(table, loop, work, failures, limits, leading, writes, doubts);
+    markers = new ShardMarkers(appends, loop, limits.heapBytes());
+    LeaderSteps.Factory leaderSteps =
+        (id, epoch, timeoutMs, failed) ->
+            new LeaderSteps(
+                table, loop, work, failures, tier, appends, id, epoch, timeoutMs, failed);
+    deletion = new RecordDeletion(table, loop, work, leading, leaderSteps);
+    mirrors = new ShardMirrors(loop, work, appends, leaderSteps, deletion);
+    cleanings =
+        new ShardCleaning(
+            table, loop, work, failures, uniqueIds, leading, resources.pauseMs(), this::isMoving);
+
+    directories = new ShardDirectories(opened, offline, shard);
+    var folders = new ShardFolders(table, loop, work, failures, uniqueIds, new FolderListener());
+    expiry = new SetAsideExpiry(table, loop, work, uniqueIds, directories, folders);
+    setAside =
+        new ShardSetAside(table, loop, work, uniqueIds, folders, expiry, new SetAsideListener());
+    removed = new RemovedReplicas(table, loop, tier, directories, folders, setAside);
+    LogMove.Factory logMoves =
+        (owner, partition, target) ->
+            new LogMove(
+                table,
+                loop,
+                work,
+                failures,
+                limits,
+                throttles,
+                leading,
+                appends,
+                directories,
+                folders,
+                owner,
+                partition,
+                target,
+                uniqueIds.get());
+    moves = new ShardMoves(table, loop, cleanings, directories, folders, setAside, logMoves);
+
+    watermarks =
+        new ShardWatermarks(table, loop, work, directories, replicas.checkpointIntervalMs());
+    var unopened = new UnopenedLogs();
+    reports = new ShardReports(table, loop, unopened);
+    runFiles =
+        new ShardRunFiles(
+            table,
+            loop,
+            work,
+            directories,
+            watermarks,
+            unopened,
+            reports,
+            resources.bootId(),
+            this::updateConfig,
+            replicas);
+    truncations =
+        new LogTruncations(
+            table, loop, work, failures, uniqueIds, appends, cleanings, folders, setAside, moves);
+    var adoptions =
+        new ShardAdoptions(
+            table, loop, work, tier, leading, appends, truncations, this::updateRole);
+    var following =
+        new ShardFollowing(
+            table,
+            loop,
+            work,
+            failures,
+            throttles,
+            tier,
+            commits,
+            reports,
+            new FollowerAppends(loop, work, failures, writes),
+            truncations,
+            adoptions);
+    replication =
+        new ShardReplication(
+            table, loop, work, failures, leading, setAside, adoptions, following, replicas);
+
+    queries = new ShardQueries(table, work, failures, tier, directories, moves);
+    announcements = new DirectoryAnnouncements(table, loop, directories, reports, runFiles);
+    opening =
+        new ShardOpening(
+            table,
+            loop,
+            work,
+            failures,
+            limits,
+            appends,
+            directories,
+            folders,
+            moves,
+            watermarks,
+            reports,
+            runFiles,
+            replication);
+    closing = new ShardClosing(table, work, failures, directories, resources.manyLogs());
+    tidying = new ShardTidying(table, loop, work, failures, tier, directories, expiry, replication);
+    memory = new ShardMemory(table, loop, work, failures, limits);
+    retries =
+        new ShardRetries(
+            table,
+            loop,
+            work,
+            failures,
+            reads,
+            directories,
+            moves,
+            replication,
+            opening,
+            tidying,
+            announcements);
   }
 
-  public int number() {
-    return shard;
-  }
+  // ---- for the verticle and for tests
 
-  /** The number of shards of this node. */
-  public int shards() {
-    return shards.count();
-  }
-
-  public ShardResources resources() {
-    return resources;
-  }
-
-  ShardPools pools() {
-    return pools;
-  }
-
-  public TransferThrottles throttles() {
-    return resources.throttles();
-  }
-
-  public UUID newUniqueId() {
-    return resources.uniqueIds().get();
-  }
-
-  ShardMemory memory() {
-    return memory;
+  public PartitionTable table() {
+    return table;
   }
 
   ShardLimits limits() {
     return limits;
   }
 
-  public ShardWork work() {
-    return work;
-  }
-
-  public ShardFailures failures() {
+  ShardFailures failures() {
     return failures;
   }
 
-  public ShardWrites writes() {
-    return writes;
-  }
-
-  ShardReplication replication() {
-    return replication;
-  }
-
-  ShardWatermarks watermarks() {
-    return watermarks;
-  }
-
-  ShardRunFiles runFiles() {
-    return runFiles;
-  }
-
-  public ShardReports reports() {
-    return reports;
-  }
-
-  public ShardAppends appends() {
-    return appends;
-  }
-
-  ShardMarkers markers() {
-    return markers;
-  }
-
-  ShardMirrors mirrors() {
-    return mirrors;
-  }
-
-  ShardDoubts doubts() {
-    return doubts;
-  }
-
-  ShardReads reads() {
-    return reads;
-  }
-
-  ShardQueries queries() {
-    return queries;
-  }
-
-  public ShardCleaning cleanings() {
-    return cleanings;
-  }
-
-  ShardTidying tidying() {
-    return tidying;
-  }
-
-  RecordDeletion deletion() {
-    return deletion;
+  public ShardWork work() {
+    return work;
   }
 
   public ShardTier tier() {
     return tier;
   }
 
-  ShardOpening opening() {
-    return opening;
+  public ShardReads reads() {
+    return reads;
   }
 
-  public ShardSetAside setAside() {
-    return setAside;
+  public ShardDoubts doubts() {
+    return doubts;
+  }
+
+  public ShardAppends appends() {
+    return appends;
+  }
+
+  public ShardMarkers markers() {
+    return markers;
+  }
+
+  public RecordDeletion deletion() {
+    return deletion;
+  }
+
+  public ShardMirrors mirrors() {
+    return mirrors;
+  }
+
+  public ShardCleaning cleanings() {
+    return cleanings;
+  }
+
+  ShardDirectories directories() {
+    return directories;
   }
 
   public ShardMoves moves() {
     return moves;
   }
 
-  public ShardDirectories directories() {
-    return directories;
+  public ShardReports reports() {
+    return reports;
   }
 
-  public boolean isStopping() {
-    return stopping;
+  public LogTruncations truncations() {
+    return truncations;
+  }
+
+  public ShardReplication replication() {
+    return replication;
+  }
+
+  public ShardQueries queries() {
+    return queries;
+  }
+
+  ShardMemory memory() {
+    return memory;
+  }
+
+  public void measure(MeasureLogs request, Consumer<LogMeasures> reply) {
+    new ShardMeasurement(table, loop, leading, writes, directories, replication)
+        .start(request, reply);
+  }
+
+  /** Regular maintenance of all logs. */
+  public void tidy() {
+    tidying.tidy();
   }
 
   // ---- start and stop
@@ -257,59 +365,25 @@ public final class LogShard {
    * @param started called when all logs are recovered, except those that can't be
    * @param failure called for failures other than those of the disk
    */
-  void start(ClusterImage current, Runnable started, Consumer<Throwable> failure) {
-    image = current;
-    replication.onImage(image);
+  public void start(ClusterImage current, Runnable started, Consumer<Throwable> failure) {
+    table.updateImage(current);
+    replication.onImage(table.image());
     replication.onImageApplied();
     replication.start();
-    for (TopicImage topic : image.topicsByName().values()) {
-      assignedHere(topic).forEach(partition -> partitions.put(partition.id(), partition));
+    for (TopicImage topic : table.image().topicsByName().values()) {
+      assignedHere(topic).forEach(table::add);
     }
     opening.openAll(
-        List.copyOf(partitions.values()),
+        List.copyOf(table.partitions()),
         () ->
             runFiles.start(
                 () -> {
-                  announceDirectories();
-                  setAside.expiry().start();
+                  announcements.announce();
+                  expiry.start();
                   started.run();
                 },
                 failure),
         failure);
-  }
-
-  public int brokerId() {
-    return brokerId;
-  }
-
-  /**
-   * Reports the state of the log directories to the node; changes within one turn of the event loop
-   * are reported together.
-   */
-  void announceDirectories() {
-    if (!announcementDue) {
-      announcementDue = true;
-      loop.soon(
-          () -> {
-            announcementDue = false;
-            loop.announce(
-                LogAddresses.LOG_DIRECTORIES_CHANGED,
-                new LogDirState.Changed(shard, directories.states(partitions.values())));
-            loop.announce(
-                ReplicaAddresses.REPLICAS_UNUSABLE, new ReplicasUnusable(shard, unusable()));
-            partitions.values().forEach(reports::update);
-            runFiles.storeSoon();
-          });
-    }
-  }
-
-  /** The partitions whose disk has failed. */
-  private List<TopicIdPartition> unusable() {
-    return partitions.values().stream()
-        .filter(each -> each.isDown() || each.state().refusesRecords())
-        .map(ShardPartition::id)
-        .sorted()
-        .toList();
   }
 
   /**
@@ -317,8 +391,8 @@ public final class LogShard {
    *
    * @param stopped called at the end, also after failures
    */
-  void stop(Runnable stopped) {
-    stopping = true;
+  public void stop(Runnable stopped) {
+    table.beginStop();
     appends.verifications().stop();
     reads.wakeAll();
     replication.stop();
@@ -333,29 +407,28 @@ public final class LogShard {
 
   private void close(Runnable stopped) {
     watermarks.store();
-    new ShardClosing(this)
-        .closeAll(
-            () -> {
-              // A flush that failed just now has stopped the partition from accepting writes.
-              allDurable = partitions.values().stream().allMatch(each -> each.state().isWhole());
-              partitions.values().forEach(work::abandon);
-              partitions
-                  .values()
-                  .forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
-              runFiles.close(stopped);
-            });
+    closing.closeAll(
+        () -> {
+          // A flush that failed just now has stopped the partition from accepting writes.
+          allDurable = table.partitions().stream().allMatch(each -> each.state().isWhole());
+          table.partitions().forEach(work::abandon);
+          table.partitions().forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
+          runFiles.close(stopped);
+        });
   }
 
   // ---- changes of the image
 
-  void onChange(ImageChange change) {
-    if (change.image().metadataOffset() <= image.metadataOffset()) {
+  public void onChange(ImageChange change) {
+    if (change.image().metadataOffset() <= table.image().metadataOffset()) {
       return;
     }
-    image = change.image();
+    table.updateImage(change.image());
     // First, because each later step may let waiting appends go on.
-    change.changedMirroredTopics().forEach(id -> image.topic(id).ifPresent(this::updateWriters));
-    replication.onImage(image);
+    change
+        .changedMirroredTopics()
+        .forEach(id -> table.image().topic(id).ifPresent(this::updateWriters));
+    replication.onImage(table.image());
     change.deletedTopics().forEach(this::onDeleted);
     // Before the roles: a new leader compares its log with the pointer.
     List<ShardPartition> repointed = updatePointers(change);
@@ -374,31 +447,30 @@ public final class LogShard {
   private List<ShardPartition> updatePointers(ImageChange change) {
     List<ShardPartition> changed =
         change.changedPointers().stream()
-            .filter(partitions::containsKey)
-            .sorted()
-            .map(partitions::get)
+            .flatMap(id -> table.partition(id).stream())
+            .sorted(Comparator.comparing(ShardPartition::id))
             .toList();
-    changed.forEach(each -> each.updatePointer(image.tiers().pointer(each.id())));
+    changed.forEach(each -> each.updatePointer(table.image().tiers().pointer(each.id())));
     return changed;
   }
 
   private void updateWriters(TopicImage topic) {
-    TopicWriters writers = TopicWriters.of(image, topic.id());
+    TopicWriters writers = TopicWriters.of(table.image(), topic.id());
     for (int i = 0; i < topic.partitions().size(); i++) {
-      partition(topic.partition(i)).ifPresent(partition -> partition.updateWriters(writers));
+      table.partition(topic.partition(i)).ifPresent(partition -> partition.updateWriters(writers));
     }
   }
 
   private void updateConfigs(ImageChange change) {
     change.changedMirroredTopics().stream()
         .sorted()
-        .forEach(id -> image.topic(id).ifPresent(this::updateConfigs));
+        .forEach(id -> table.image().topic(id).ifPresent(this::updateConfigs));
     for (ConfigResource resource : change.changedConfigs()) {
       if (resource.type() != ConfigResource.Type.TOPIC) {
-        partitions.values().forEach(this::updateConfig);
+        table.partitions().forEach(this::updateConfig);
         return;
       }
-      image.topic(resource.name()).ifPresent(this::updateConfigs);
+      table.image().topic(resource.name()).ifPresent(this::updateConfigs);
     }
     if (!change.changedConfigs().isEmpty()
         || !change.deletedTopics().isEmpty()
@@ -406,26 +478,26 @@ public final class LogShard {
       // Their durability depends on the other topics.
       TopicImage.INTERNAL.stream()
           .sorted()
-          .forEach(name -> image.topic(name).ifPresent(this::updateConfigs));
+          .forEach(name -> table.image().topic(name).ifPresent(this::updateConfigs));
     }
   }
 
   private void onDeleted(TopicImage topic) {
     for (int i = 0; i < topic.partitions().size(); i++) {
-      delete(topic.partition(i));
+      table.remove(topic.partition(i)).ifPresent(this::onRemoved);
     }
   }
 
   private void onChanged(TopicImage topic) {
     for (int i = 0; i < topic.partitions().size(); i++) {
       TopicIdPartition id = topic.partition(i);
-      if (shards.of(id) != shard) {
+      if (!table.covers(id)) {
         continue;
       }
       PartitionImage current = topic.partitions().get(i);
-      ShardPartition known = partitions.get(id);
-      if (!current.replicas().contains(brokerId)) {
-        delete(id);
+      ShardPartition known = table.partition(id).orElse(null);
+      if (!current.replicas().contains(table.brokerId())) {
+        table.remove(id).ifPresent(this::onRemoved);
       } else if (known != null) {
         known.updateImage(current);
         replication.update(known);
@@ -433,7 +505,7 @@ public final class LogShard {
         reads.wake(known);
       } else {
         ShardPartition added = newPartition(id, current);
-        partitions.put(id, added);
+        table.add(added);
         opening.create(added);
       }
     }
@@ -441,17 +513,13 @@ public final class LogShard {
 
   private void updateConfigs(TopicImage topic) {
     for (int i = 0; i < topic.partitions().size(); i++) {
-      ShardPartition partition = partitions.get(topic.partition(i));
-      if (partition != null) {
-        updateConfig(partition);
-      }
+      table.partition(topic.partition(i)).ifPresent(this::updateConfig);
     }
   }
 
-  void updateConfig(ShardPartition partition) {
+  private void updateConfig(ShardPartition partition) {
     LogConfig before = partition.config();
-    partition.updateConfig(
-        runFiles.permitted(partition, configs.apply(image, partition.id().topic())));
+    partition.updateConfig(runFiles.permitted(partition, table.configOf(partition.id().topic())));
     if (partition.config().fsync() != before.fsync() || !partition.hasSingleReplica()) {
       replication.update(partition); // Durability or min.insync.replicas may have changed.
     }
@@ -462,7 +530,7 @@ public final class LogShard {
     for (int i = 0; i < topic.partitions().size(); i++) {
       TopicIdPartition id = topic.partition(i);
       PartitionImage partition = topic.partitions().get(i);
-      if (shards.of(id) == shard && partition.replicas().contains(brokerId)) {
+      if (table.covers(id) && partition.replicas().contains(table.brokerId())) {
         assigned.add(newPartition(id, partition));
       }
     }
@@ -471,20 +539,16 @@ public final class LogShard {
 
   private ShardPartition newPartition(TopicIdPartition id, PartitionImage state) {
     var partition =
-        new ShardPartition(id, brokerId, state, configs.apply(image, id.topic()), limits);
+        new ShardPartition(id, table.brokerId(), state, table.configOf(id.topic()), limits);
     if (tier.hasBucket()) {
       partition.requireConfirmations();
     }
-    partition.updatePointer(image.tiers().pointer(id));
-    partition.updateWriters(TopicWriters.of(image, id.topicId()));
+    partition.updatePointer(table.image().tiers().pointer(id));
+    partition.updateWriters(TopicWriters.of(table.image(), id.topicId()));
     return partition;
   }
 
-  private void delete(TopicIdPartition id) {
-    ShardPartition partition = partitions.remove(id);
-    if (partition == null) {
-      return;
-    }
+  private void onRemoved(ShardPartition partition) {
     boolean isSpare = setAside.isSpare(partition);
     setAside.forget(partition);
     moves.cancel(partition);
@@ -493,166 +557,93 @@ public final class LogShard {
     appends.proceed(partition);
     reads.wake(partition);
     work.abandon(partition);
-    cleanings.afterCleaning(id, () -> opening.remove(partition, isSpare));
+    cleanings.afterCleaning(partition.id(), () -> removed.remove(partition, isSpare));
   }
 
-  /** Regular maintenance of all logs. */
-  void tidy() {
-    tidying.tidy();
+  // ---- calls from a part to later parts
+
+  private void onConfirmed(ShardPartition partition) {
+    tidying.tidy(partition);
   }
 
-  // ---- for the other classes of the shard
-
-  public Optional<ShardPartition> partition(TopicIdPartition id) {
-    return Optional.ofNullable(partitions.get(id));
+  private void afterWrite(ShardPartition partition) {
+    appends.proceed(partition);
   }
 
-  /** The partition with that index of the topic with that id. */
-  public Optional<ShardPartition> partition(UUID topicId, int index) {
-    return image
-        .topic(topicId)
-        .filter(topic -> index >= 0 && index < topic.partitions().size())
-        .flatMap(topic -> partition(topic.partition(index)));
+  private boolean isMoving(ShardPartition partition) {
+    return moves.isUnderWay(partition);
   }
 
-  /** The partition of that name, whatever its topic's id. */
-  public Optional<ShardPartition> partition(TopicPartition name) {
-    return image
-        .topic(name.topic())
-        .filter(topic -> name.partition() >= 0 && name.partition() < topic.partitions().size())
-        .flatMap(topic -> partition(topic.partition(name.partition())));
+  private void updateRole(ShardPartition partition) {
+    replication.update(partition);
   }
 
-  /** Whether the cluster has the partition, but this broker doesn't. */
-  boolean isElsewhere(TopicPartition name) {
-    return partition(name).isEmpty()
-        && image
-            .topic(name.topic())
-            .filter(topic -> name.partition() >= 0 && name.partition() < topic.partitions().size())
-            .isPresent();
-  }
-
-  public ClusterImage image() {
-    return image;
-  }
-
-  LogConfig configOf(String topic) {
-    return configs.apply(image, topic);
-  }
-
-  public Collection<ShardPartition> partitions() {
-    return partitions.values();
-  }
-
-  /** The error for a partition that this shard doesn't have. */
-  public ApiException unknown(TopicIdPartition id) {
-    boolean elsewhere =
-        image
-            .topic(id.topicId())
-            .filter(topic -> id.partition() >= 0 && id.partition() < topic.partitions().size())
-            .isPresent();
-    return elsewhere
-        ? new ApiException(
-            ErrorCode.NOT_LEADER_OR_FOLLOWER, id + " has no replica on broker " + brokerId)
-        : new ApiException(
-            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-            "there is no " + id + " with topic id " + id.topicId());
-  }
-
-  /**
-   * @throws ApiException as {@link #unknown} and {@link #checkReadable}
-   */
-  ShardPartition readable(TopicIdPartition id) {
-    ShardPartition partition = partition(id).orElseThrow(() -> unknown(id));
-    checkReadable(partition);
-    return partition;
-  }
-
-  boolean isReadable(ShardPartition partition) {
-    return !stopping && partition.isOpen();
-  }
-
-  /**
-   * @throws ApiException KAFKA_STORAGE_ERROR, NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_OR_PARTITION
-   */
-  void checkReadable(ShardPartition partition) {
-    if (stopping) {
-      throw new ApiException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the broker is stopping");
+  private final class FailureListener implements ShardFailures.Listener {
+    @Override
+    public void onWritesRefused(ShardPartition partition) {
+      replication.update(partition);
+      work.runDiskTasks(partition); // They stay in the queue until the log is repaired.
+      refuseUntilRetry(partition);
     }
-    switch (partition.state()) {
-      case GONE -> throw unknown(partition.id());
-      case OFFLINE ->
-          throw new ApiException(
-              ErrorCode.KAFKA_STORAGE_ERROR, "the log of " + partition.id() + " is damaged");
-      case UNOPENED ->
-          throw new ApiException(
-              ErrorCode.KAFKA_STORAGE_ERROR, "the disk of " + partition.id() + " has failed");
-      case OPENING, SERVING, WRITES_REFUSED, FULL -> {}
+
+    @Override
+    public void onUnopened(ShardPartition partition) {
+      refuseUntilRetry(partition);
+    }
+
+    @Override
+    public void onNotReopened(ShardPartition partition) {
+      refuseUntilRetry(partition);
+      replication.resign(partition);
+      reads.wake(partition);
+    }
+
+    @Override
+    public void onOffline(ShardPartition partition) {
+      replication.resign(partition);
+      work.abandon(partition);
+      announcements.announce();
+      loop.soon(
+          () -> {
+            appends.proceed(partition);
+            reads.wake(partition);
+          });
+    }
+
+    @Override
+    public void onDamaged(ShardPartition partition) {
+      setAside.onDamaged(partition);
+    }
+
+    private void refuseUntilRetry(ShardPartition partition) {
+      loop.soon(() -> appends.proceed(partition));
+      announcements.announce();
+      retries.tryLater(partition);
     }
   }
 
-  /**
-   * @throws ApiException as {@link #checkReadable}, KAFKA_STORAGE_ERROR also while records are
-   *     refused
-   */
-  public void checkWritable(ShardPartition partition) {
-    checkDeletable(partition);
-    if (partition.state() == LogState.FULL) {
-      throw new ApiException(
-          ErrorCode.KAFKA_STORAGE_ERROR, "the disk of " + partition.id() + " is full");
+  private final class FolderListener implements ShardFolders.Listener {
+    @Override
+    public void onNameFree(ShardPartition partition) {
+      opening.create(partition);
+    }
+
+    @Override
+    public void onOldCopyRemoved() {
+      moves.proceed();
     }
   }
 
-  /**
-   * @throws ApiException as {@link #checkReadable}, KAFKA_STORAGE_ERROR also while the disk can't
-   *     store even the new log start offset
-   */
-  void checkDeletable(ShardPartition partition) {
-    checkReadable(partition);
-    if (partition.state() == LogState.WRITES_REFUSED) {
-      throw new ApiException(
-          ErrorCode.KAFKA_STORAGE_ERROR,
-          "the disk of " + partition.id() + " accepts no writes at the moment");
+  private final class SetAsideListener implements ShardSetAside.Listener {
+    @Override
+    public void onCopyWanted(ShardPartition partition) {
+      replication.update(partition);
     }
-  }
 
-  /** Records below {@code endOffset} can be read now, {@code bytes} more than before. */
-  public void onReadable(ShardPartition partition, long endOffset, int bytes) {
-    PartitionLog log = partition.log();
-    boolean wasHeldBack = log.lastStableOffset() < log.highWatermark();
-    long stableBefore = log.lastStableOffset();
-    long readableBefore = log.highWatermark();
-    log.onCommitted(endOffset);
-    boolean heldBack = log.lastStableOffset() < log.highWatermark();
-    reads.onReadable(partition, bytes, !wasHeldBack && !heldBack);
-    if ((wasHeldBack || heldBack) && log.lastStableOffset() > stableBefore) {
-      reads.onReleased(partition);
-    }
-    if (log.hasRolledSince(readableBefore)) {
-      // Reads that were given a part of the segment before get nothing more of it.
-      reads.onUncounted(partition);
-    }
-  }
-
-  /**
-   * Records below {@code endOffset} are committed on the replicas; how many bytes that adds is
-   * unknown.
-   */
-  public void onCommitted(ShardPartition partition, long endOffset) {
-    partition.log().onCommitted(endOffset);
-    forgetDeletedTransactions(partition);
-    reads.onUncounted(partition);
-  }
-
-  /**
-   * A promotion aborts the transactions that the leader knows. That may exclude one whose records
-   * are all deleted, so no marker will ever end it on the replicas that still know it.
-   */
-  void forgetDeletedTransactions(ShardPartition partition) {
-    PartitionLog log = partition.log();
-    if (log.lastStableOffset() == log.logStartOffset()
-        && partition.writers() == TopicWriters.CLIENTS_AFTER_PROMOTION) {
-      log.producers().forgetDeletedTransactions(partition.visibleStartOffset());
+    @Override
+    public void onDamagedLogRemoved(ShardPartition partition) {
+      opening.openEmpty(partition);
+      announcements.announce();
     }
   }
 }

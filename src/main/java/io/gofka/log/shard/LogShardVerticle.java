@@ -22,8 +22,10 @@ import io.gofka.log.partition.TopicLogConfigs;
 import io.gofka.log.replica.FromFollower;
 import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.ReplicaAddresses;
-import io.gofka.log.replication.ReplicaSettings;
-import io.gofka.log.replication.TransferThrottles;
+import io.gofka.log.shard.query.ShardOpenTransactions;
+import io.gofka.log.shard.replication.ReplicaSettings;
+import io.gofka.log.shard.work.ShardPools;
+import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TieredPartition;
 import io.gofka.log.tier.Uploader;
@@ -327,14 +329,12 @@ public final class LogShardVerticle extends ImageVerticle {
             serve(
                 LogAddresses.LOG_MEASURE_DIRECTORIES,
                 (query, reply) -> reply.accept(core.queries().measureDirectories())),
-            serve(
-                LogAddresses.LOG_MEASURE,
-                (query, reply) -> ShardMeasurement.start(core, loop, query, reply)),
+            serve(LogAddresses.LOG_MEASURE, core::measure),
             serve(
                 LogAddresses.LOG_OPEN_TRANSACTIONS,
                 (query, reply) ->
                     ShardOpenTransactions.find(
-                        core, loop, query, config.get(TRANSACTION_MAX_TIMEOUT_MS), reply)),
+                        core.table(), loop, query, config.get(TRANSACTION_MAX_TIMEOUT_MS), reply)),
             serve(
                 LogAddresses.LOG_MEASURE_TIERS,
                 (query, reply) -> reply.accept(core.tier().measure())),

@@ -4,6 +4,11 @@ import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogClosing;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.shard.directory.ShardDirectories;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,8 +29,10 @@ final class ShardClosing {
    */
   static final int MANY_LOGS = 128;
 
-  private final LogShard shard;
+  private final PartitionTable table;
   private final ShardWork work;
+  private final ShardFailures failures;
+  private final ShardDirectories directories;
   private final int manyLogs;
 
   private record Closing(ShardPartition partition, LogClosing steps) {
@@ -40,10 +47,17 @@ final class ShardClosing {
     Optional<DiskTask> create() throws IOException;
   }
 
-  ShardClosing(LogShard shard) {
-    this.shard = shard;
-    this.work = shard.work();
-    this.manyLogs = shard.resources().manyLogs();
+  ShardClosing(
+      PartitionTable table,
+      ShardWork work,
+      ShardFailures failures,
+      ShardDirectories directories,
+      int manyLogs) {
+    this.table = table;
+    this.work = work;
+    this.failures = failures;
+    this.directories = directories;
+    this.manyLogs = manyLogs;
   }
 
   /**
@@ -52,9 +66,9 @@ final class ShardClosing {
   void closeAll(Runnable closed) {
     work.runInParallel();
     List<Group> groups = new ArrayList<>();
-    for (LogDirectory directory : shard.directories().all()) {
+    for (LogDirectory directory : directories.all()) {
       List<ShardPartition> whole =
-          shard.partitions().stream()
+          table.partitions().stream()
               .filter(each -> each.state().isWhole() && each.isIn(directory))
               .toList();
       whole.forEach(work::runDiskTasks);
@@ -123,7 +137,7 @@ final class ShardClosing {
     try {
       last.create().ifPresent(task -> run(partition, task));
     } catch (IOException failure) {
-      shard.failures().onFailure(partition, failure);
+      failures.onFailure(partition, failure);
     }
   }
 

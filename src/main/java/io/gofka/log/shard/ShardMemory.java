@@ -7,6 +7,11 @@ import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardLimits;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.Comparator;
@@ -29,24 +34,31 @@ final class ShardMemory {
 
   private static final long WARNING_INTERVAL_MS = 600_000;
 
-  private final LogShard shard;
+  private final PartitionTable table;
   private final Loop loop;
+  private final ShardWork work;
+  private final ShardFailures failures;
+  private final ShardLimits limits;
   private long rolledEarly;
   private final WarningInterval warningInterval = new WarningInterval(WARNING_INTERVAL_MS);
 
-  ShardMemory(LogShard shard, Loop loop) {
-    this.shard = shard;
+  ShardMemory(
+      PartitionTable table, Loop loop, ShardWork work, ShardFailures failures, ShardLimits limits) {
+    this.table = table;
     this.loop = loop;
+    this.work = work;
+    this.failures = failures;
+    this.limits = limits;
   }
 
   void check() {
-    if (shard.isStopping()) {
+    if (table.isStopping()) {
       return;
     }
-    long limitBytes = HeapShare.INDEXES.of(shard.limits().heapBytes());
+    long limitBytes = HeapShare.INDEXES.of(limits.heapBytes());
     if (indexBytes() > limitBytes) {
       List<ShardPartition> serving =
-          shard.partitions().stream().filter(ShardMemory::isSettled).toList();
+          table.partitions().stream().filter(ShardMemory::isSettled).toList();
       // Only when the disk tasks are done, each complete segment has its index in a file.
       serving.stream()
           .filter(partition -> !partition.diskTasks().isRunning())
@@ -60,7 +72,7 @@ final class ShardMemory {
 
   long indexBytes() {
     long bytes = 0;
-    for (ShardPartition partition : shard.partitions()) {
+    for (ShardPartition partition : table.partitions()) {
       if (partition.isOpen()) {
         for (Segment segment : partition.log().segments()) {
           bytes += segment.indexBytes();
@@ -97,30 +109,30 @@ final class ShardMemory {
   }
 
   private void roll(ShardPartition partition) {
-    if (shard.isStopping() || !isSettled(partition)) {
+    if (table.isStopping() || !isSettled(partition)) {
       return;
     }
     PartitionLog log = partition.log();
     try {
       if (log.rollEarly(loop.timestampMs())) {
         rolledEarly++;
-        shard.work().runDiskTasks(partition);
+        work.runDiskTasks(partition);
       }
     } catch (IOException failure) {
-      shard.failures().onFailure(partition, failure);
+      failures.onFailure(partition, failure);
     }
   }
 
   private void warn() {
-    long forgotten = shard.limits().producers().takeForgottenEarly();
+    long forgotten = limits.producers().takeForgottenEarly();
     if (forgotten == 0 && rolledEarly == 0) {
       return;
     }
-    warnOfForgotten(shard.number(), forgotten);
+    warnOfForgotten(table.shard(), forgotten);
     if (rolledEarly > 0) {
       LOG.warn(
           "Shard {} has rolled {} segments before they had segment.bytes, because their indexes take too much memory. A larger heap allows larger segments",
-          shard.number(),
+          table.shard(),
           rolledEarly);
     }
     rolledEarly = 0;

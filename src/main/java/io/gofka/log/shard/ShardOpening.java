@@ -10,9 +10,20 @@ import io.gofka.log.partition.MoveCount;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.PartitionMetadata;
 import io.gofka.log.producer.ProducerMemory;
-import io.gofka.log.replication.ShardWatermarks;
-import io.gofka.log.shard.ShardDirectories.Place;
-import io.gofka.log.tier.LastCopyCheck;
+import io.gofka.log.shard.append.ShardAppends;
+import io.gofka.log.shard.directory.ShardDirectories;
+import io.gofka.log.shard.directory.ShardDirectories.Place;
+import io.gofka.log.shard.directory.ShardFolders;
+import io.gofka.log.shard.directory.ShardMoves;
+import io.gofka.log.shard.replication.ShardReplication;
+import io.gofka.log.shard.replication.ShardReports;
+import io.gofka.log.shard.replication.ShardRunFiles;
+import io.gofka.log.shard.replication.ShardWatermarks;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardLimits;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,20 +42,47 @@ import org.slf4j.Logger;
 final class ShardOpening {
   private static final Logger LOG = Loggers.of(ShardOpening.class);
 
-  private final LogShard shard;
+  private final PartitionTable table;
   private final Loop loop;
+  private final ShardWork work;
+  private final ShardFailures failures;
+  private final ShardLimits limits;
+  private final ShardAppends appends;
   private final ShardDirectories directories;
   private final ShardFolders folders;
+  private final ShardMoves moves;
+  private final ShardWatermarks watermarks;
+  private final ShardReports reports;
+  private final ShardRunFiles runFiles;
+  private final ShardReplication replication;
 
-  ShardOpening(LogShard shard, Loop loop, ShardDirectories directories) {
-    this.shard = shard;
+  ShardOpening(
+      PartitionTable table,
+      Loop loop,
+      ShardWork work,
+      ShardFailures failures,
+      ShardLimits limits,
+      ShardAppends appends,
+      ShardDirectories directories,
+      ShardFolders folders,
+      ShardMoves moves,
+      ShardWatermarks watermarks,
+      ShardReports reports,
+      ShardRunFiles runFiles,
+      ShardReplication replication) {
+    this.table = table;
     this.loop = loop;
+    this.work = work;
+    this.failures = failures;
+    this.limits = limits;
+    this.appends = appends;
     this.directories = directories;
-    this.folders = new ShardFolders(shard, loop, this::create);
-  }
-
-  ShardFolders folders() {
-    return folders;
+    this.folders = folders;
+    this.moves = moves;
+    this.watermarks = watermarks;
+    this.reports = reports;
+    this.runFiles = runFiles;
+    this.replication = replication;
   }
 
   /**
@@ -93,11 +131,9 @@ final class ShardOpening {
           toOpen.add(
               new ToOpen(partition, !own.isEmpty() && own.get(0).folder().topicId().isPresent()));
         } else {
-          shard
-              .failures()
-              .onLocationUnknown(
-                  partition,
-                  "it has several folders, and it is unknown which one is the newest: " + places);
+          failures.onLocationUnknown(
+              partition,
+              "it has several folders, and it is unknown which one is the newest: " + places);
         }
       }
       strays.addAll(others);
@@ -114,7 +150,7 @@ final class ShardOpening {
     }
     long beganMs = loop.nowMs();
     loop.work(
-        shard.pools().ordered(),
+        work.pools().ordered(),
         () -> {
           // Before anything else: a shard that has finished opening its logs overwrites its file.
           Map<TopicPartition, Long> watermarks = ShardWatermarks.read(directories.all());
@@ -123,17 +159,17 @@ final class ShardOpening {
           return new Start(openAll(toOpen), watermarks);
         },
         start -> {
-          shard.watermarks().start(start.watermarks());
+          watermarks.start(start.watermarks());
           List<Opened> outcomes = start.opened();
           outcomes.forEach(this::opened);
           LOG.info(
               "Shard {} has opened the logs of {} partitions in {} ms",
-              shard.number(),
+              table.shard(),
               outcomes.stream().filter(each -> each.log().isPresent()).count(),
               loop.nowMs() - beganMs);
           removeLeftovers();
           folders.deleteUnneeded();
-          shard.moves().resume();
+          moves.resume();
           started.run();
         },
         failure);
@@ -157,7 +193,7 @@ final class ShardOpening {
   private void leaveUnopened(ShardPartition partition) {
     folders.take(partition);
     partition.become(LogState.UNOPENED);
-    loop.soon(() -> shard.appends().proceed(partition));
+    loop.soon(() -> appends.proceed(partition));
   }
 
   private void place(ShardPartition partition, LogDirectory directory) {
@@ -168,7 +204,7 @@ final class ShardOpening {
   /** On the worker thread. */
   private List<Opened> openAll(List<ToOpen> toOpen) {
     List<Opened> outcomes = new ArrayList<>(toOpen.size());
-    ProducerMemory memory = shard.limits().producers().forWorker();
+    ProducerMemory memory = limits.producers().forWorker();
     for (ToOpen next : toOpen) {
       ShardPartition partition = next.partition();
       try {
@@ -177,7 +213,7 @@ final class ShardOpening {
         outcomes.add(new Opened(partition, Optional.empty(), Optional.of(failure)));
       }
     }
-    ShardMemory.warnOfForgotten(shard.number(), memory.takeForgottenEarly());
+    ShardMemory.warnOfForgotten(table.shard(), memory.takeForgottenEarly());
     return outcomes;
   }
 
@@ -192,52 +228,50 @@ final class ShardOpening {
     LogDirectory directory = partition.directory();
     if (next.identified()) {
       return LogRecovery.openIdentified(
-          directory.disk(), folder, id, partition.config(), loop.timestampMs(), jitter(id), memory);
+          directory.disk(),
+          folder,
+          id,
+          partition.config(),
+          loop.timestampMs(),
+          partition.jitter(),
+          memory);
     }
     if (directory.disk().list(folder).isEmpty()) {
-      return newLog(partition); // The disk may have failed just after the old log was set aside.
+      return partition.newLog(
+          loop.timestampMs()); // The disk may have failed just after the old log was set aside.
     }
     if (PartitionMetadata.mayBeOfAnotherTopic(directory.disk(), folder, id)) {
       folders.setAside(directory, folder);
-      return newLog(partition);
+      return partition.newLog(loop.timestampMs());
     }
     return LogRecovery.open(
-        directory.disk(), folder, id, partition.config(), loop.timestampMs(), jitter(id), memory);
-  }
-
-  private PartitionLog newLog(ShardPartition partition) {
-    return PartitionLog.create(
-        partition.directory().disk(),
-        LogDirectory.folderOf(partition.id()),
-        partition.id(),
+        directory.disk(),
+        folder,
+        id,
         partition.config(),
         loop.timestampMs(),
-        jitter(partition.id()));
-  }
-
-  /** Always the same for a partition, but different from its neighbours'. */
-  static double jitter(TopicIdPartition id) {
-    return Math.floorMod(id.hashCode() * 0x9e3779b9, 1024) / 1024.0;
+        partition.jitter(),
+        memory);
   }
 
   private void opened(Opened outcome) {
     ShardPartition partition = outcome.partition();
     outcome.log().ifPresent(log -> opened(partition, log));
-    outcome.failure().ifPresent(failure -> shard.failures().onOpeningFailed(partition, failure));
-    shard.appends().proceed(partition);
+    outcome.failure().ifPresent(failure -> failures.onOpeningFailed(partition, failure));
+    appends.proceed(partition);
   }
 
   private void opened(ShardPartition partition, PartitionLog log) {
     partition.open(log);
     if (log.isOnDisk()) {
-      shard.watermarks().restore(partition);
+      watermarks.restore(partition);
     } else {
-      shard.watermarks().onCreated(partition);
+      watermarks.onCreated(partition);
     }
-    shard.replication().update(partition);
-    shard.runFiles().onOpened(partition);
-    shard.reports().update(partition);
-    shard.moves().proceed();
+    replication.update(partition);
+    runFiles.onOpened(partition);
+    reports.update(partition);
+    moves.proceed();
   }
 
   /** Creates a log without records; usually nothing is written to disk before the first record. */
@@ -246,14 +280,13 @@ final class ShardOpening {
       String folder = LogDirectory.folderOf(partition.id());
       place(
           partition,
-          shard
-              .moves()
+          moves
               .preferred(partition.id())
               .filter(wanted -> folders.isFree(wanted, folder) && !directories.isCordoned(wanted))
               .orElseGet(() -> directories.place(each -> folders.isFree(each, folder))));
       if (directories.isComplete()) {
-        opened(partition, newLog(partition));
-        shard.appends().proceed(partition);
+        opened(partition, partition.newLog(loop.timestampMs()));
+        appends.proceed(partition);
       } else {
         createWithFolder(partition);
       }
@@ -264,36 +297,25 @@ final class ShardOpening {
    * Without a folder, the next start would have to assume that the log is in the offline directory.
    */
   private void createWithFolder(ShardPartition partition) {
-    shard
-        .work()
-        .inOrder(
-            () -> {
-              PartitionMetadata.createFolder(
-                  partition.directory().disk(),
-                  LogDirectory.folderOf(partition.id()),
-                  partition.id());
-              return openAll(List.of(new ToOpen(partition, false))).get(0);
-            },
-            outcome -> {
-              if (partition.state() == LogState.OPENING) {
-                opened(outcome);
-              } else {
-                outcome.log().ifPresent(PartitionLog::closeFiles);
-              }
-            },
-            failure -> shard.failures().onOpeningFailed(partition, failure));
+    work.inOrder(
+        () -> {
+          PartitionMetadata.createFolder(
+              partition.directory().disk(), LogDirectory.folderOf(partition.id()), partition.id());
+          return openAll(List.of(new ToOpen(partition, false))).get(0);
+        },
+        outcome -> {
+          if (partition.state() == LogState.OPENING) {
+            opened(outcome);
+          } else {
+            outcome.log().ifPresent(PartitionLog::closeFiles);
+          }
+        },
+        failure -> failures.onOpeningFailed(partition, failure));
   }
 
   /** Gives a new log to a partition whose folder is gone. */
   void openEmpty(ShardPartition partition) {
-    opened(partition, newLog(partition));
-  }
-
-  /** Changes the log directory of a partition without records. */
-  void createIn(ShardPartition partition, LogDirectory directory) {
-    directories.removed(partition.directory());
-    place(partition, directory);
-    partition.replaceLog(newLog(partition));
+    opened(partition, partition.newLog(loop.timestampMs()));
   }
 
   /** Tries again to open a partition, then calls {@code tried}. */
@@ -302,98 +324,24 @@ final class ShardOpening {
       tried.run(); // It is opened when its folder name is free, or its directory available again.
       return;
     }
-    shard
-        .work()
-        .inOrder(
-            () -> openAll(List.of(new ToOpen(partition, false))).get(0),
-            outcome -> {
-              if (partition.state() == LogState.UNOPENED) {
-                opened(outcome);
-              } else {
-                outcome.log().ifPresent(PartitionLog::closeFiles);
-              }
-              tried.run();
-            },
-            bug -> {
-              shard.failures().onOpeningFailed(partition, bug);
-              tried.run();
-            });
-  }
-
-  /** The partition no longer belongs to this broker: deletes its files, or sets them aside. */
-  void remove(ShardPartition partition, boolean isSpare) {
-    if (folders.stopWaiting(partition)) {
-      return; // It has never had any files.
-    }
-    String folder = LogDirectory.folderOf(partition.id());
-    if (!partition.isPlaced()) {
-      folders.release(folder);
-      return;
-    }
-    directories.removed(partition.directory());
-    Optional<PartitionLog> log = partition.anyLog();
-    log.ifPresent(PartitionLog::closeFiles);
-    if (log.isPresent() && !log.get().isOnDisk()) {
-      folders.release(folder);
-    } else {
-      LogDirectory directory = partition.directory();
-      // The write in progress may be creating the folder.
-      partition
-          .appends()
-          .whenNotWriting(() -> removeUnlessLastCopy(partition, directory, log, isSpare));
-    }
-  }
-
-  /** The new replicas of a tiered partition have not copied the uploaded records. */
-  private void removeUnlessLastCopy(
-      ShardPartition partition,
-      LogDirectory directory,
-      Optional<PartitionLog> log,
-      boolean isSpare) {
-    String folder = LogDirectory.folderOf(partition.id());
-    Runnable remove =
-        isSpare
-            ? () -> folders.remove(directory, folder, partition.config().fileDeleteDelayMs())
-            : () -> shard.setAside().keepRemoved(partition);
-    Optional<LastCopyCheck> check =
-        shard
-            .image()
-            .tiers()
-            .pointer(partition.id())
-            .flatMap(pointer -> log.flatMap(removed -> LastCopyCheck.of(removed, pointer)));
-    if (check.isEmpty() || !shard.tier().hasBucket()) {
-      remove.run();
-      return;
-    }
-    shard
-        .tier()
-        .call(
-            check.get(),
-            loss ->
-                unlessStopping(
-                    () -> loss.ifPresentOrElse(why -> folders.keep(partition, why), remove)),
-            failure ->
-                unlessStopping(
-                    () -> {
-                      if (folders.isWanted(folder)) {
-                        folders.keep(partition, failure.getMessage());
-                      } else {
-                        Runnable retry =
-                            () -> removeUnlessLastCopy(partition, directory, log, isSpare);
-                        loop.after(ShardFolders.RENAME_RETRY_MS, () -> unlessStopping(retry));
-                      }
-                    }));
-  }
-
-  /** The next start sets aside a folder that is left. */
-  private void unlessStopping(Runnable step) {
-    if (!shard.isStopping()) {
-      step.run();
-    }
+    work.inOrder(
+        () -> openAll(List.of(new ToOpen(partition, false))).get(0),
+        outcome -> {
+          if (partition.state() == LogState.UNOPENED) {
+            opened(outcome);
+          } else {
+            outcome.log().ifPresent(PartitionLog::closeFiles);
+          }
+          tried.run();
+        },
+        bug -> {
+          failures.onOpeningFailed(partition, bug);
+          tried.run();
+        });
   }
 
   private void removeLeftovers() {
-    if (shard.number() != 0) {
+    if (table.shard() != 0) {
       return;
     }
     for (LogDirectory directory : directories.all()) {

@@ -1,7 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.log.disk.WriteBack;
-import io.gofka.log.replication.TransferThrottles;
+import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.log.tier.Uploader;
 import java.util.List;
 import java.util.Optional;

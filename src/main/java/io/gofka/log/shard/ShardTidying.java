@@ -6,6 +6,14 @@ import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.shard.directory.SetAsideExpiry;
+import io.gofka.log.shard.directory.ShardDirectories;
+import io.gofka.log.shard.replication.ShardReplication;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.tier.ShardTier;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.List;
@@ -13,29 +21,49 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 
 /** Regular maintenance of the logs of a {@link LogShard}. */
-final class ShardTidying {
+public final class ShardTidying {
   private static final Logger LOG = Loggers.of(ShardTidying.class);
 
   /** Files that were not used for this long are closed. */
-  static final long IDLE_FILE_MS = 300_000;
+  public static final long IDLE_FILE_MS = 300_000;
 
-  private final LogShard shard;
+  private final PartitionTable table;
   private final Loop loop;
+  private final ShardWork work;
+  private final ShardFailures failures;
+  private final ShardTier tier;
+  private final ShardDirectories directories;
+  private final SetAsideExpiry expiry;
+  private final ShardReplication replication;
 
-  ShardTidying(LogShard shard, Loop loop) {
-    this.shard = shard;
+  ShardTidying(
+      PartitionTable table,
+      Loop loop,
+      ShardWork work,
+      ShardFailures failures,
+      ShardTier tier,
+      ShardDirectories directories,
+      SetAsideExpiry expiry,
+      ShardReplication replication) {
+    this.table = table;
     this.loop = loop;
+    this.work = work;
+    this.failures = failures;
+    this.tier = tier;
+    this.directories = directories;
+    this.expiry = expiry;
+    this.replication = replication;
   }
 
   /** Applies retention, removes expired producers, closes idle files. */
   void tidy() {
-    shard.partitions().forEach(this::tidy);
+    table.partitions().forEach(this::tidy);
   }
 
   /** The directory accepts no records: those that are in the bucket make room. */
   void onFull(LogDirectory directory) {
-    shard.setAside().expiry().onShortOfRoom(directory);
-    shard.partitions().stream()
+    expiry.onShortOfRoom(directory);
+    table.partitions().stream()
         .filter(each -> each.isIn(directory) && isTiered(each))
         .forEach(this::tidy);
   }
@@ -53,7 +81,7 @@ final class ShardTidying {
   }
 
   private void tidy(ShardPartition partition, long timestampMs, long idleSinceMs) {
-    if (shard.isStopping() || !partition.isOpen()) {
+    if (table.isStopping() || !partition.isOpen()) {
       return;
     }
     if (partition.appends().isWriting()) {
@@ -66,26 +94,26 @@ final class ShardTidying {
     if (partition.state() == LogState.WRITES_REFUSED) {
       makeRoom(partition, timestampMs);
       warnOfHold(partition);
-      shard.tier().maybeConfirm(partition);
+      tier.maybeConfirm(partition);
       return;
     }
-    shard.forgetDeletedTransactions(partition);
+    partition.forgetDeletedTransactions();
     PartitionLog log = partition.log();
     long startOffset = log.logStartOffset();
     try {
-      if (isTiered(partition) && !shard.directories().isUsable(partition.directory())) {
+      if (isTiered(partition) && !directories.isUsable(partition.directory())) {
         log.makeRoom(timestampMs);
         warnOfHold(partition);
       }
       log.enforceRetention(timestampMs);
       log.tidy(timestampMs, idleSinceMs);
-      shard.work().runDiskTasks(partition);
-      shard.tier().maybeConfirm(partition);
+      work.runDiskTasks(partition);
+      tier.maybeConfirm(partition);
       if (isTiered(partition) && log.logStartOffset() > startOffset) {
-        shard.replication().onTieredStartMoved(partition);
+        replication.onTieredStartMoved(partition);
       }
     } catch (IOException failure) {
-      shard.failures().onFailure(partition, failure);
+      failures.onFailure(partition, failure);
     }
   }
 
@@ -116,30 +144,28 @@ final class ShardTidying {
     if (partition.diskTasks().isRunning()) {
       return;
     }
-    shard.work().runDiskTasks(partition); // Earlier tasks stay in the queue until the repair.
+    work.runDiskTasks(partition); // Earlier tasks stay in the queue until the repair.
     partition.log().makeRoom(timestampMs);
     List<DiskTask> tasks = partition.log().takeDiskTasks();
     if (tasks.isEmpty()) {
       return;
     }
-    shard
-        .work()
-        .inOrder(
-            () -> {
-              for (DiskTask task : tasks) {
-                task.run();
-              }
-              return true;
-            },
-            done -> {
-              tasks.forEach(DiskTask::done);
-              if (partition.isOpen()) {
-                shard.work().runDiskTasks(partition);
-              }
-            },
-            failure -> {
-              LOG.debug("{}: failed to delete old segments", partition.id(), failure);
-              tasks.forEach(DiskTask::discard); // The log will return them again.
-            });
+    work.inOrder(
+        () -> {
+          for (DiskTask task : tasks) {
+            task.run();
+          }
+          return true;
+        },
+        done -> {
+          tasks.forEach(DiskTask::done);
+          if (partition.isOpen()) {
+            work.runDiskTasks(partition);
+          }
+        },
+        failure -> {
+          LOG.debug("{}: failed to delete old segments", partition.id(), failure);
+          tasks.forEach(DiskTask::discard); // The log will return them again.
+        });
   }
 }

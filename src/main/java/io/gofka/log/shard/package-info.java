@@ -1,14 +1,27 @@
 /**
  * A log shard: some of the partitions of a broker, on one event loop.
  *
- * <p>{@link LogShardVerticle} owns the loop, the timers and the worker threads; {@link LogShard}
- * owns the partitions. Start with these two. {@link ShardAppends}, {@link ShardReads} and {@link
- * ShardQueries} serve requests; {@link ShardWork} runs the work that has to wait for the disk.
- * {@link ShardReadAhead} loads records before a lagging consumer asks for them. {@link LogMove}
- * moves a log to another directory, {@link LogCleanerVerticle} and {@link ShardCleaning} compact
- * logs. {@link ShardMirrors} serves mirrors. {@link OffsetSearch} finds offsets, and {@link
- * RecordDeletion} raises log start offsets. {@link ShardTier} is the only way to uploads and to
- * reads from the bucket.
+ * <p>{@link LogShardVerticle} owns the loop, the timers and the worker threads. {@link LogShard}
+ * creates the shard's parts, and gives each part the parts that it uses. Start with these two. A
+ * folder imports only the folders above it in this list:
+ *
+ * <ul>
+ *   <li>{@code table}: the partitions, and the requests that wait at them.
+ *   <li>{@code work}: blocking work and its failures.
+ *   <li>{@code tier}: uploads, and reads from the bucket.
+ *   <li>{@code read}: reads of records.
+ *   <li>{@code leader}: pushes to followers, commits, and the ISR.
+ *   <li>{@code append}: appends, markers, mirrors, and deletion of records.
+ *   <li>{@code cleaning}: compaction.
+ *   <li>{@code directory}: folders, moves between log directories, and records that are set aside.
+ *   <li>{@code replication}: roles, following, truncation, and reports of lost records.
+ *   <li>{@code query}: offsets, sizes and metrics.
+ * </ul>
+ *
+ * <p>The classes here use these folders to look after whole logs. {@link ShardOpening} opens logs,
+ * and {@link ShardClosing} closes them. {@link ShardTidying} and {@link ShardMemory} do the regular
+ * maintenance. After a disk failure, {@link DirectoryAnnouncements} tells the node, and {@link
+ * ShardRetries} brings the partitions back.
  *
  * <h2>A stop with many logs</h2>
  *

@@ -12,7 +12,6 @@ import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.segment.SegmentScan.Part;
-import io.gofka.log.shard.ShardReads;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.MemoryDisk;
@@ -253,7 +252,7 @@ final class DamagedLog {
     assertEquals(end, offset);
   }
 
-  /** As {@link ShardReads} does it. */
+  /** As {@code ShardReads} does it. */
   private LogSlice read(PartitionLog opened, long offset, long end) throws IOException {
     Segment segment = opened.reader().segmentFor(offset);
     if (!segment.isIndexed()) {

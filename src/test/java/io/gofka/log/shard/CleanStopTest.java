@@ -15,6 +15,7 @@ import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.SegmentReads;
+import io.gofka.log.shard.append.ShardWrites;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.FileDisk;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -105,7 +106,7 @@ class CleanStopTest {
 
     assertEquals(0, reads.take());
     for (int i = 0; i < PARTITIONS; i++) {
-      PartitionLog log = second.partition(topic.partition(i)).orElseThrow().log();
+      PartitionLog log = second.table().partition(topic.partition(i)).orElseThrow().log();
       assertEquals(89, log.logEndOffset());
       assertEquals(88, log.lastStableOffset(), "an open transaction stays open");
       assertTrue(log.segmentCount() > 2);

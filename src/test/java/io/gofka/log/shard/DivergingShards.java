@@ -3,6 +3,7 @@ package io.gofka.log.shard;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.aside.SetAsideFolder;
 import io.gofka.log.shard.ReplicatedShards.Broker;
+import io.gofka.log.shard.directory.SetAsideExpiry;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.disk.Disk;
@@ -17,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 
 /** A partition on three brokers with min ISR 2. Broker 1 leads first, and its disk can fail. */
-final class DivergingShards {
-  final ReplicatedShards cluster = new ReplicatedShards(3);
-  final Broker one = cluster.broker(1);
-  final FaultyDisk faults = new FaultyDisk(one.disk(), "/one");
-  final TopicIdPartition id;
-  long freeBytes = Long.MAX_VALUE;
+public final class DivergingShards {
+  public final ReplicatedShards cluster = new ReplicatedShards(3);
+  public final Broker one = cluster.broker(1);
+  public final FaultyDisk faults = new FaultyDisk(one.disk(), "/one");
+  public final TopicIdPartition id;
+  public long freeBytes = Long.MAX_VALUE;
 
-  DivergingShards(Map<String, String> settings) throws IOException {
+  public DivergingShards(Map<String, String> settings) throws IOException {
     one.use(
         new ForwardingDisk(faults) {
           @Override
@@ -49,7 +50,7 @@ final class DivergingShards {
     reconnect();
   }
 
-  void append(int count) {
+  public void append(int count) {
     for (int i = 0; i < count; i++) {
       cluster.append(id, 1, "v" + i);
       cluster.settle();
@@ -57,7 +58,7 @@ final class DivergingShards {
   }
 
   /** Broker 1 gets four records that no other broker has; returns their batches. */
-  byte[] divergeAt(int offset) throws IOException {
+  public byte[] divergeAt(int offset) throws IOException {
     append(offset);
     int common = offset == 0 ? 0 : one.bytes(id).length;
     isolate();
@@ -66,27 +67,27 @@ final class DivergingShards {
     return Arrays.copyOfRange(all, common, all.length);
   }
 
-  void isolate() {
+  public void isolate() {
     cluster.cut(1, 2);
     cluster.cut(1, 3);
   }
 
-  void reconnect() {
+  public void reconnect() {
     cluster.connect(1, 2);
     cluster.connect(1, 3);
     cluster.advance(2_000);
   }
 
   /** The first member of the ISR leads in the next epoch. */
-  void elect(Integer... isr) {
+  public void elect(Integer... isr) {
     change(state().replicas(), List.of(isr), state().uncleanLeaderEpoch());
   }
 
-  void electUncleanly(int leader) {
+  public void electUncleanly(int leader) {
     change(state().replicas(), List.of(leader), state().leaderEpoch() + 1);
   }
 
-  void removeFirstReplica() {
+  public void removeFirstReplica() {
     change(List.of(2, 3), List.of(2, 3), state().uncleanLeaderEpoch());
   }
 
@@ -95,7 +96,7 @@ final class DivergingShards {
     cluster.settle();
   }
 
-  static PartitionImage next(
+  public static PartitionImage next(
       PartitionImage before, List<Integer> replicas, List<Integer> isr, int uncleanEpoch) {
     return new PartitionImage(
         replicas,
@@ -112,18 +113,18 @@ final class DivergingShards {
         uncleanEpoch);
   }
 
-  PartitionImage state() {
+  public PartitionImage state() {
     return cluster.state(id);
   }
 
   /** So much time passes for broker 1, and it checks its expiring folders. */
-  void checkAfter(long durationMs) {
+  public void checkAfter(long durationMs) {
     one.host().elapse(durationMs);
     cluster.advance(2 * SetAsideExpiry.CHECK_INTERVAL_MS);
   }
 
   /** Kind, reason and offsets of each folder. */
-  static List<String> setAside(Disk disk) throws IOException {
+  public static List<String> setAside(Disk disk) throws IOException {
     return SetAsideFolder.list(disk).stream()
         .map(
             it ->
@@ -136,7 +137,7 @@ final class DivergingShards {
         .toList();
   }
 
-  static byte[] batches(MemoryDisk disk, SetAsideFolder folder) {
+  public static byte[] batches(MemoryDisk disk, SetAsideFolder folder) {
     var bytes = new ByteArrayOutputStream();
     folder.segments().forEach(segment -> bytes.writeBytes(disk.content(segment)));
     return bytes.toByteArray();

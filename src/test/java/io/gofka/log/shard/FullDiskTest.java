@@ -15,7 +15,6 @@ import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogState;
-import io.gofka.log.replication.LogTruncations;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfig;
@@ -104,7 +103,7 @@ class FullDiskTest {
   private void heal() {
     disk.heal();
     for (int i = 0; i < 8; i++) {
-      pass(ShardFailures.MAX_TRIAL_MS);
+      pass(ShardRetries.MAX_TRIAL_MS);
     }
     assertEquals(LogState.SERVING, fixture.state(partition));
   }
@@ -172,7 +171,7 @@ class FullDiskTest {
   void recordsAreReadAndDeletedWhileNoneAreTaken() throws IOException {
     disk.fail(Fault.RECORDS, 1, true);
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fixture.errorOfAppend(partition, "refused"));
-    pass(ShardFailures.MAX_TRIAL_MS);
+    pass(ShardRetries.MAX_TRIAL_MS);
     assertEquals(LogState.FULL, fixture.state(partition));
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fixture.errorOfAppend(partition, "refused"));
     List<Deleted> answer = new ArrayList<>();
@@ -195,7 +194,7 @@ class FullDiskTest {
   void retentionGoesOnWhileNoRecordsAreTaken() throws IOException {
     disk.fail(Fault.RECORDS, 1, true);
     fixture.errorOfAppend(partition, "refused");
-    pass(ShardFailures.MAX_TRIAL_MS);
+    pass(ShardRetries.MAX_TRIAL_MS);
     fixture.configure(partition, keeping(-1, 250));
     tidy();
     pass(REMOVAL_DELAY_MS);
@@ -216,7 +215,7 @@ class FullDiskTest {
 
     disk.fail(fault, 1, true);
     fixture.errorOfAppend(partition, "refused");
-    pass(ShardFailures.MAX_TRIAL_MS);
+    pass(ShardRetries.MAX_TRIAL_MS);
     pass(REMOVAL_DELAY_MS);
     assertEquals("topic-0/00000000000000000005.log", namesOfSegments().get(0));
     assertEquals(0, bytesOfDeleted());
@@ -240,7 +239,7 @@ class FullDiskTest {
     fixture.tier(partition, new TierPointer(1, "manifest", 0, offset + 1, epoch));
     disk.fail(Fault.FULL, 1, true);
     fixture.errorOfAppend(partition, "refused");
-    pass(ShardFailures.MAX_TRIAL_MS);
+    pass(ShardRetries.MAX_TRIAL_MS);
     pass(REMOVAL_DELAY_MS);
     assertEquals(offset + 1, fixture.log(partition).logStartOffset());
     return offset;
@@ -267,7 +266,9 @@ class FullDiskTest {
     }
     restart();
     heal();
-    new LogTruncations(fixture.shard(), host)
+    fixture
+        .shard()
+        .truncations()
         .truncateTo(fixture.partition(partition), () -> true, offset + 2, isTruncated -> {});
     host.runAll();
     disk.losePower(new Random(1));
@@ -315,7 +316,7 @@ class FullDiskTest {
   void repairWritesTheMissingSnapshotAndDeletesTheLastSegment(boolean tiered) throws IOException {
     long offset = expireAProducersBatchOnAFullDisk(tiered);
     disk.fail(Fault.RECORDS, 1, true);
-    pass(ShardFailures.MAX_TRIAL_MS);
+    pass(ShardRetries.MAX_TRIAL_MS);
     assertEquals(List.of(LogFiles.segment("topic-0", offset + 1)), namesOfSegments());
     restart();
     heal();

@@ -69,7 +69,7 @@ class LogShardFailureTest {
   }
 
   private long flushedOffset() {
-    return shard.partition(partition).orElseThrow().log().flushedOffset();
+    return shard.table().partition(partition).orElseThrow().log().flushedOffset();
   }
 
   /** With a right CRC, and with a frame descriptor that the codec has no meaning for. */
@@ -145,7 +145,7 @@ class LogShardFailureTest {
     List<AppendResult> answer = append(Batches.plain(NOW, "a"));
     shard
         .failures()
-        .onFailure(shard.partition(partition).orElseThrow(), new IOException("of a sync"));
+        .onFailure(shard.table().partition(partition).orElseThrow(), new IOException("of a sync"));
     host.runAll();
     assertEquals(1, answer.size(), "answers");
     return answer.get(0).error();
@@ -189,7 +189,7 @@ class LogShardFailureTest {
     append(Batches.plain(NOW + 500, "wanted"));
     append(Batches.plain(NOW + 400, "late"));
     host.runAll();
-    shard.partition(partition).orElseThrow().log().deleteBefore(1);
+    shard.table().partition(partition).orElseThrow().log().deleteBefore(1);
     List<Found> found = new ArrayList<>();
     shard
         .queries()
@@ -210,7 +210,7 @@ class LogShardFailureTest {
     append(Batches.plain(NOW, "early"));
     append(Batches.plain(NOW + 500, "wanted"));
     host.runAll();
-    PartitionLog log = shard.partition(partition).orElseThrow().log();
+    PartitionLog log = shard.table().partition(partition).orElseThrow().log();
     assertEquals(2, log.reader().segmentFor(2).baseOffset(), "the records lie in two segments");
     log.deleteBefore(1);
     List<Found> found = new ArrayList<>();

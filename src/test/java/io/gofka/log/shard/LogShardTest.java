@@ -16,6 +16,8 @@ import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.LogState;
+import io.gofka.log.shard.read.ShardReads;
+import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.MemoryDisk;
@@ -175,7 +177,7 @@ class LogShardTest {
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, refused.only().error());
     disk.beforeWrite(() -> {});
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, append(topic, "b").only().error());
-    host.advance(ShardFailures.FIRST_TRIAL_MS);
+    host.advance(ShardRetries.FIRST_TRIAL_MS);
     host.runAll();
     assertEquals(0, append(topic, "c").only().baseOffset());
   }
@@ -418,18 +420,18 @@ class LogShardTest {
     append(topic.partition(0), "a");
     append(topic.partition(1), "a");
     host.runAll();
-    ShardPartition going = shard.partition(topic.partition(0)).orElseThrow();
+    ShardPartition going = shard.table().partition(topic.partition(0)).orElseThrow();
     shard.failures().onFailure(going, new IOException("the test"));
-    host.advance(ShardFailures.FIRST_TRIAL_MS);
+    host.advance(ShardRetries.FIRST_TRIAL_MS);
     host.runOrdered(); // The directory takes writes.
     assertTrue(going.diskTasks().isRunning(), "it is being repaired");
     PartitionImage elsewhere = new PartitionImage(List.of(2), List.of(2), 2, 1, 1);
     fixture.change(new TopicImage(topic.id(), "topic", List.of(elsewhere, led)), Map.of());
     host.runAll();
-    ShardPartition staying = shard.partition(topic.partition(1)).orElseThrow();
+    ShardPartition staying = shard.table().partition(topic.partition(1)).orElseThrow();
     shard.failures().onFailure(staying, new IOException("the test"));
     for (int i = 0; i < 10; i++) {
-      host.advance(ShardFailures.MAX_TRIAL_MS);
+      host.advance(ShardRetries.MAX_TRIAL_MS);
       host.runAll();
     }
     assertEquals(LogState.SERVING, staying.state());
@@ -452,13 +454,13 @@ class LogShardTest {
       append(partition, "value");
       host.runAll();
     }
-    ShardPartition found = shard.partition(partition).orElseThrow();
+    ShardPartition found = shard.table().partition(partition).orElseThrow();
     shard.failures().onFailure(found, new IOException("no space left"));
     shard.tidy();
     host.runOrdered();
     long roomUpTo = found.log().logStartOffset();
     assertTrue(roomUpTo > 0, "room is made");
-    host.advance(ShardFailures.FIRST_TRIAL_MS);
+    host.advance(ShardRetries.FIRST_TRIAL_MS);
     host.runAll();
     assertEquals(LogState.SERVING, found.state());
     found.log().deleteBefore(5);
@@ -470,7 +472,7 @@ class LogShardTest {
     }
     fixture.stop();
     start();
-    ShardPartition again = shard.partition(partition).orElseThrow();
+    ShardPartition again = shard.table().partition(partition).orElseThrow();
     assertEquals(LogState.SERVING, again.state());
     assertEquals(5, again.log().logStartOffset());
   }

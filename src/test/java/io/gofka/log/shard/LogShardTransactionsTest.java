@@ -24,6 +24,7 @@ import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
 import io.gofka.log.segment.IndexFile;
+import io.gofka.log.shard.work.ShardAborts;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
@@ -248,7 +249,9 @@ class LogShardTransactionsTest {
             1 << 20,
             MAX_WAIT_MS,
             IsolationLevel.READ_COMMITTED);
-    assertEquals(List.of(), new ShardAborts(shard, host).missing(request));
+    assertEquals(
+        List.of(),
+        new ShardAborts(shard.table(), host, shard.work(), shard.failures()).missing(request));
   }
 
   @Test

@@ -26,7 +26,7 @@ import io.gofka.log.message.ReadRecords.Form;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
-import io.gofka.log.replication.TransferThrottles;
+import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;

@@ -14,7 +14,8 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ReplicasUnusable;
-import io.gofka.log.replication.TransferThrottles;
+import io.gofka.log.shard.work.ShardPools;
+import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.log.tier.Uploader;
 import io.gofka.log.tier.read.RemoteReads;
 import io.gofka.platform.bucket.Bucket;
@@ -67,7 +68,7 @@ public class ManualShardHost implements Loop {
   private boolean onWorker;
 
   /** Serves the requests of shard 0 of {@code shards}, and returns its resources. */
-  ShardResources connect(int shards) {
+  public ShardResources connect(int shards) {
     for (int i = 0; i < shards; i++) {
       serveAtOnce(
           ReplicaAddresses.REPLICA_TO_LEADER.at(i),
@@ -178,7 +179,7 @@ public class ManualShardHost implements Loop {
   }
 
   /** The handler must answer later. */
-  <Q, R> void serveAtOnce(Address<Q, R> address, Handler<Q, R> handler) {
+  public <Q, R> void serveAtOnce(Address<Q, R> address, Handler<Q, R> handler) {
     handlers.put(address, handler);
   }
 
@@ -207,12 +208,12 @@ public class ManualShardHost implements Loop {
   }
 
   /** Whether the caller is work that would not run on the event loop. */
-  boolean isOnWorker() {
+  public boolean isOnWorker() {
     return onWorker;
   }
 
   /** How many pieces of work have begun. */
-  int workerTasks() {
+  public int workerTasks() {
     return workerTasks;
   }
 
@@ -228,7 +229,7 @@ public class ManualShardHost implements Loop {
   }
 
   /** How far behind the kernel is from now on. */
-  void writeBack(WriteBack now) {
+  public void writeBack(WriteBack now) {
     writeBack = List.of(now);
   }
 
@@ -249,17 +250,17 @@ public class ManualShardHost implements Loop {
   }
 
   /** The replicas that were told last to be unusable. */
-  List<TopicIdPartition> unusable() {
+  public List<TopicIdPartition> unusable() {
     return unusable;
   }
 
   /** What was told when no directory could be expected to come back. */
-  Optional<String> brokenDirectories() {
+  public Optional<String> brokenDirectories() {
     return brokenDirectories;
   }
 
   /** What was told of the log directories last. */
-  List<LogDirState> directories() {
+  public List<LogDirState> directories() {
     return directories;
   }
 
@@ -321,9 +322,10 @@ public class ManualShardHost implements Loop {
   Optional<Uploader> uploads = Optional.empty();
 
   /** A question for the coordinator of a transaction. */
-  record TransactionQuestion(PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {}
+  public record TransactionQuestion(
+      PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {}
 
-  final List<TransactionQuestion> transactionQuestions = new ArrayList<>();
+  public final List<TransactionQuestion> transactionQuestions = new ArrayList<>();
 
   /** A message and the broker it is for. */
   record Sent<M>(int brokerId, M message) {}
@@ -347,7 +349,7 @@ public class ManualShardHost implements Loop {
   }
 
   /** One piece of the work that goes in order. */
-  void runOrdered() {
+  public void runOrdered() {
     ordered.remove().run();
   }
 
@@ -355,12 +357,12 @@ public class ManualShardHost implements Loop {
     return timers.size();
   }
 
-  int orderedWork() {
+  public int orderedWork() {
     return ordered.size();
   }
 
   /** One piece of the work that goes beside. */
-  void runBeside() {
+  public void runBeside() {
     beside.remove().run();
   }
 
@@ -374,7 +376,7 @@ public class ManualShardHost implements Loop {
   }
 
   /** The write or sync that was given away first. */
-  void runWrite() {
+  public void runWrite() {
     writes.remove().run();
   }
 
@@ -425,7 +427,7 @@ public class ManualShardHost implements Loop {
     return beside.size();
   }
 
-  boolean hasWorkBeside() {
+  public boolean hasWorkBeside() {
     return !beside.isEmpty();
   }
 

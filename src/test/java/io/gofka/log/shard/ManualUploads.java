@@ -11,10 +11,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /** Short calls run with the shard's other work; pieces and updates wait for the test. */
-final class ManualUploads {
-  final Deque<Runnable> transfers;
+public final class ManualUploads {
+  public final Deque<Runnable> transfers;
   final Deque<Runnable> updates = new ArrayDeque<>();
-  int pieceBytes = 1 << 20;
+  public int pieceBytes = 1 << 20;
 
   /**
    * @param controller throws to refuse

@@ -22,9 +22,9 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.LeaderMessage.Pushed;
 import io.gofka.log.replica.StreamChanged;
-import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.replication.ReplicaSettings;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
@@ -126,12 +126,12 @@ public final class ReplicatedShards {
       access = wrapper;
     }
 
-    MemoryDisk disk() {
+    public MemoryDisk disk() {
       return disk;
     }
 
     /** Stops and starts again, on what the disk has. */
-    void restart() throws IOException {
+    public void restart() throws IOException {
       shard.stop(() -> {});
       host.runAll();
       host.forgetWork();
@@ -140,7 +140,7 @@ public final class ReplicatedShards {
     }
 
     /** Its process is killed, with the streams cut before, and starts again. */
-    void kill() throws IOException {
+    public void kill() throws IOException {
       host.forgetWork();
       disk.kill();
       registerAgain(id);
@@ -148,7 +148,7 @@ public final class ReplicatedShards {
     }
 
     /** Its machine loses its power, with the streams cut before, and starts again. */
-    void losePower(Random random) throws IOException {
+    public void losePower(Random random) throws IOException {
       host.forgetWork();
       disk.losePower(random);
       registerAgain(id);
@@ -156,10 +156,10 @@ public final class ReplicatedShards {
     }
 
     public PartitionLog log(TopicIdPartition partition) {
-      return shard.partition(partition).orElseThrow().log();
+      return shard.table().partition(partition).orElseThrow().log();
     }
 
-    byte[] bytes(TopicIdPartition partition) throws IOException {
+    public byte[] bytes(TopicIdPartition partition) throws IOException {
       ByteBuf all = Unpooled.buffer();
       for (Segment segment : log(partition).segments()) {
         ByteBuf bytes =
@@ -287,7 +287,7 @@ public final class ReplicatedShards {
   }
 
   /** All brokers hear of this state of a partition. */
-  TopicIdPartition change(String topic, PartitionImage state) {
+  public TopicIdPartition change(String topic, PartitionImage state) {
     UUID id = new UUID(7, topic.hashCode());
     TopicImage changed = new TopicImage(id, topic, List.of(state));
     image = Images.with(image, changed);
@@ -317,7 +317,7 @@ public final class ReplicatedShards {
   }
 
   /** All brokers hear that the partition's topic is mirrored, and in this state. */
-  void mirror(TopicIdPartition partition, MirroredTopicImage.State state) {
+  public void mirror(TopicIdPartition partition, MirroredTopicImage.State state) {
     image = Images.mirrored(image, partition.topic(), state);
     Set<UUID> changed = Set.of(partition.topicId());
     for (Broker broker : brokers.values()) {
@@ -329,18 +329,18 @@ public final class ReplicatedShards {
   }
 
   /** All brokers hear of the pointer; without one, that the topic is not tiered. */
-  void tier(TopicIdPartition partition, Optional<TierPointer> pointer) {
+  public void tier(TopicIdPartition partition, Optional<TierPointer> pointer) {
     show(Images.tiered(image, partition, pointer));
   }
 
   /** The same for a topic that gets this folder. */
-  void tier(TopicIdPartition partition, String folder, TierPointer pointer) {
+  public void tier(TopicIdPartition partition, String folder, TierPointer pointer) {
     var tiers = image.tiers().with(partition.topicId(), new TieredTopicImage(folder));
     show(Images.tiered(image.withTiers(tiers), partition, Optional.of(pointer)));
   }
 
   /** As after the first round of marks, which allows the current formats. */
-  void markBucket() {
+  public void markBucket() {
     var ownership =
         new BucketOwnership(
             "b", Optional.of(new Mark(1, 1)), 0, BucketOwnership.Claim.NONE, List.of(), List.of());
@@ -537,7 +537,7 @@ public final class ReplicatedShards {
   }
 
   /** The same for a batch, which is released. */
-  List<AppendResult> append(TopicIdPartition partition, int acks, ByteBuf built) {
+  public List<AppendResult> append(TopicIdPartition partition, int acks, ByteBuf built) {
     Broker leader = broker(state(partition).leader());
     ByteBuf heap = Unpooled.copiedBuffer(built);
     built.release();

@@ -23,6 +23,8 @@ import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.LogState;
+import io.gofka.log.shard.directory.ShardFolders;
+import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
@@ -361,16 +363,18 @@ final class ShardFaultScenario {
 
   private void assertAtMostOnePartitionIsConcerned() {
     long concerned =
-        shard.partitions().stream().filter(each -> each.state() != LogState.SERVING).count();
+        shard.table().partitions().stream()
+            .filter(each -> each.state() != LogState.SERVING)
+            .count();
     assertTrue(concerned <= 1, () -> concerned + " partitions are concerned by one failure");
   }
 
   private void assertEverythingIsServedAgain() {
     for (int i = 0; i < 8; i++) {
-      pass(ShardFailures.MAX_TRIAL_MS);
+      pass(ShardRetries.MAX_TRIAL_MS);
     }
     pass(2 * ShardFolders.REMOVAL_RETRY_MS);
-    for (ShardPartition partition : shard.partitions()) {
+    for (ShardPartition partition : shard.table().partitions()) {
       assertEquals(LogState.SERVING, partition.state(), () -> "state of " + partition.id());
     }
     for (String topic : topics.keySet()) {
@@ -382,7 +386,7 @@ final class ShardFaultScenario {
     for (Map.Entry<String, TopicIdPartition> topic : topics.entrySet()) {
       Model model = models.get(topic.getValue());
       boolean all = alsoUnsynced || SYNCED.contains(topic.getKey());
-      ShardPartition partition = shard.partition(topic.getValue()).orElseThrow();
+      ShardPartition partition = shard.table().partition(topic.getValue()).orElseThrow();
       assertEquals(LogState.SERVING, partition.state(), () -> "state of " + partition.id());
       long start = partition.log().logStartOffset();
       if (SYNCED.contains(topic.getKey())) {

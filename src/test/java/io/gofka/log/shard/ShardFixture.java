@@ -19,7 +19,8 @@ import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.replication.ReplicaSettings;
+import io.gofka.log.shard.replication.ReplicaSettings;
+import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
@@ -73,16 +74,16 @@ public final class ShardFixture {
     return host;
   }
 
-  LogShard shard() {
+  public LogShard shard() {
     return shard;
   }
 
-  ClusterImage image() {
+  public ClusterImage image() {
     return image;
   }
 
   /** Only the next start sees this image. */
-  void unseen(ClusterImage next) {
+  public void unseen(ClusterImage next) {
     image = next;
   }
 
@@ -102,7 +103,8 @@ public final class ShardFixture {
    *
    * @param offline why other directories can't be used, by name
    */
-  void start(List<? extends Disk> usable, SortedMap<String, String> offline) throws IOException {
+  public void start(List<? extends Disk> usable, SortedMap<String, String> offline)
+      throws IOException {
     host.forgetWork();
     List<LogDirectory> found = new ArrayList<>();
     for (Disk disk : usable) {
@@ -196,15 +198,15 @@ public final class ShardFixture {
     shard.onChange(new ImageChange(image, List.of(), List.of(topic), Set.of()));
   }
 
-  ShardPartition partition(TopicIdPartition partition) {
-    return shard.partition(partition).orElseThrow();
+  public ShardPartition partition(TopicIdPartition partition) {
+    return shard.table().partition(partition).orElseThrow();
   }
 
   public PartitionLog log(TopicIdPartition partition) {
     return partition(partition).log();
   }
 
-  LogState state(TopicIdPartition partition) {
+  public LogState state(TopicIdPartition partition) {
     return partition(partition).state();
   }
 
@@ -219,7 +221,7 @@ public final class ShardFixture {
   }
 
   /** The same, with more to come in the same turn of the loop. */
-  List<AppendResult> arrive(
+  public List<AppendResult> arrive(
       TopicIdPartition partition, ByteBuf records, Origin origin, int requiredAcks) {
     List<AppendResult> answer = new ArrayList<>();
     ByteBuf heap = Unpooled.copiedBuffer(records); // A process that dies gives nothing back.
@@ -240,17 +242,17 @@ public final class ShardFixture {
   }
 
   /** The same, with more to come in the same turn of the loop. */
-  List<AppendResult> arrive(TopicIdPartition partition, String... values) {
+  public List<AppendResult> arrive(TopicIdPartition partition, String... values) {
     return arrive(partition, Batches.plain(host.timestampMs(), values), Origin.CLIENT, 1);
   }
 
   /** What comes of an append once all is done for it. */
-  ErrorCode errorOfAppend(TopicIdPartition partition, String value) {
+  public ErrorCode errorOfAppend(TopicIdPartition partition, String value) {
     return errorsOfAppends(partition, value).get(0);
   }
 
   /** The same of several in one turn of the loop, which go into the log with one write. */
-  List<ErrorCode> errorsOfAppends(TopicIdPartition partition, String... values) {
+  public List<ErrorCode> errorsOfAppends(TopicIdPartition partition, String... values) {
     List<List<AppendResult>> answers =
         Arrays.stream(values).map(value -> arrive(partition, value)).toList();
     host.runAll();
@@ -258,7 +260,7 @@ public final class ShardFixture {
   }
 
   /** The list has the answer as soon as there is one; its records are to be given back. */
-  List<ReadResult> read(
+  public List<ReadResult> read(
       TopicIdPartition partition,
       long offset,
       int minBytes,
@@ -280,12 +282,12 @@ public final class ShardFixture {
     return answer;
   }
 
-  long nextReadId() {
+  public long nextReadId() {
     return nextReadId++;
   }
 
   /** All records from the log's start on: offset, "=" and value of each. */
-  List<String> records(TopicIdPartition partition) {
+  public List<String> records(TopicIdPartition partition) {
     List<String> found = new ArrayList<>();
     PartitionLog log = log(partition);
     long offset = log.logStartOffset();

@@ -23,9 +23,10 @@ import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.StreamChanged;
-import io.gofka.log.replication.LedPartition;
-import io.gofka.log.replication.TransferThrottles;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.table.LedPartition;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Address;
@@ -183,7 +184,7 @@ public final class SimulatedShard {
   // ---- what is in it
 
   private Optional<ShardPartition> partition(TopicIdPartition partition) {
-    return verticle.core().flatMap(core -> core.partition(partition));
+    return verticle.core().flatMap(core -> core.table().partition(partition));
   }
 
   private Optional<PartitionLog> log(TopicIdPartition partition) {

@@ -13,9 +13,9 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
-import io.gofka.log.replication.LogTruncations;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.replication.ShardAdoptions;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
@@ -191,12 +191,12 @@ class SpanningTransactionsTest extends UploadingShards {
 
   /** Only a serving leader uploads the meta again. */
   @Test
-  void trimmedReplicaLeadsWithAWarningIfTheLastMetaIsLost() throws ClassNotFoundException {
+  void trimmedReplicaLeadsWithAWarningIfTheLastMetaIsLost() {
     trimAsAnEarlierRelease();
     elect(2);
     bucket.delete(manifest().from(7).get(0).metaKey().toString());
 
-    try (var lines = new LogLines(Class.forName("io.gofka.log.replication.ShardAdoptions"))) {
+    try (var lines = new LogLines(ShardAdoptions.class)) {
       electUncleanly(1);
       transfer();
       assertTrue(isLeading(1));
@@ -398,7 +398,7 @@ class SpanningTransactionsTest extends UploadingShards {
   }
 
   private boolean isLeading(int broker) {
-    return shard(broker).partition(id).orElseThrow().led().isPresent();
+    return shard(broker).table().partition(id).orElseThrow().led().isPresent();
   }
 
   private void assertEndsWithAbortAt(long offset) throws IOException {
@@ -413,7 +413,7 @@ class SpanningTransactionsTest extends UploadingShards {
   }
 
   private void runDiskTasks(int broker) {
-    shard(broker).work().runDiskTasks(shard(broker).partition(id).orElseThrow());
+    shard(broker).work().runDiskTasks(shard(broker).table().partition(id).orElseThrow());
     cluster.settle();
   }
 
@@ -462,9 +462,10 @@ class SpanningTransactionsTest extends UploadingShards {
 
   private void truncateAsFollower(int broker) {
     elect(3 - broker);
-    new LogTruncations(shard(broker), cluster.broker(broker).host())
+    shard(broker)
+        .truncations()
         .truncateTo(
-            shard(broker).partition(id).orElseThrow(),
+            shard(broker).table().partition(id).orElseThrow(),
             () -> true,
             MARKER_OFFSET,
             isTruncated -> assertTrue(isTruncated));

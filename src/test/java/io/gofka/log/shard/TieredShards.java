@@ -28,12 +28,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** One partition on two brokers that are not connected yet, and a bucket. Broker 1 leads. */
-final class TieredShards {
-  static final String TOPIC = "clicks";
+public final class TieredShards {
+  public static final String TOPIC = "clicks";
 
-  final ReplicatedShards cluster = new ReplicatedShards(2);
-  final TopicIdPartition id;
-  final MemoryBucket bucket =
+  public final ReplicatedShards cluster = new ReplicatedShards(2);
+  public final TopicIdPartition id;
+  public final MemoryBucket bucket =
       new MemoryBucket() {
         @Override
         public synchronized long get(String key, long position, ByteBuffer target) {
@@ -43,12 +43,12 @@ final class TieredShards {
           return super.get(key, position, target);
         }
       };
-  boolean isBucketDown;
+  public boolean isBucketDown;
   private TierPointer pointer = TierPointer.EMPTY;
   private final Pieces pieces = new Pieces(bucket, "cluster/topic/0", 170);
   private int leaderEpoch;
 
-  TieredShards() throws IOException {
+  public TieredShards() throws IOException {
     for (int broker : List.of(1, 2)) {
       cluster.broker(broker).host().readFrom(bucket, 1 << 20);
     }
@@ -57,23 +57,23 @@ final class TieredShards {
     cluster.settle();
   }
 
-  void commit(TierPointer next) {
+  public void commit(TierPointer next) {
     pointer = next;
     cluster.tier(id, Optional.of(next));
     cluster.settle();
   }
 
-  void raiseStart(long offset) {
+  public void raiseStart(long offset) {
     commit(pointer.withStartAtLeast(offset));
   }
 
   /** Puts a piece with the leader's batches up to the offset, and commits them. */
-  void upload(long endOffset) throws IOException {
+  public void upload(long endOffset) throws IOException {
     commit(put(endOffset));
   }
 
   /** The same without the commit. */
-  TierPointer put(long endOffset) throws IOException {
+  public TierPointer put(long endOffset) throws IOException {
     long from = pointer.nextOffset();
     ByteBuf bytes = Unpooled.wrappedBuffer(cluster.broker(leader()).bytes(id));
     while (bytes.isReadable()) {
@@ -87,55 +87,55 @@ final class TieredShards {
   }
 
   /** Whatever its log has. */
-  void elect(int broker) {
+  public void elect(int broker) {
     cluster.lead(TOPIC, broker, ++leaderEpoch, broker);
     cluster.settle();
   }
 
-  void connect() {
+  public void connect() {
     cluster.connect(1, 2);
     cluster.advance(2_000);
   }
 
-  PartitionImage state() {
+  public PartitionImage state() {
     return cluster.state(id);
   }
 
-  int leader() {
+  public int leader() {
     return state().leader();
   }
 
-  PartitionLog log(int broker) {
+  public PartitionLog log(int broker) {
     return cluster.broker(broker).log(id);
   }
 
   /** Start and end of the broker's own log. */
-  List<Long> local(int broker) {
+  public List<Long> local(int broker) {
     return List.of(log(broker).logStartOffset(), log(broker).logEndOffset());
   }
 
   /** One batch of one record for each. */
-  void appendPlain(int count) {
+  public void appendPlain(int count) {
     for (int i = 0; i < count; i++) {
       append(Origin.CLIENT, Batches.plain(ManualShardHost.NOW, "value"));
     }
   }
 
-  void appendWithTimestamp(long timestampMs) {
+  public void appendWithTimestamp(long timestampMs) {
     append(Origin.CLIENT, Batches.plain(timestampMs, "value"));
   }
 
-  AppendResult produce(long producerId, int sequence) {
+  public AppendResult produce(long producerId, int sequence) {
     return append(
         Origin.CLIENT, Batches.produced(producerId, 0, sequence, ManualShardHost.NOW, "value"));
   }
 
-  AppendResult produceInTransaction(long producerId, int sequence) {
+  public AppendResult produceInTransaction(long producerId, int sequence) {
     return append(
         Origin.CLIENT, Batches.transactional(producerId, 0, sequence, ManualShardHost.NOW, "v"));
   }
 
-  void end(long producerId, EndTxnMarker.Type type) {
+  public void end(long producerId, EndTxnMarker.Type type) {
     append(Origin.MARKER, Batches.marker(type, producerId, 0, 3, ManualShardHost.NOW));
   }
 
@@ -155,7 +155,7 @@ final class TieredShards {
   }
 
   /** With read_committed; the records are released. */
-  ReadResult read(int broker, long offset) {
+  public ReadResult read(int broker, long offset) {
     var request =
         new ReadRecords(
             1,
@@ -174,11 +174,11 @@ final class TieredShards {
   }
 
   /** Asks the leader, as ListOffsets does. */
-  long offset(long timestamp) {
+  public long offset(long timestamp) {
     return find(timestamp).offset();
   }
 
-  FindOffsets.Found find(long timestamp) {
+  public FindOffsets.Found find(long timestamp) {
     var query = new FindOffsets.Query(id, -1, timestamp);
     List<FindOffsets.Found> found = new ArrayList<>();
     cluster

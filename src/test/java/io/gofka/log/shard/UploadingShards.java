@@ -36,11 +36,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Shards that upload to a bucket in memory. Broker 1 leads, and is alone in the ISR. */
-abstract class UploadingShards {
-  static final String DOWN = "The bucket can't be reached.";
-  static final long NOW = ManualShardHost.NOW;
+public abstract class UploadingShards {
+  public static final String DOWN = "The bucket can't be reached.";
+  public static final long NOW = ManualShardHost.NOW;
 
-  final MemoryBucket bucket =
+  public final MemoryBucket bucket =
       new MemoryBucket() {
         @Override
         public synchronized void put(String key, Source source, long at, int length, byte[] md5)
@@ -60,16 +60,16 @@ abstract class UploadingShards {
           return super.get(key, position, target);
         }
       };
-  final List<ManualUploads> hosts = new ArrayList<>();
-  boolean isBucketDown;
-  boolean areReadsDown;
+  public final List<ManualUploads> hosts = new ArrayList<>();
+  public boolean isBucketDown;
+  public boolean areReadsDown;
   int reads;
-  ReplicatedShards cluster;
-  ManualUploads first;
-  TopicIdPartition id;
+  public ReplicatedShards cluster;
+  public ManualUploads first;
+  public TopicIdPartition id;
 
   @BeforeEach
-  void start() throws IOException {
+  public void start() throws IOException {
     cluster = new ReplicatedShards(2);
     for (int broker : List.of(1, 2)) {
       ManualShardHost host = cluster.broker(broker).host();
@@ -83,11 +83,11 @@ abstract class UploadingShards {
   }
 
   @AfterEach
-  void stop() {
+  public void stop() {
     cluster.stop();
   }
 
-  TopicIdPartition create(String topic) {
+  public TopicIdPartition create(String topic) {
     TopicIdPartition created = cluster.lead(topic, 1, 0, 1);
     cluster.configure(topic, Map.of("gofka.remote.upload.ms", "1"));
     cluster.tier(created, "cluster/" + topic, TierPointer.EMPTY);
@@ -95,7 +95,7 @@ abstract class UploadingShards {
     return created;
   }
 
-  void configure(String... pairs) {
+  public void configure(String... pairs) {
     Map<String, String> settings = new HashMap<>(Map.of("gofka.remote.upload.ms", "1"));
     for (int i = 0; i < pairs.length; i += 2) {
       settings.put(pairs[i], pairs[i + 1]);
@@ -104,7 +104,8 @@ abstract class UploadingShards {
   }
 
   void decide(TierUpdate update) {
-    TopicIdPartition asked = shard(1).image().topic(update.topicId()).orElseThrow().partition(0);
+    TopicIdPartition asked =
+        shard(1).table().image().topic(update.topicId()).orElseThrow().partition(0);
     if (update.leaderEpoch() != cluster.state(asked).leaderEpoch()) {
       throw new ApiException(ErrorCode.FENCED_LEADER_EPOCH, "another leader");
     }
@@ -121,19 +122,19 @@ abstract class UploadingShards {
     cluster.tier(asked, Optional.of(next.withStartAtLeast(update.startOffset())));
   }
 
-  LogShard shard(int broker) {
+  public LogShard shard(int broker) {
     return cluster.broker(broker).shard();
   }
 
-  PartitionLog log() {
+  public PartitionLog log() {
     return cluster.broker(1).log(id);
   }
 
-  TierPointer pointer(TopicIdPartition partition) {
-    return shard(1).image().tiers().pointer(partition).orElseThrow();
+  public TierPointer pointer(TopicIdPartition partition) {
+    return shard(1).table().image().tiers().pointer(partition).orElseThrow();
   }
 
-  void commit() {
+  public void commit() {
     for (ManualUploads host : hosts) {
       while (!host.updates.isEmpty()) {
         host.updates.remove().run();
@@ -142,7 +143,7 @@ abstract class UploadingShards {
     }
   }
 
-  void transfer() {
+  public void transfer() {
     for (ManualUploads host : hosts) {
       while (!host.transfers.isEmpty()) {
         host.transfers.remove().run();
@@ -152,7 +153,7 @@ abstract class UploadingShards {
   }
 
   /** One commit for each partition in a second, at most. */
-  void runFor(int seconds) {
+  public void runFor(int seconds) {
     for (int i = 0; i < seconds; i++) {
       cluster.advance(1_000);
       transfer();
@@ -160,14 +161,14 @@ abstract class UploadingShards {
     }
   }
 
-  void append(TopicIdPartition partition, int batches) {
+  public void append(TopicIdPartition partition, int batches) {
     for (int i = 0; i < batches; i++) {
       cluster.append(partition, 1, "x".repeat(100));
       cluster.settle();
     }
   }
 
-  void write(Origin origin, ByteBuf batch) {
+  public void write(Origin origin, ByteBuf batch) {
     var appends = List.of(new AppendRecords.PartitionAppend(id, Unpooled.copiedBuffer(batch)));
     batch.release();
     var transaction = Optional.of(new AppendRecords.Transaction("id", Optional.empty()));
@@ -176,21 +177,21 @@ abstract class UploadingShards {
     cluster.settle();
   }
 
-  Manifest manifest() {
+  public Manifest manifest() {
     return TierObjects.manifest(bucket, ObjectKey.parse(pointer(id).manifest()).orElseThrow());
   }
 
-  byte[] uploaded() {
+  public byte[] uploaded() {
     var all = new ByteArrayOutputStream();
     manifest().pieces().forEach(piece -> all.writeBytes(bucket.bytes(piece.key().toString())));
     return all.toByteArray();
   }
 
-  MeasureTiers.Partition status() {
+  public MeasureTiers.Partition status() {
     return shard(cluster.state(id).leader()).tier().measure().get(0);
   }
 
-  List<Deleted> deleteBefore(long offset) {
+  public List<Deleted> deleteBefore(long offset) {
     List<Deleted> answer = new ArrayList<>();
     var deletion = new DeleteRecordsBefore.Deletion(id, offset);
     shard(1)
@@ -200,13 +201,13 @@ abstract class UploadingShards {
   }
 
   /** Whatever its log has. */
-  void elect(int broker) {
+  public void elect(int broker) {
     cluster.lead(id.topic(), broker, cluster.state(id).leaderEpoch() + 1, broker);
     cluster.settle();
   }
 
   /** Retention looks at both logs each second. */
-  void runWithRetention(int seconds) {
+  public void runWithRetention(int seconds) {
     for (int i = 0; i < seconds; i++) {
       shard(1).tidy();
       shard(2).tidy();
@@ -214,16 +215,16 @@ abstract class UploadingShards {
     }
   }
 
-  PartitionLog leaderLog() {
+  public PartitionLog leaderLog() {
     return cluster.broker(cluster.state(id).leader()).log(id);
   }
 
-  long localStart(int broker) {
+  public long localStart(int broker) {
     return cluster.broker(broker).log(id).logStartOffset();
   }
 
   /** The first offset of each batch with records that a consumer gets, up to the first error. */
-  List<Long> consume() {
+  public List<Long> consume() {
     List<Long> offsets = new ArrayList<>();
     long offset = status().startOffset();
     for (long asked = -1; asked < offset && offset < leaderLog().logEndOffset(); ) {

@@ -100,6 +100,10 @@ public final class ClientException extends RuntimeException {
         outcome, getMessage(), isAnswerTooLarge() ? Detail.NONE : detail, fault);
   }
 
+  ClientException withMessage(String message) {
+    return new ClientException(kind, message, detail, fault);
+  }
+
   /** Present if further attempts are of no use for now. */
   public Optional<Fault> fault() {
     return Optional.ofNullable(fault);

@@ -81,8 +81,12 @@ final class ConnectionRound {
       maybeTryNext();
     }
     if (running == 0) {
-      Kind kind = cause instanceof ClientException failure ? failure.kind() : Kind.UNREACHABLE;
-      first.tryFail(denied.orElse(new ClientException(kind, String.join("; ", failures.values()))));
+      String all = String.join("; ", failures.values());
+      ClientException last =
+          cause instanceof ClientException failure
+              ? failure.withMessage(all)
+              : new ClientException(Kind.UNREACHABLE, all);
+      first.tryFail(denied.orElse(last));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.common.internals.CloseHooks;
 import io.gofka.common.internals.Contexts;
 import io.gofka.common.internals.Deployments;
 import io.netty.channel.EventLoop;
@@ -127,7 +128,7 @@ public final class EventLoops {
    * @param outside belongs to no verticle. The steps after a start or a stop run there, so that
    *     their timers don't end with this verticle.
    */
-  public record Deployed(Deployable verticle, Context context, Context outside) {
+  public record Deployed(EventLoops loops, Deployable verticle, Context context, Context outside) {
     private Future<Deployed> start() {
       return call(context, () -> verticle.deploy(context).map(this))
           .recover(cause -> close().transform(closed -> Future.failedFuture(cause)));
@@ -140,8 +141,11 @@ public final class EventLoops {
           () -> call(context, () -> verticle.undeploy(context).mapEmpty()).eventually(this::close));
     }
 
+    /** A closing Vert.x undeploys by itself, and logs an error if somebody else is doing so. */
     private Future<Void> close() {
-      return context.owner().undeploy(context.deploymentID());
+      return loops.refusesStarts
+          ? CloseHooks.ofVerticle(context).orElseThrow().close()
+          : context.owner().undeploy(context.deploymentID());
     }
   }
 
@@ -208,7 +212,7 @@ public final class EventLoops {
         outside,
         () ->
             Deployments.open(outside)
-                .compose(context -> new Deployed(verticle, context, outside).start())
+                .compose(context -> new Deployed(this, verticle, context, outside).start())
                 .compose(this::keepUnlessRefused));
   }
 

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +143,22 @@ class NodeStopTest {
     Await.until("the directory is unlocked", this::isUnlocked);
     assertFalse(isStoredAsClean());
     node.start();
+  }
+
+  @Test
+  void killDuringTheStartLogsNothingAndFreesThePorts() throws Exception {
+    try (TestNode starting = TestNode.inMemory().with("http.port", Ports.free());
+        NodeWarnings warnings = new NodeWarnings()) {
+      for (int headStartMs = 0; headStartMs < 40; headStartMs += 2) {
+        Future<GofkaNode> start = starting.launch();
+        await(start.timeout(headStartMs, TimeUnit.MILLISECONDS).otherwiseEmpty());
+        starting.kill();
+        await(start.otherwiseEmpty());
+      }
+      starting.start();
+
+      assertEquals(List.of(), warnings.lines());
+    }
   }
 
   @Test

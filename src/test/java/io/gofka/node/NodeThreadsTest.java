@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.gofka.common.internals.Contexts;
+import io.gofka.common.internals.Deployments;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -59,6 +61,20 @@ class NodeThreadsTest {
 
     assertEquals("late", result.future().result());
     assertFalse(further.future().isComplete());
+  }
+
+  @Test
+  void poolOfAStoppedVerticleBeginsNoWork() throws Exception {
+    Context verticle = await(Deployments.open(loop));
+    WorkerExecutor pool = Contexts.callAs(verticle, () -> vertx.createSharedWorkerExecutor("own"));
+    await(vertx.undeploy(verticle.deploymentID()));
+    await(Contexts.succeeded(loop).map("the undeployment's turn is over"));
+    System.gc();
+
+    Contexts.runAs(verticle, () -> pool.executeBlocking(begun::tryComplete));
+
+    await(vertx.close());
+    assertFalse(begun.future().isComplete());
   }
 
   @Test

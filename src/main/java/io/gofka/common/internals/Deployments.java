@@ -1,16 +1,19 @@
 package io.gofka.common.internals;
 
 import io.netty.channel.EventLoop;
+import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.impl.ContextBuilderImpl;
+import io.vertx.core.impl.ResourceHook;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.deployment.Deployment;
 import io.vertx.core.internal.deployment.DeploymentContext;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Deployments on a chosen {@link EventLoop}. {@code deployVerticle} takes the loops in turn. */
 public final class Deployments {
@@ -30,8 +33,31 @@ public final class Deployments {
         .map(known -> deployment.context);
   }
 
+  /**
+   * Keeps closed resources as long as their context. A {@code WorkerExecutor} refers to its pool
+   * weakly, and would throw in a late callback once the garbage collector has run.
+   */
+  private static final class Resources extends CloseFuture {
+    @SuppressWarnings("ModifiedButNotUsed")
+    private final Set<Closeable> kept = ConcurrentHashMap.newKeySet();
+
+    @Override
+    public synchronized boolean add(Closeable hook) {
+      if (hook instanceof ResourceHook) {
+        kept.add(hook);
+      }
+      return super.add(hook);
+    }
+
+    @Override
+    public boolean remove(Closeable hook) {
+      kept.remove(hook);
+      return super.remove(hook);
+    }
+  }
+
   private static final class OnLoop implements Deployment {
-    private final CloseFuture resources = new CloseFuture();
+    private final CloseFuture resources = new Resources();
     private ContextInternal context;
 
     OnLoop(ContextInternal loop) {

@@ -82,7 +82,8 @@ set "_quiet=cds*=off"
 if %_major% GEQ 25 set "_quiet=cds*=off,aot*=off"
 set _log=-XX:+DisplayVMOutputToStderr -Xlog:all=off "-Xlog:all=warning,%_quiet%:stderr"
 if not "%_chosen:-Xlog=%"=="%_chosen%" set _log="-Xlog:%_quiet%"
-if %_major% GEQ 24 set "_options=%_options% --sun-misc-unsafe-memory-access=allow"
+rem A later Java may drop this value, and would then refuse to start.
+if %_major% GEQ 24 if %_major% LEQ 25 set "_options=%_options% --sun-misc-unsafe-memory-access=allow"
 
 rem After a command or a start, Gofka makes the archives in the background if one is missing, out of date or damaged.
 rem The JVM crashes on a damaged archive unless it verifies the checksums.
@@ -95,7 +96,13 @@ set "_key=%_jar:\=_%"
 set "_archive=%_folder%\%_version%-%_key::=%.jsa"
 set _classes="-Dgofka.class.archive=%_archive%"
 if "%_word%"=="server" set "_archive=%_archive%.node"
-if exist "%_archive%" set _classes=%_classes% -XX:+VerifySharedSpaces "-XX:SharedArchiveFile=%_archive%"
+rem Java 17 crashes on an archive that is cut short, even while it verifies the checksums.
+if not exist "%_archive%" goto run
+if not exist "%_archive%.crc" goto run
+set "_whole="
+for %%f in ("%_archive%") do set "_length=%%~zf"
+for /f "usebackq" %%a in ("%_archive%.crc") do if "%%a"=="%_length%" set "_whole=yes"
+if defined _whole set _classes=%_classes% -XX:+VerifySharedSpaces "-XX:SharedArchiveFile=%_archive%"
 
 :run
 "%_java%" %_options% %_collector% %_pause% %_log% %_own% %_classes% "-Dgofka.command=%~0" -jar "%_jar%" %*

@@ -123,10 +123,13 @@ class ArchiveIT {
           LONG_LIMIT,
           ArchiveIT::hasClassArchive);
     }
-    out(
-        "for f in cache/gofka/*.jsa; do dd if=/dev/zero of=$f bs=1048576 seek=1 count=20 conv=notrunc; done");
-    out("GOFKA_OPTS=-Xmx200m" + gofka + "topics");
-    Await.until(() -> "the damaged archive is made again", LONG_LIMIT, ArchiveIT::hasClassArchive);
+    // Overwrites a part of the archive, and then cuts the next archive short.
+    for (String damage : List.of("seek=1 count=20 conv=notrunc", "seek=10 count=0")) {
+      out("for f in cache/gofka/*.jsa; do dd if=/dev/zero of=$f bs=1048576 " + damage + "; done");
+      out("GOFKA_OPTS=-Xmx200m" + gofka + "topics");
+      Await.until(
+          () -> "the damaged archive is made again", LONG_LIMIT, ArchiveIT::hasClassArchive);
+    }
     String loaded = out("GOFKA_OPTS='-Xmx200m -Xlog:class+load'" + gofka + "topics");
     assertTrue(loaded.contains("TopicsCommand source: shared objects file"));
     String logged = "GOFKA_OPTS='-Xmx200m -Xlog:class+load' ";

@@ -27,7 +27,6 @@ final class NodeCommand {
   /** With the script's class-data archive, a node starts in half the processor time. */
   private static List<String> archive() {
     return ClassDataArchive.ofNodes()
-        .filter(Files::exists)
         .map(
             file ->
                 List.of(

@@ -29,7 +29,9 @@ import java.util.zip.CheckedInputStream;
  * keeps it in memory.
  *
  * <p>A file says for which versions of Java and jar the last attempt to make the archives began,
- * and its date says when. Each archive has a file with its checksum.
+ * and its date says when. Each archive has a file with its length and checksum. The scripts compare
+ * the length, because Java 17 crashes on an archive that is cut short. The JVM finds other damage
+ * itself.
  */
 public final class ClassDataArchive {
   static final String STAMP_SUFFIX = ".txt";
@@ -46,9 +48,9 @@ public final class ClassDataArchive {
 
   private ClassDataArchive() {}
 
-  /** The archive for nodes, which may be missing, out of date or damaged. */
+  /** The archive for nodes, if it has its length. It may be out of date or otherwise damaged. */
   public static Optional<Path> ofNodes() {
-    return path().map(ClassDataArchive::ofNodes);
+    return path().map(ClassDataArchive::ofNodes).filter(ClassDataArchive::hasItsLength);
   }
 
   static Path ofNodes(Path archive) {
@@ -92,9 +94,24 @@ public final class ClassDataArchive {
 
   static byte[] checksum(Path archive) throws IOException {
     try (var in = new CheckedInputStream(Files.newInputStream(archive), new CRC32C())) {
-      in.transferTo(OutputStream.nullOutputStream());
-      return Long.toHexString(in.getChecksum().getValue()).getBytes(UTF_8);
+      long length = in.transferTo(OutputStream.nullOutputStream());
+      return (length + " " + Long.toHexString(in.getChecksum().getValue()) + "\n").getBytes(UTF_8);
     }
+  }
+
+  private static boolean hasItsLength(Path archive) {
+    try {
+      String line = Files.readString(Path.of(archive + CHECKSUM_SUFFIX));
+      return line.startsWith(Files.size(archive) + " ") && line.endsWith("\n");
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  private static boolean areUsable(Path archive, boolean isAccepted) {
+    return isAccepted
+        ? hasItsLength(archive) && hasItsLength(ofNodes(archive))
+        : isIntact(archive) && isIntact(ofNodes(archive));
   }
 
   private static boolean isIntact(Path archive) {
@@ -134,7 +151,7 @@ public final class ClassDataArchive {
       }
       if (Arrays.equals(wanted, Channels.newInputStream(file).readNBytes(wanted.length + 1))
           && ((Files.exists(archive) && Files.exists(ofNodes(archive)))
-              ? isAccepted || (isIntact(archive) && isIntact(ofNodes(archive)))
+              ? areUsable(archive, isAccepted)
               : timestampMs - Files.getLastModifiedTime(stamp).toMillis() < RETRY_MS)) {
         return false;
       }

@@ -27,8 +27,7 @@ class ClassDataArchiveTest {
     assertFalse(ClassDataArchive.claim(archive, "first jar", true, 0));
     assertTrue(ClassDataArchive.claim(archive, "first jar", true, MUCH_LATER_MS));
 
-    Files.createFile(archive);
-    Files.createFile(ClassDataArchive.ofNodes(archive));
+    make(archive);
     assertFalse(ClassDataArchive.claim(archive, "first jar", true, MUCH_LATER_MS));
     assertTrue(ClassDataArchive.claim(archive, "first", true, 0));
     assertFalse(Files.exists(archive));
@@ -68,15 +67,30 @@ class ClassDataArchiveTest {
   void archiveThatTheJvmRejectsIsMadeAgainOnlyIfItIsDamaged(String damaged) throws IOException {
     Path archive = folder.resolve("a.jsa");
     assertTrue(ClassDataArchive.claim(archive, "jar", true, 0));
-    for (Path file : List.of(archive, ClassDataArchive.ofNodes(archive))) {
-      Files.writeString(file, "classes");
-      Files.write(Path.of(file + ".crc"), ClassDataArchive.checksum(file));
-    }
+    make(archive);
     assertFalse(ClassDataArchive.claim(archive, "jar", false, MUCH_LATER_MS));
 
     Files.writeString(folder.resolve(damaged), "clashes");
     assertTrue(ClassDataArchive.claim(archive, "jar", false, 0));
     assertFalse(Files.exists(archive));
     assertFalse(ClassDataArchive.claim(archive, "jar", false, 0));
+  }
+
+  /** Without Gofka's archive, the JVM accepts its own archive. */
+  @ParameterizedTest
+  @ValueSource(strings = {"a.jsa", "a.jsa.node", "a.jsa.crc"})
+  void archiveThatTheScriptHasLeftOutIsMadeAgain(String cut) throws IOException {
+    Path archive = folder.resolve("a.jsa");
+    assertTrue(ClassDataArchive.claim(archive, "jar", true, 0));
+    make(archive);
+    Files.writeString(folder.resolve(cut), "cla");
+    assertTrue(ClassDataArchive.claim(archive, "jar", true, 0));
+  }
+
+  private static void make(Path archive) throws IOException {
+    for (Path file : List.of(archive, ClassDataArchive.ofNodes(archive))) {
+      Files.writeString(file, "classes");
+      Files.write(Path.of(file + ".crc"), ClassDataArchive.checksum(file));
+    }
   }
 }

@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script {@code gofka}, with a Java that prints its arguments, one in each line. */
 @Needs(Need.UNIX)
@@ -55,14 +57,28 @@ class ScriptTest {
 
   @Test
   void nodesAndCommandsHaveArchivesOfTheirOwn() throws IOException {
-    String named = "-Dgofka.class.archive=";
-    String option =
-        run("./gofka").out().lines().filter(line -> line.startsWith(named)).findAny().orElseThrow();
-    String archive = option.substring(named.length());
-    write(archive, "");
-    write(archive + ".node", "");
+    String archive = makeArchives();
     assertTrue(run("./gofka").out().contains("SharedArchiveFile=" + archive + ".node\n"));
     assertTrue(run("./gofka topics").out().contains("SharedArchiveFile=" + archive + "\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', cla", "'', ''", ".crc, ''", ".crc, * x", ".crc, 99999999999999999999999"})
+  void archiveWithoutItsRecordedLengthIsKeptFromTheJvm(String suffix, String rest)
+      throws IOException {
+    write(makeArchives() + suffix, rest);
+    var result = run("./gofka topics");
+    assertFalse(result.out().contains("SharedArchiveFile"), result.all());
+    assertTrue(result.out().contains("-Dgofka.class.archive="), "it is made again");
+    assertEquals("", result.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"21, false", "25, true", "26, false"})
+  void optionForUnsafeGoesOnlyToAJavaThatIsKnownToTakeIt(int version, boolean hasOption)
+      throws IOException {
+    write("my jdk/release", "JAVA_VERSION=\"" + version + "\"\n");
+    assertEquals(hasOption, run("./gofka").out().contains("--sun-misc-unsafe-memory-access"));
   }
 
   @Test
@@ -97,6 +113,18 @@ class ScriptTest {
     assertFails("./gofka", "is 1.8.0_402. Set JAVA_HOME to a newer one.");
     write("my gofka/bin/pom.xml", "");
     assertFails("./gofka", "run: ./mvnw");
+  }
+
+  private String makeArchives() throws IOException {
+    String named = "-Dgofka.class.archive=";
+    String option =
+        run("./gofka").out().lines().filter(line -> line.startsWith(named)).findAny().orElseThrow();
+    String archive = option.substring(named.length());
+    for (String file : List.of(archive, archive + ".node")) {
+      write(file, "classes");
+      Files.write(Path.of(file + ".crc"), ClassDataArchive.checksum(Path.of(file)));
+    }
+    return archive;
   }
 
   private void assertFails(String line, String message) {

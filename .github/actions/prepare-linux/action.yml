@@ -1,13 +1,18 @@
 name: Prepare Linux
 description: Gives a runner what .ci/run expects of its machine.
 
+inputs:
+  java-version:
+    description: The version of the JDK.
+    default: '17'
+
 runs:
   using: composite
   steps:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: 17
+        java-version: ${{ inputs.java-version }}
         cache: maven
     - name: Install micromamba
       shell: bash

@@ -32,6 +32,11 @@
     <gofka.url/>
     <altDeploymentRepository>folder::${project.baseUri}target/repository</altDeploymentRepository>
 
+    <!-- With -Dgofka.edited, a build compiles only the edited files, and not the files that use them. -->
+    <gofka.edited>false</gofka.edited>
+    <compiler.strict>false</compiler.strict>
+    <compiler.output>${project.build.directory}</compiler.output>
+
     <!-- The quick test run. The first profiles below make the other runs; docs/testing.md describes them all. -->
     <gofka.ci>false</gofka.ci>
     <test.excluded.tags>ci,long</test.excluded.tags>
@@ -51,11 +56,12 @@
     <!-- The JVMs of tests choose their collector, and a second one in these variables would stop them. -->
     <surefire.excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,MAVEN_OPTS</surefire.excludedEnvironmentVariables>
     <failsafe.excludedEnvironmentVariables>${surefire.excludedEnvironmentVariables}</failsafe.excludedEnvironmentVariables>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- libraries -->
+    <!-- Libraries. The weekly workflow tries their newest patches. -->
     <vertx.version>5.2.3</vertx.version>
     <guava.version>33.8.0-jre</guava.version>
     <netty.version>4.2.21.Final</netty.version>
@@ -96,31 +102,7 @@
     <archunit.version>1.4.1</archunit.version>
     <japicmp.version>0.26.5</japicmp.version>
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
-
-    <!-- plugins -->
-    <assembly.plugin.version>3.7.1</assembly.plugin.version>
-    <build-helper.plugin.version>3.6.1</build-helper.plugin.version>
-    <compiler.plugin.version>3.14.1</compiler.plugin.version>
-    <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
-    <dependency.plugin.version>3.9.0</dependency.plugin.version>
-    <deploy.plugin.version>3.1.4</deploy.plugin.version>
-    <!-- The last one that runs in a Maven before 3.6.3, which it has to refuse. -->
-    <enforcer.plugin.version>3.4.1</enforcer.plugin.version>
-    <exec.plugin.version>3.6.2</exec.plugin.version>
-    <flatten.plugin.version>1.7.3</flatten.plugin.version>
-    <gpg.plugin.version>3.2.8</gpg.plugin.version>
-    <install.plugin.version>3.1.4</install.plugin.version>
-    <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
-    <moditect.plugin.version>1.3.0.Final</moditect.plugin.version>
-    <resources.plugin.version>3.3.1</resources.plugin.version>
-    <reproducible.plugin.version>0.17</reproducible.plugin.version>
-    <protobuf.plugin.version>3.10.2</protobuf.plugin.version>
-    <jar.plugin.version>3.4.2</jar.plugin.version>
-    <shade.plugin.version>3.6.1</shade.plugin.version>
-    <source.plugin.version>3.4.0</source.plugin.version>
-    <spotless.plugin.version>3.1.0</spotless.plugin.version>
     <surefire.plugin.version>3.5.4</surefire.plugin.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>
@@ -160,12 +142,13 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>org.jspecify</groupId>
-            <artifactId>jspecify</artifactId>
-          </exclusion>
-        </exclusions>
+      </dependency>
+      <!-- Every service of the AWS SDK brings this client, which Gofka doesn't use. The scope keeps it out of the jars. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>netty-nio-client</artifactId>
+        <version>${aws.version}</version>
+        <scope>test</scope>
       </dependency>
       <!-- Later patches than the AWS SDK brings. Check them at each update of the SDK. -->
       <dependency>
@@ -228,14 +211,6 @@
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jsr310</artifactId>
       <optional>true</optional>
-    </dependency>
-
-    <!-- For a mapper of Jackson 3 that the user gives to that codec; it is in none of our jars. -->
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <version>${jackson3.version}</version>
-      <scope>provided</scope>
     </dependency>
 
     <!-- The languages of schemas, each loaded at its first use. -->
@@ -324,11 +299,6 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-grpc-common</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
@@ -395,18 +365,12 @@
       <version>${hazelcast.version}</version>
       <optional>true</optional>
     </dependency>
-    <!-- For tiered storage; loaded only with a bucket. Its Netty client is not used. -->
+    <!-- For tiered storage; loaded only with a bucket. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
       <version>${aws.version}</version>
       <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- For the role of a pod. -->
     <dependency>
@@ -414,12 +378,6 @@
       <artifactId>sts</artifactId>
       <version>${aws.version}</version>
       <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- For profiles from `aws sso login` and `aws login`. -->
     <dependency>
@@ -427,36 +385,18 @@
       <artifactId>sso</artifactId>
       <version>${aws.version}</version>
       <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>ssooidc</artifactId>
       <version>${aws.version}</version>
       <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>signin</artifactId>
       <version>${aws.version}</version>
       <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
@@ -483,14 +423,20 @@
       <version>${re2j.version}</version>
       <optional>true</optional>
     </dependency>
-    <!-- For the state of Streams in a folder. Who wants that adds it; it is in none of our jars. -->
+
+    <!-- In none of our jars. Users bring these for the JSON codec, the state of Streams in a folder, metrics and spans. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
       <version>${rocksdb.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- For the client's metrics and spans. Who wants them adds them; they are in none of our jars. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
@@ -503,7 +449,7 @@
       <version>${opentelemetry.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- For io.gofka.node.packaging, a step of this build; it is in none of our jars. -->
+    <!-- For io.gofka.node.packaging, a step of this build. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
@@ -514,7 +460,6 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
-      <version>${junit.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -523,22 +468,18 @@
       <version>${errorprone.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- For tests, and for KafkaCodec, whose users have it; it is in none of our jars. -->
+    <!-- For tests, and for KafkaCodec, whose users have it. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <version>${kafka.version}</version>
       <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.lz4</groupId>
-          <artifactId>lz4-java</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
   <build>
+    <outputDirectory>${compiler.output}/classes</outputDirectory>
+    <testOutputDirectory>${compiler.output}/test-classes</testOutputDirectory>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -565,9 +506,9 @@
     </resources>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>${enforcer.plugin.version}</version>
+        <!-- The last version that runs in a Maven before 3.6.3, which it has to refuse. -->
+        <version>3.4.1</version>
         <executions>
           <execution>
             <id>tool-versions</id>
@@ -607,13 +548,22 @@
         </executions>
       </plugin>
 
-      <!-- 1. Kafka's message schemas, as data, out of its jars. -->
+      <!--
+        COMPILE. Maven runs these steps by phase, and within a phase in the order of this file:
+
+          remove-stale-output   deletes what earlier builds made from other sources
+          unpack-schemas        takes Kafka's message schemas, as data, out of its jars
+          compile-codegen       compiles the generator
+          generate-grpc         runs protoc
+          generate-protocol     runs the generator
+          default-compile       compiles the rest
+      -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>${dependency.plugin.version}</version>
+        <version>3.9.0</version>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>unpack-schemas</id>
             <phase>initialize</phase>
             <goals>
@@ -649,12 +599,11 @@
         </executions>
       </plugin>
 
-      <!-- 2. Compile the generator; 4. compile what protoc made; 5. compile all the rest. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>${compiler.plugin.version}</version>
+        <version>3.14.1</version>
         <configuration>
+          <!-- The plugin's own detection misses changes that an earlier build has compiled without the tests. -->
           <useIncrementalCompilation>false</useIncrementalCompilation>
           <proc>none</proc>
           <compilerArgs>
@@ -665,32 +614,8 @@
           </compilerArgs>
         </configuration>
         <executions>
-          <!-- What protoc makes has warnings of its own, also for Error Prone. -->
           <execution>
-            <id>compile-grpc</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>io/gofka/cluster/rpc/proto/**</include>
-              </includes>
-              <annotationProcessorPaths combine.self="override"/>
-              <compilerArgs combine.self="override">
-                <arg>-Xlint:none</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <excludes>
-                <exclude>io/gofka/cluster/rpc/proto/**</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
+            <?m2e ignore?>
             <id>compile-codegen</id>
             <phase>generate-sources</phase>
             <goals>
@@ -709,7 +634,7 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>${protobuf.plugin.version}</version>
+        <version>3.10.2</version>
         <configuration>
           <protocVersion>${protobuf.version}</protocVersion>
           <sourceDirectories>
@@ -718,6 +643,7 @@
         </configuration>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>generate-grpc</id>
             <goals>
               <goal>generate</goal>
@@ -726,13 +652,31 @@
         </executions>
       </plugin>
 
-      <!-- 3. Run it. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>${exec.plugin.version}</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
+            <?m2e ignore?>
+            <id>remove-stale-output</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-Xmx2g</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-Dedited=${gofka.edited}</argument>
+                <argument>-Dstrict=${compiler.strict}</argument>
+                <argument>src/main/java/io/gofka/node/packaging/StaleOutput.java</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <?m2e ignore?>
             <id>generate-protocol</id>
             <phase>generate-sources</phase>
             <goals>
@@ -747,7 +691,7 @@
               </arguments>
             </configuration>
           </execution>
-          <!-- 6. Give the lambdas of a node class files, with which it starts faster. -->
+          <!-- Gives the lambdas of a node class files, with which it starts faster. -->
           <execution>
             <id>jar-classes</id>
             <phase>prepare-package</phase>
@@ -775,7 +719,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>${build-helper.plugin.version}</version>
+        <version>3.6.1</version>
         <executions>
           <execution>
             <id>add-generated-sources</id>
@@ -815,7 +759,6 @@
       </plugin>
 
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${surefire.plugin.version}</version>
         <configuration>
@@ -824,12 +767,10 @@
           <!-- Begins with the simulations and the browser: started last, a long test keeps one process waiting. -->
           <runOrder>reversealphabetical</runOrder>
           <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true -Dgofka.fork=${surefire.forkNumber}</argLine>
-          <trimStackTrace>false</trimStackTrace>
           <!-- Leaves out two lines for each class. The tests print their own progress, and Maven the totals. -->
           <statelessTestsetInfoReporter>
             <disable>true</disable>
           </statelessTestsetInfoReporter>
-          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <gofka.ci>${gofka.ci}</gofka.ci>
             <gofka.reports>${project.build.directory}/surefire-reports</gofka.reports>
@@ -838,7 +779,6 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>${surefire.plugin.version}</version>
         <configuration>
@@ -851,11 +791,9 @@
           <forkCount>${test.forks}</forkCount>
           <runOrder>reversealphabetical</runOrder> <!-- As above. -->
           <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dgofka.fork=${surefire.forkNumber}</argLine>
-          <trimStackTrace>false</trimStackTrace>
           <statelessTestsetInfoReporter>
             <disable>true</disable>
           </statelessTestsetInfoReporter>
-          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <gofka.ci>${gofka.ci}</gofka.ci>
             <gofka.reports>${project.build.directory}/failsafe-reports</gofka.reports>
@@ -889,9 +827,8 @@
 
       <!-- PACKAGE: target/gofka.jar, which is all that a node needs. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>${jar.plugin.version}</version>
+        <version>3.4.2</version>
         <configuration>
           <classesDirectory>${project.build.directory}/jar-classes</classesDirectory>
           <excludes>
@@ -909,9 +846,50 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>${shade.plugin.version}</version>
+        <version>3.6.1</version>
+        <!-- For all jars. Filters leave out whole artifacts, packages of Gofka, and resources, but no single classes. -->
+        <configuration>
+          <createDependencyReducedPom>false</createDependencyReducedPom>
+          <filters>
+            <filter>
+              <artifact>*:*</artifact>
+              <excludes>
+                <!-- These files describe a library's own jar. -->
+                <exclude>**/module-info.class</exclude>
+                <exclude>META-INF/*.SF</exclude>
+                <exclude>META-INF/*.?SA</exclude>
+                <exclude>META-INF/DEPENDENCIES</exclude>
+                <exclude>META-INF/MANIFEST.MF</exclude>
+                <exclude>META-INF/jandex.idx</exclude>
+                <!-- The messages of the JSON Schema validator are in English. -->
+                <exclude>jsv-messages_*</exclude>
+              </excludes>
+            </filter>
+          </filters>
+          <transformers>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+              <resource>META-INF/io.netty.versions.properties</resource>
+            </transformer>
+            <!-- Every library's licence is kept, below ours. -->
+            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+              <resource>META-INF/LICENSE</resource>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+              <resource>META-INF/LICENSE.txt</resource>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+              <resource>META-INF/NOTICE</resource>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+              <resource>META-INF/NOTICE.txt</resource>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+              <resource>THIRD-PARTY.txt</resource>
+            </transformer>
+          </transformers>
+        </configuration>
         <executions>
           <execution>
             <phase>package</phase>
@@ -920,9 +898,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/gofka.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <shadedArtifactAttached>true</shadedArtifactAttached>
-              <filters>
+              <filters combine.children="append">
                 <filter>
                   <artifact>${project.groupId}:${project.artifactId}</artifact>
                   <excludes>
@@ -930,97 +906,30 @@
                     <exclude>META-INF/services/io.gofka.testing.*</exclude>
                   </excludes>
                 </filter>
-                <!-- Natives for the machines that JDK 17 is usual on: Linux, macOS and Windows, 64 bit. -->
                 <filter>
-                  <artifact>com.github.luben:zstd-jni</artifact>
+                  <artifact>com.hazelcast:hazelcast</artifact>
                   <excludes>
-                    <exclude>aix/**</exclude>
-                    <exclude>freebsd/**</exclude>
-                    <exclude>win/x86/**</exclude>
-                    <exclude>linux/arm/**</exclude>
-                    <exclude>linux/i386/**</exclude>
-                    <exclude>linux/loongarch64/**</exclude>
-                    <exclude>linux/mips64/**</exclude>
-                    <exclude>linux/ppc64/**</exclude>
-                    <exclude>linux/ppc64le/**</exclude>
-                    <exclude>linux/riscv64/**</exclude>
-                    <exclude>linux/s390x/**</exclude>
+                    <!-- Services that can call other hosts. HazelcastConfig switches none of them on. -->
+                    <exclude>META-INF/services/com.hazelcast.client.*</exclude>
+                    <exclude>META-INF/services/com.hazelcast.dataconnection.*</exclude>
+                    <exclude>META-INF/services/com.hazelcast.internal.util.phonehome.*</exclude>
+                    <exclude>META-INF/services/com.hazelcast.spi.discovery.*</exclude>
+                    <!-- Serializers for Jet, which nodes of earlier releases lack. -->
+                    <exclude>META-INF/services/com.hazelcast.SerializerHook</exclude>
+                    <!-- A program with an embedded node keeps its own provider of caches. -->
+                    <exclude>META-INF/services/javax.cache.*</exclude>
+                    <!-- Jackson has these files too. -->
+                    <exclude>META-INF/FastDoubleParser-LICENSE</exclude>
+                    <exclude>META-INF/maven/com.fasterxml.*/**</exclude>
                   </excludes>
                 </filter>
-                <filter>
-                  <artifact>org.xerial.snappy:snappy-java</artifact>
-                  <excludes>
-                    <exclude>org/xerial/snappy/native/AIX/**</exclude>
-                    <exclude>org/xerial/snappy/native/FreeBSD/**</exclude>
-                    <exclude>org/xerial/snappy/native/SunOS/**</exclude>
-                    <exclude>org/xerial/snappy/native/Windows/x86/**</exclude>
-                    <exclude>org/xerial/snappy/native/Linux/android-*/**</exclude>
-                    <exclude>org/xerial/snappy/native/Linux/arm*/**</exclude>
-                    <exclude>org/xerial/snappy/native/Linux/loongarch64/**</exclude>
-                    <exclude>org/xerial/snappy/native/Linux/ppc*/**</exclude>
-                    <exclude>org/xerial/snappy/native/Linux/riscv64/**</exclude>
-                    <exclude>org/xerial/snappy/native/Linux/s390x/**</exclude>
-                    <exclude>org/xerial/snappy/native/Linux/x86/**</exclude>
-                  </excludes>
-                </filter>
-                <!-- What the dashboard's page loads, and the licences. -->
-                <filter>
-                  <artifact>org.webjars.npm:lit-html</artifact>
-                  <includes>
-                    <include>META-INF/resources/webjars/lit-html/*/LICENSE</include>
-                    <include>META-INF/resources/webjars/lit-html/*/*.js</include>
-                    <include>META-INF/resources/webjars/lit-html/*/directives/*.js</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>org.webjars.npm:sockjs-client</artifact>
-                  <includes>
-                    <include>META-INF/resources/webjars/sockjs-client/*/LICENSE</include>
-                    <include>META-INF/resources/webjars/sockjs-client/*/dist/sockjs.min.js</include>
-                  </includes>
-                </filter>
-                <!-- Nobody logs in, and pages need no templates. -->
-                <filter>
-                  <artifact>io.vertx:vertx-web</artifact>
-                  <excludes>
-                    <exclude>META-INF/vertx/web/**</exclude>
-                  </excludes>
-                </filter>
-                <!-- For Wire's linker; only its parser is used. -->
+                <!-- Files that another jar has too. The plugin warns of each such file. -->
                 <filter>
                   <artifact>com.squareup.wire:wire-schema-jvm</artifact>
                   <excludes>
                     <exclude>**/*.proto</exclude>
                   </excludes>
                 </filter>
-                <!-- Messages are in English. -->
-                <filter>
-                  <artifact>com.networknt:json-schema-validator</artifact>
-                  <excludes>
-                    <exclude>jsv-messages_*</exclude>
-                  </excludes>
-                </filter>
-                <!-- 9 MB that discovery doesn't use: sample settings, bundled libraries, and the protocol of clients. Test: DiscoveryIT. -->
-                <filter>
-                  <artifact>com.hazelcast:hazelcast</artifact>
-                  <excludes>
-                    <exclude>*</exclude>
-                    <exclude>**/com/hazelcast/shaded/**</exclude>
-                    <exclude>com/hazelcast/client/impl/protocol/codec/**</exclude>
-                    <!-- Descriptions of the bundled libraries. -->
-                    <exclude>META-INF/FastDoubleParser-*</exclude>
-                    <exclude>%regex[META-INF.maven.(?!com.hazelcast).+]</exclude>
-                    <!-- Services that would load those classes, or call other hosts. -->
-                    <exclude>META-INF/services/com.hazelcast.client.*</exclude>
-                    <exclude>META-INF/services/com.hazelcast.dataconnection.*</exclude>
-                    <exclude>META-INF/services/com.hazelcast.internal.util.phonehome.*</exclude>
-                    <exclude>META-INF/services/com.hazelcast.shaded.*</exclude>
-                    <exclude>META-INF/services/com.hazelcast.spi.discovery.*</exclude>
-                    <exclude>META-INF/services/com.hazelcast.SerializerHook</exclude>
-                    <exclude>META-INF/services/javax.cache.*</exclude>
-                  </excludes>
-                </filter>
-                <!-- Files that another jar has too. The plugin warns of each such file. -->
                 <filter>
                   <artifact>io.netty:*:*:linux-aarch_64</artifact>
                   <excludes>
@@ -1041,43 +950,10 @@
                     <exclude>META-INF/Schubfach-LICENSE</exclude>
                   </excludes>
                 </filter>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.DSA</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/DEPENDENCIES</exclude>
-                    <exclude>META-INF/jandex.idx</exclude>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                  </excludes>
-                </filter>
               </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/io.netty.versions.properties</resource>
-                </transformer>
-                <!-- Every library's licence is kept, below ours. -->
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/LICENSE</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/LICENSE.txt</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/NOTICE</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/NOTICE.txt</resource>
-                </transformer>
+              <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.gofka.Main</mainClass>
                   <manifestEntries>
-                    <Implementation-Title>${project.name}</Implementation-Title>
-                    <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
                     <!-- Netty and the codecs load libraries of their own, of which later JDKs warn. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
@@ -1112,7 +988,6 @@
             <configuration>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>testing</shadedClassifierName>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
                   <exclude>org.xerial.snappy:snappy-java</exclude>
@@ -1140,55 +1015,36 @@
                   <exclude>com.fasterxml.jackson.datatype:*</exclude>
                   <!-- For compilers. -->
                   <exclude>org.jetbrains:annotations</exclude>
+                  <exclude>org.jspecify:jspecify</exclude>
                 </excludes>
               </artifactSet>
-              <filters>
+              <filters combine.children="append">
                 <filter>
                   <artifact>${project.groupId}:${project.artifactId}</artifact>
                   <excludes>
-                    <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/services/ch.qos.logback.classic.spi.Configurator</exclude>
                     <exclude>io/gofka/cli/**</exclude>
                     <exclude>io/gofka/streams/**</exclude>
                     <exclude>io/gofka/tools/streams/**</exclude>
-                    <exclude>io/gofka/Main.class</exclude>
                     <exclude>proto/**</exclude>
                     <exclude>schemas/**</exclude>
                     <exclude>webroot/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
-                  <artifact>at.yawk.lz4:lz4-java</artifact>
-                  <excludes>
-                    <exclude>**/*JNI*</exclude>
-                    <exclude>**/*Unsafe*</exclude>
-                    <exclude>**/LZ4Block*Stream*</exclude>
-                    <exclude>**/*WithLength*</exclude>
-                    <exclude>net/jpountz/util/*/*/*</exclude>
-                  </excludes>
-                </filter>
-                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.DSA</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/*.kotlin_module</exclude>
-                    <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
-                    <exclude>META-INF/jandex.idx</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/proguard/**</exclude>
                     <exclude>META-INF/services/reactor.*</exclude>
-                    <exclude>META-INF/vertx/web/**</exclude>
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>THIRD-PARTY.txt</exclude>
                     <exclude>google/protobuf/**</exclude>
-                    <exclude>jsv-messages_*</exclude>
                     <exclude>kotlin/**/*.kotlin_builtins</exclude>
-                    <exclude>module-info.class</exclude>
+                    <exclude>net/jpountz/util/*/*/liblz4-java.*</exclude>
                     <exclude>wire/**</exclude>
                   </excludes>
                 </filter>
@@ -1305,22 +1161,10 @@
                   <shadedPattern>$1io/gofka/testing/shaded/</shadedPattern>
                 </relocation>
               </relocations>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/LICENSE</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/LICENSE.txt</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/NOTICE</resource>
-                </transformer>
+              <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
                     <Automatic-Module-Name>io.gofka.testing</Automatic-Module-Name>
-                    <Implementation-Title>${project.name}</Implementation-Title>
-                    <Implementation-Version>${project.version}</Implementation-Version>
                   </manifestEntries>
                 </transformer>
               </transformers>
@@ -1339,8 +1183,6 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/relocated/${client.name}.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>
                   <include>${project.groupId}:${project.artifactId}</include>
@@ -1352,12 +1194,10 @@
                 </includes>
                 <excludes>
                   <exclude>io.netty:*-epoll</exclude>
-                  <exclude>io.netty:netty-codec-compression</exclude>
-                  <exclude>io.netty:netty-codec-http3</exclude>
                   <exclude>io.netty:netty-tcnative-*</exclude>
                 </excludes>
               </artifactSet>
-              <filters>
+              <filters combine.children="append">
                 <filter>
                   <artifact>${project.groupId}:${project.artifactId}</artifact>
                   <includes>
@@ -1369,23 +1209,8 @@
                     <include>io/gofka/schema/**</include>
                     <include>io/gofka/streams/**</include>
                   </includes>
-                  <!--
-                    What only nodes and tools use. ClientJarIT fails if the rest refers to any of it. The plugin
-                    rewrites slashes and backslashes, so no regular expression has one.
-                  -->
                   <excludes>
-                    <exclude>io/gofka/client/facade/NeedsSharedVertx.class</exclude>
-                    <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
-                    <exclude>**/package-info.class</exclude>
-                    <exclude>%regex[io.gofka.client.fetch.(RawBatches|RawFetcher|SessionFetcher)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.common.(ClusterSecret|FoundNodes?|LargeBuffers|MovableClock|NodeFaults|UserGroupNames)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.common.tls.(CertificateAuthority|PrincipalRules|ServerTls)[.$].*]</exclude>
-                    <exclude>io/gofka/common/kerberos/KerberosRules*</exclude>
-                    <exclude>%regex[io.gofka.protocol.record.(BatchThinning|BatchValidator|Filler|RawRecords|Recompressor|RefusedSequences)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.schema.rest.Rest(Api|Request)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|ClientQuotas|Controller|DelegationToken|Mirror|QuorumEpoch|RaftVoter|SetAside|ShareGroupState|Snapshot|Telemetry|TopologyDescriptionUpdate|UserGroups).*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|CreateAcls|DeleteAcls|DescribeNodes|DescribeTiers|DescribeTopicPartitions|DescribeUserScramCredentials|Envelope|ExplainAccess|ExportMetadata|ListConfigResources|RestoreTopic|StreamsGroupHeartbeat|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
+                    <exclude>io/gofka/client/facade/marker/**</exclude>
                   </excludes>
                 </filter>
                 <!-- Only for the text of the Apache License, which the jars of Vert.x and Netty lack. -->
@@ -1395,64 +1220,16 @@
                     <include>META-INF/LICENSE</include>
                   </includes>
                 </filter>
-                <!-- The client is no server, and speaks only TCP and HTTP/1.1. Vert.x loads the classes after ?! even then. Test: ClientJarIT. -->
-                <filter>
-                  <artifact>io.netty:*</artifact>
-                  <excludes>
-                    <exclude>io/netty/handler/codec/http/cookie/**</exclude>
-                    <exclude>io/netty/handler/codec/http/multipart/**</exclude>
-                    <exclude>%regex[io.netty.channel.unix.(IovArray|NativeInetAddress|Socket|.+UnixChannelOption).*]</exclude>
-                    <exclude>%regex[io.netty.handler.codec.http.Http(ContentCompressor|ContentEncoder|RequestDecoder|ResponseEncoder|Server).*]</exclude>
-                    <exclude>%regex[io.netty.handler.ssl.OpenSsl.*(KeyMaterial|Manager|SessionCache).*]</exclude>
-                    <exclude>%regex[io.netty.util.collection.(Char|Long).*]</exclude>
-                    <exclude>%regex[io.netty.handler.codec.http.websocketx.(?!WebSocket(ClientHandshaker[0-9]*|HandshakeException|Version)[.]).+]</exclude>
-                    <exclude>%regex[io.netty.handler.codec.http2.(?!Http2(Error|Headers)[.$]).+]</exclude>
-                    <exclude>%regex[io.netty.handler.codec.quic.(?!QuicChannel[.]).+]</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>io.vertx:vertx-core</artifact>
-                  <excludes>
-                    <exclude>io/vertx/core/http/impl/http3/**</exclude>
-                    <exclude>io/vertx/core/http/impl/observability/**</exclude>
-                    <exclude>io/vertx/core/internal/digest/**</exclude>
-                    <exclude>%regex[io.vertx.core..*(CookieJar|HAProxyMessage|MimeMapping|NettyFileUpload|QueryParamDecoder[.$]|RequestWrapper|ServerChannel).*]</exclude>
-                    <exclude>io/vertx/core/net/impl/quic/**</exclude>
-                    <exclude>%regex[io.vertx.core.http.impl.http2.(?!Http2ClientChannelInitializer).+]</exclude>
-                    <exclude>%regex[io.vertx.core.(http|net).impl..*(Http.*Server|NetServer|ServerWebSocket).*]</exclude>
-                  </excludes>
-                </filter>
-                <!-- These two load classes by name. Test: ClientJarIT. -->
-                <filter>
-                  <artifact>io.vertx:vertx-core-logging</artifact>
-                  <includes>
-                    <include>**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>at.yawk.lz4:lz4-java</artifact>
-                  <includes>
-                    <include>**</include>
-                  </includes>
-                  <excludes>
-                    <exclude>**/*JNI*</exclude>
-                    <exclude>**/*Unsafe*</exclude>
-                    <exclude>net/jpountz/util/*/*/*</exclude>
-                    <!-- For Java 7 and 8. A relocation puts the class for later versions in its place. -->
-                    <exclude>net/jpountz/util/ByteArrays.class</exclude>
-                  </excludes>
-                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
-                    <exclude>META-INF/INDEX.LIST</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/**</exclude>
-                    <exclude>%regex[META-INF.versions.(?!9.net.jpountz.util.ByteArrays.class).*]</exclude>
-                    <exclude>module-info.class</exclude>
+                    <!-- Vert.x runs its code for Java 17 on every JDK, and so never takes the project's Jackson 3. -->
+                    <exclude>META-INF/versions/21/**</exclude>
+                    <exclude>net/jpountz/util/*/*/liblz4-java.*</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -1469,14 +1246,14 @@
                   <pattern>net.jpountz.</pattern>
                   <shadedPattern>io.gofka.shaded.net.jpountz.</shadedPattern>
                 </relocation>
-                <!-- With this class, lz4 compares and copies eight bytes at a time. Test: ClientJarIT. -->
+                <!-- With its code for Java 9, lz4 compares and copies eight bytes at a time. Test: ClientJarIT. -->
                 <relocation>
                   <pattern>META-INF/versions/9/net/jpountz/</pattern>
-                  <shadedPattern>io/gofka/shaded/net/jpountz/</shadedPattern>
+                  <shadedPattern>META-INF/versions/9/io/gofka/shaded/net/jpountz/</shadedPattern>
                 </relocation>
                 <!-- Users can't call a method with a relocated type, so its marker becomes @Deprecated. Test: ClientJarIT. -->
                 <relocation>
-                  <pattern>io.gofka.client.facade.NeedsSharedVertx</pattern>
+                  <pattern>io.gofka.client.facade.marker.NeedsSharedVertx</pattern>
                   <shadedPattern>java.lang.Deprecated</shadedPattern>
                 </relocation>
                 <!-- As above: the version of Vert.x, and its system properties. -->
@@ -1489,14 +1266,10 @@
                   <shadedPattern>gofka.client.vertx.</shadedPattern>
                 </relocation>
               </relocations>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/LICENSE</resource>
-                </transformer>
+              <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
-                    <Implementation-Title>${project.name}</Implementation-Title>
-                    <Implementation-Version>${project.version}</Implementation-Version>
+                    <Multi-Release>true</Multi-Release>
                     <Main-Class/>
                   </manifestEntries>
                 </transformer>
@@ -1511,13 +1284,13 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <includes>
                   <include>${project.groupId}:${project.artifactId}</include>
                 </includes>
               </artifactSet>
-              <filters>
+              <transformers combine.self="override"/>
+              <filters combine.self="override">
                 <filter>
                   <artifact>${project.groupId}:${project.artifactId}</artifact>
                   <excludes>
@@ -1533,7 +1306,7 @@
       <plugin>
         <groupId>org.moditect</groupId>
         <artifactId>moditect-maven-plugin</artifactId>
-        <version>${moditect.plugin.version}</version>
+        <version>1.3.0.Final</version>
         <executions>
           <execution>
             <id>client</id>
@@ -1558,9 +1331,8 @@
       </plugin>
       <!-- A jar with a classifier would share this POM, and bring Vert.x and Netty into the projects that use it. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>${resources.plugin.version}</version>
+        <version>3.3.1</version>
         <executions>
           <execution>
             <id>poms</id>
@@ -1586,9 +1358,8 @@
 
       <!-- THE ARCHIVES: gofka.jar with scripts, settings and docs. Test: ArchiveIT. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>${assembly.plugin.version}</version>
+        <version>3.7.1</version>
         <executions>
           <execution>
             <id>archive</id>
@@ -1610,9 +1381,8 @@
 
       <!-- INSTALL adds the sources, and DEPLOY the Javadoc and the bill of materials. Test: DeployIT. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>${source.plugin.version}</version>
+        <version>3.4.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -1624,9 +1394,8 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
-        <version>${javadoc.plugin.version}</version>
+        <version>3.12.0</version>
         <configuration>
           <!-- The public packages, and one class of another. -->
           <sourceFileIncludes>
@@ -1651,7 +1420,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>${cyclonedx.plugin.version}</version>
+        <version>2.9.3</version>
         <configuration>
           <includeBomSerialNumber>false</includeBomSerialNumber>
           <includeProvidedScope>false</includeProvidedScope>
@@ -1671,7 +1440,7 @@
       <plugin>
         <groupId>io.github.zlika</groupId>
         <artifactId>reproducible-build-maven-plugin</artifactId>
-        <version>${reproducible.plugin.version}</version>
+        <version>0.17</version>
         <configuration>
           <fixZipExternalFileAttributes>true</fixZipExternalFileAttributes>
           <zipDateTime>${project.build.outputTimestamp}</zipDateTime>
@@ -1706,9 +1475,8 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>${install.plugin.version}</version>
+        <version>3.1.4</version>
         <executions>
           <!-- Maven runs its own executions first in a phase, and the others in the order that they have here. -->
           <execution>
@@ -1717,7 +1485,6 @@
           </execution>
           <execution>
             <id>install-all</id>
-            <phase>install</phase>
             <goals>
               <goal>install</goal>
             </goals>
@@ -1752,7 +1519,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>${flatten.plugin.version}</version>
+        <version>1.7.3</version>
         <executions>
           <execution>
             <id>published-pom</id>
@@ -1777,9 +1544,8 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-deploy-plugin</artifactId>
-        <version>${deploy.plugin.version}</version>
+        <version>3.1.4</version>
         <configuration>
           <repositoryId>${deploy.id}</repositoryId>
           <url>${deploy.url}</url>
@@ -1793,7 +1559,6 @@
           </execution>
           <execution>
             <id>deploy-all</id>
-            <phase>deploy</phase>
             <goals>
               <goal>deploy</goal>
             </goals>
@@ -1916,7 +1681,6 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <excludedGroups combine.self="override"/>
@@ -1946,7 +1710,6 @@
         <dependency>
           <groupId>org.junit.jupiter</groupId>
           <artifactId>junit-jupiter</artifactId>
-          <version>${junit.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -2070,25 +1833,41 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- Eclipse and VS Code compile while Maven runs, so their classes have their own folder. -->
+    <profile>
+      <id>eclipse</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <properties>
+        <compiler.output>${project.build.directory}/eclipse</compiler.output>
+      </properties>
+    </profile>
     <!--
       What changes of Gofka have to pass: its format, and a compiler whose warnings are errors. Who only builds it needs
       neither, and a later JDK may know other warnings.
     -->
     <profile>
       <id>strict</id>
+      <properties>
+        <compiler.strict>true</compiler.strict>
+        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF</errorprone>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>${spotless.plugin.version}</version>
+            <version>3.1.0</version>
             <configuration>
               <java>
                 <includes>
                   <include>src/*/java/**/*.java</include>
                 </includes>
                 <googleJavaFormat>
-                  <version>${google-java-format.version}</version>
+                  <version>1.28.0</version>
                 </googleJavaFormat>
               </java>
             </configuration>
@@ -2103,10 +1882,8 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <showWarnings>true</showWarnings>
               <annotationProcessorPaths>
                 <path>
                   <groupId>com.google.errorprone</groupId>
@@ -2114,33 +1891,17 @@
                   <version>${errorprone.version}</version>
                 </path>
               </annotationProcessorPaths>
-              <!-- The last four: nothing may depend on the machine's language, charset or time zone. -->
-              <compilerArgs combine.self="override">
-                <arg>-XDstringConcat=inline</arg>
-                <arg>-Xpkginfo:always</arg>
+              <compilerArgs combine.children="append">
                 <arg>-Xlint:auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,exports,fallthrough,finally,missing-explicit-ctor,module,opens,options,overloads,overrides,path,preview,rawtypes,removal,requires-automatic,requires-transitive-automatic,static,strictfp,synchronization,text-blocks,try,unchecked,varargs</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR</arg>
               </compilerArgs>
-            </configuration>
-            <executions>
+              <!-- Nothing may depend on the machine's language, charset or time zone. -->
+              <compilerArgument>${errorprone} -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR</compilerArgument>
               <!-- A test sees what it waits for by its effects; a client's send is often one of many. -->
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs combine.self="override">
-                    <arg>-XDstringConcat=inline</arg>
-                    <arg>-Xlint:auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,exports,fallthrough,finally,missing-explicit-ctor,module,opens,options,overloads,overrides,path,preview,rawtypes,removal,requires-automatic,requires-transitive-automatic,static,strictfp,synchronization,text-blocks,try,unchecked,varargs</arg>
-                    <arg>-Werror</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StringSplitter:OFF</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
+              <testCompilerArgument>${errorprone} -Xep:FutureReturnValueIgnored:OFF -Xep:StringSplitter:OFF</testCompilerArgument>
+            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -2156,9 +1917,8 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-gpg-plugin</artifactId>
-            <version>${gpg.plugin.version}</version>
+            <version>3.2.8</version>
             <configuration>
               <repositoryId>${deploy.id}</repositoryId>
               <url>${deploy.url}</url>
@@ -2198,7 +1958,6 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>
             <executions>
               <execution>

@@ -29,7 +29,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if [ ! -f target/gofka.jar ] || [ ! -d target/test-classes ]; then
+if [ ! -f target/gofka.jar ] || [ ! -f target/test-classes/logback-test.xml ]; then
   ./mvnw -q -B -DskipTests package
 fi
 if [ ! target/test-class-path.txt -nt pom.xml ]; then

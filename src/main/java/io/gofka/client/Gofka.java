@@ -2,7 +2,7 @@ package io.gofka.client;
 
 import io.gofka.client.facade.Bridge;
 import io.gofka.client.facade.ClientBuilder;
-import io.gofka.client.facade.NeedsSharedVertx;
+import io.gofka.client.facade.marker.NeedsSharedVertx;
 import io.smallrye.common.annotation.CheckReturnValue;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;

@@ -91,6 +91,7 @@ final class HazelcastConfig {
   private static JavaSerializationFilterConfig noForeignClasses() {
     JavaSerializationFilterConfig filter = new JavaSerializationFilterConfig();
     filter.setDefaultsDisabled(true);
+    filter.setBlacklist(new ClassFilter().addPrefixes("com.hazelcast.shaded."));
     filter.setWhitelist(
         new ClassFilter()
             .addPackages("java.io", "java.lang", "java.net", "java.util", "java.util.concurrent")

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -39,18 +40,26 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
 
 /** What {@code gofka-client} holds, and a program that has it beside a Vert.x of its own. */
 class ClientJarIT {
   private static final Pattern CONTENTS =
       Pattern.compile(
           "io/gofka/(client|common|protocol|schema|streams|shaded)/.*\\.class|module-info\\.class"
-              + "|META-INF/(MANIFEST\\.MF|LICENSE.*|NOTICE|gofka-client/.*)");
+              + "|META-INF/(MANIFEST\\.MF|LICENSE.*|NOTICE|gofka-client/.*|versions/9/io/gofka/shaded/.*)");
   private static final Pattern PUBLIC = Pattern.compile(".*/io/gofka/(client|streams)/[^/]+");
-  private static final Pattern CLASS_NAME = Pattern.compile("io/(gofka|netty|vertx)/[\\w/$-]+");
+  private static final Pattern BUNDLED = Pattern.compile("(io/(gofka|netty|vertx)|net/jpountz)/.*");
 
-  /** Names all messages, and loads only those that are read. */
-  private static final String API_KEYS = "io/gofka/protocol/ApiKey.class";
+  /** Whole artifacts that Vert.x and Netty use only if they are there, or only while compiling. */
+  private static final Pattern OPTIONAL =
+      Pattern.compile(
+          "io/gofka/shaded/io/(netty/(channel/(epoll|kqueue|uring)|internal/tcnative|handler/codec/haproxy|pkitesting)"
+              + "|vertx/(codegen|docgen))/.*");
 
   private static final Pattern DECLARED = Pattern.compile("(?s)<dependency>.*?<artifactId>(.*?)<");
   private static final String OF_MUTINY = "smallrye-common-annotation|jctools-core";
@@ -102,27 +111,56 @@ class ClientJarIT {
   }
 
   @Test
-  void ourClassesReferToNothingThatTheBuildLeavesOut() throws IOException {
-    Set<String> missing = new TreeSet<>();
+  void classesReferToNothingThatTheBuildLeavesOut() throws IOException {
+    Map<String, String> missingWithUser = new TreeMap<>();
     try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
-      for (JarEntry entry : jar.stream().toList()) {
-        String name = entry.getName();
-        if (name.matches("io/gofka/(?!shaded/).*\\.class") && !name.equals(API_KEYS)) {
-          CLASS_NAME
-              .matcher(new String(jar.getInputStream(entry).readAllBytes(), ISO_8859_1))
-              .results()
-              .filter(used -> jar.getEntry(used.group() + ".class") == null)
-              .forEach(used -> missing.add(used.group() + " for " + name));
+      for (JarEntry entry :
+          jar.stream().filter(file -> file.getName().endsWith(".class")).toList()) {
+        boolean isLibrary = entry.getName().contains("/shaded/");
+        for (String used : typesIn(jar.getInputStream(entry).readAllBytes())) {
+          if (BUNDLED.matcher(used).matches()
+              && jar.getEntry(used + ".class") == null
+              && !(isLibrary && OPTIONAL.matcher(used).matches())) {
+            missingWithUser.put(used, entry.getName());
+          }
         }
       }
     }
-    assertEquals(Set.of(), missing);
+    assertEquals(Map.of(), missingWithUser);
+  }
+
+  private static Set<String> typesIn(byte[] classFile) {
+    Set<String> types = new TreeSet<>();
+    Remapper collector =
+        new Remapper(Opcodes.ASM9) {
+          @Override
+          public String map(String type) {
+            types.add(type);
+            return type;
+          }
+        };
+    new ClassReader(classFile).accept(new ClassRemapper(new ClassWriter(0), collector), 0);
+    return types;
+  }
+
+  /** JDK 24 and later would print a warning. */
+  @Test
+  void lz4TriesNeitherNativeCodeNorUnsafe() {
+    String jars = path(libraries(OF_MUTINY, VERTX_5));
+
+    String loaded = run("plain", "-verbose:class", "-cp", jars, "shop.ClientProject");
+
+    assertTrue(loaded.contains("LZ4JavaSafeCompressor"));
+    assertEquals(
+        List.of(),
+        loaded.lines().filter(line -> line.matches(".*jpountz\\S*(JNI|Unsafe).*")).toList());
   }
 
   /** The class of the same name for Java 8 makes compression take half as long again. */
   @Test
   void lz4HasItsCodeForJava9AndLater() throws IOException {
-    try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
+    try (JarFile jar =
+        new JarFile(BuiltJars.client().toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
       JarEntry entry = jar.getJarEntry("io/gofka/shaded/net/jpountz/util/ByteArrays.class");
       String code = new String(jar.getInputStream(entry).readAllBytes(), ISO_8859_1);
       assertTrue(code.contains("java/lang/invoke/VarHandle"));

@@ -39,7 +39,7 @@ class DeployIT {
   /** With the compiled classes, to save time. */
   private static final String COPIED =
       ".mvn *.md LICENSE conf docs gofka gofka.cmd pom.xml src/main webroot"
-          + " target/classes target/generated-sources";
+          + " target/classes target/fingerprints target/generated-sources";
 
   @TempDir static Path folder;
   @TempDir static Path keys;

@@ -35,7 +35,7 @@ class JarsIT {
 
   private static final Pattern BROUGHT_BY_USERS =
       Pattern.compile(
-          "org/rocksdb/|librocksdbjni|tools/jackson/|org/apache/kafka/|io/micrometer/|io/opentelemetry/");
+          "org/rocksdb/|librocksdbjni|(?<!hazelcast/shaded/)tools/jackson/|org/apache/kafka/|io/micrometer/|io/opentelemetry/");
 
   private static final String PUBLIC = "io/gofka/testing/";
   private static final String MOVED = PUBLIC + "shaded/";

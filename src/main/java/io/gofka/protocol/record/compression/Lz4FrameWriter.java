@@ -11,7 +11,7 @@ import net.jpountz.lz4.LZ4Factory;
  * library's own stream would allocate 128 KiB for each batch. Source: lz4 frame format 1.6.
  */
 final class Lz4FrameWriter extends OutputStream {
-  private static final LZ4Factory LZ4 = LZ4Factory.fastestInstance();
+  private static final LZ4Factory LZ4 = Lz4Library.CODECS;
 
   /** Magic, flags, block size, and the checksum of the last two. */
   private static final byte[] HEADER = {0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, (byte) 0x82};

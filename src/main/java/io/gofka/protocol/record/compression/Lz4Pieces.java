@@ -11,16 +11,14 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import net.jpountz.xxhash.StreamingXXHash32;
 import net.jpountz.xxhash.XXHash32;
-import net.jpountz.xxhash.XXHashFactory;
 
 /**
  * Inflates one lz4 frame, a block at a time. Like Kafka's own clients, it doesn't support
  * dictionaries or linked blocks. Source: lz4 frame format 1.6.
  */
 final class Lz4Pieces implements InflatedPieces {
-  private static final LZ4SafeDecompressor DECOMPRESSOR =
-      LZ4Factory.fastestInstance().safeDecompressor();
-  private static final XXHash32 HASH = XXHashFactory.fastestInstance().hash32();
+  private static final LZ4SafeDecompressor DECOMPRESSOR = Lz4Library.CODECS.safeDecompressor();
+  private static final XXHash32 HASH = Lz4Library.hashes().hash32();
 
   private static final int MAGIC = 0x184d2204;
   private static final int VERSION_MASK = 0xc0;
@@ -86,7 +84,7 @@ final class Lz4Pieces implements InflatedPieces {
     content =
         (flags & CONTENT_CHECKSUM_FLAG) == 0
             ? Optional.empty()
-            : Optional.of(XXHashFactory.fastestJavaInstance().newStreamingHash32(0));
+            : Optional.of(Lz4Library.hashesInJava().newStreamingHash32(0));
   }
 
   @Override
@@ -221,6 +219,6 @@ final class Lz4Pieces implements InflatedPieces {
 
   /** Looked up with the first frame that is on the heap. */
   private static final class Library {
-    static final boolean IS_IN_JAVA = LZ4Factory.fastestInstance() == LZ4Factory.safeInstance();
+    static final boolean IS_IN_JAVA = Lz4Library.CODECS == LZ4Factory.safeInstance();
   }
 }

@@ -1,4 +1,4 @@
-package io.gofka.client.facade;
+package io.gofka.client.facade.marker;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Target;

@@ -1,0 +1,2 @@
+/** An annotation for the build, which leaves this package out of {@code gofka-client}. */
+package io.gofka.client.facade.marker;

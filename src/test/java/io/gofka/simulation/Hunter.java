@@ -59,7 +59,12 @@ public enum Hunter implements LongConsumer {
   public void accept(long seed) {
     switch (this) {
       case STREAMS -> StreamsSimulation.withFaults(seed);
-      case RAFT, METADATA -> RaftSimulation.run(seed, false).check();
+      case RAFT -> RaftSimulation.run(seed, false).check();
+      case METADATA -> {
+        if (RaftSimulation.hasMetadata(seed)) {
+          RaftSimulation.run(seed, false).check();
+        }
+      }
       case FORMATION -> FormationSimulation.run(seed, false).check();
       case REPLICATION, GROUPS -> {
         FaultSequence.run(seed, false).check();
@@ -96,6 +101,7 @@ public enum Hunter implements LongConsumer {
       case STREAMS -> Set.of("simulation", "streams");
       case RAFT, METADATA, FORMATION -> Set.of("simulation", "metadata");
       case BALANCING -> Set.of("simulation", "metadata", "tools.balance", "balancing");
+      case BUCKET_OWNERS -> Set.of("simulation", "metadata", "log", "node.recovery");
       default -> Set.of("simulation", "metadata", "log", "coordinator", "broker", "mirror");
     };
   }

@@ -52,11 +52,15 @@ final class RaftSimulation {
     this.mix = FaultMix.draw(drawing);
     this.world = new World(seed, tracing);
     Function<Cluster, Workload> workload =
-        seed % 3 == 1 ? MetadataWorkload::new : NumberedCommands::new;
+        hasMetadata(seed) ? MetadataWorkload::new : NumberedCommands::new;
     this.cluster = new Cluster(world, mix, workload);
     this.nemesis = new Nemesis(cluster);
     this.liveness = new Liveness(cluster);
     this.timeout = mix.electionTimeoutMicros();
+  }
+
+  static boolean hasMetadata(long seed) {
+    return seed % 3 == 1;
   }
 
   static Result run(long seed, boolean tracing) {

@@ -74,7 +74,13 @@ public final class Limits {
   /** The same in bytes of payload, unless a single message has more. */
   static final long MAX_QUEUED_BYTES = 32L * 1024 * 1024;
 
-  /** Timeout for the greeting on an accepted connection. */
+  /**
+   * How long a server waits for TLS, and then for the greeting. {@link SlowHandshakes} waits as
+   * long for each step.
+   */
+  static final int HANDSHAKE_TIMEOUT_MS = 10_000;
+
+  /** Timeout for the greeting of a replication stream. */
   public static final int GREETING_TIMEOUT_MS = 5_000;
 
   /** Time between two HTTP/2 pings on a connection. */

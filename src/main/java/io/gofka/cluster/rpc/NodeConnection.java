@@ -9,6 +9,7 @@ import io.gofka.cluster.rpc.proto.HelloRequest;
 import io.gofka.cluster.rpc.socket.Handover;
 import io.gofka.cluster.rpc.socket.StreamSocket;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ConnectionFailure;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostNames;
@@ -56,10 +57,15 @@ import org.slf4j.Logger;
 public final class NodeConnection {
   private static final Logger LOG = Loggers.of(NodeConnection.class);
 
-  private static final String NO_ANSWER = "no answer in ";
   private static final Buffer PING = Buffer.buffer("are you?");
 
+  /**
+   * @param nodeId the expected node, or empty for any; the secret's proof covers this name
+   */
+  record Target(HostPort address, String nodeId) {}
+
   private final Vertx vertx;
+  private final Target target;
   private final HostPort address;
   private final HttpClientConnection http;
   private final GrpcClient grpc;
@@ -71,12 +77,14 @@ public final class NodeConnection {
   private NodeStatus remote;
   private Leaders.Known leader = Leaders.Known.NOBODY;
   private int version;
+  private long openingMs;
   private Map<Integer, VersionRange> commandVersions = Map.of();
 
   private NodeConnection(
-      Vertx vertx, HostPort address, HttpClientConnection http, int answerTimeoutMs) {
+      Vertx vertx, Target target, HttpClientConnection http, int answerTimeoutMs) {
     this.vertx = vertx;
-    this.address = address;
+    this.target = target;
+    this.address = target.address();
     this.http = http;
     this.answerTimeoutMs = answerTimeoutMs;
     this.grpc =
@@ -91,39 +99,45 @@ public final class NodeConnection {
    * ({@link #isRefusal} tells whether the port was closed), REQUEST_TIMED_OUT when the greeting has
    * no answer, and with the errors of {@link Greetings} and {@link SecretRefusals} when one side
    * refuses the other.
+   *
+   * @param stepTimeoutMs for the connection, for each call of the proof, and for the greeting
+   * @param answerTimeoutMs for pings and later greetings
    */
   static Future<NodeConnection> open(
       Vertx vertx,
       HttpClientAgent agent,
       HostNames names,
-      HostPort address,
+      Target target,
       Greetings greetings,
-      String toNodeId,
+      int stepTimeoutMs,
       int answerTimeoutMs,
       Function<NodeConnection, SecretExchange> secrets) {
+    HostPort address = target.address();
+    long startMs = Clock.SYSTEM.nowMs();
     return greetings
-        .request(toNodeId)
+        .request(target.nodeId())
         .compose(
             greeting ->
                 names
                     .lookUp(address.host())
-                    .compose(found -> connect(agent, address, found, answerTimeoutMs))
+                    .compose(found -> connect(agent, address, found, stepTimeoutMs))
                     .recover(cause -> Future.failedFuture(new NotConnected(address, cause)))
+                    .map(http -> new NodeConnection(vertx, target, http, answerTimeoutMs))
                     .compose(
-                        http ->
-                            new NodeConnection(vertx, address, http, answerTimeoutMs)
-                                .greet(greetings, greeting, toNodeId, secrets)));
+                        made ->
+                            made.greet(greetings, greeting, secrets.apply(made), stepTimeoutMs)))
+        .map(greeted -> greeted.opened(startMs));
   }
 
   /** Tries a host's IP addresses in order; the first that accepts the connection is used. */
   private static Future<HttpClientConnection> connect(
-      HttpClientAgent agent, HostPort address, List<InetAddress> found, int answerTimeoutMs) {
-    Future<HttpClientConnection> first = connect(agent, address, found.get(0), answerTimeoutMs);
+      HttpClientAgent agent, HostPort address, List<InetAddress> found, int timeoutMs) {
+    Future<HttpClientConnection> first = connect(agent, address, found.get(0), timeoutMs);
     return found.size() == 1
         ? first
         : first.recover(
             cause ->
-                connect(agent, address, found.subList(1, found.size()), answerTimeoutMs)
+                connect(agent, address, found.subList(1, found.size()), timeoutMs)
                     .recover(last -> Future.failedFuture(ofBoth(cause, last))));
   }
 
@@ -144,30 +158,43 @@ public final class NodeConnection {
    * settings arrive.
    */
   private static Future<HttpClientConnection> connect(
-      HttpClientAgent agent, HostPort address, InetAddress ip, int answerTimeoutMs) {
+      HttpClientAgent agent, HostPort address, InetAddress ip, int timeoutMs) {
     HttpConnectOptions options =
         new HttpConnectOptions()
             .setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(ip, address.port())))
             .setHost(address.host())
             .setPort(address.port())
-            .setConnectTimeout(answerTimeoutMs);
+            .setConnectTimeout(timeoutMs);
     Future<HttpClientConnection> connected = agent.connect(options);
-    Future<HttpClientConnection> inTime = connected.timeout(answerTimeoutMs, TimeUnit.MILLISECONDS);
+    Future<HttpClientConnection> inTime = connected.timeout(timeoutMs, TimeUnit.MILLISECONDS);
     inTime.onFailure(late -> connected.onSuccess(HttpClientConnection::close));
     return inTime;
   }
 
   private Future<NodeConnection> greet(
-      Greetings greetings,
-      HelloRequest greeting,
-      String toNodeId,
-      Function<NodeConnection, SecretExchange> secrets) {
-    SecretExchange exchange = secrets.apply(this);
-    return exchange
-        .before(greeting)
-        .compose(proved -> call(NodeMethods.HELLO, greeting, answerTimeoutMs, greetings.headers()))
-        .map(exchange::checked)
-        .compose(reply -> greetings.onReply(address, toNodeId, reply).map(reply))
+      Greetings greetings, HelloRequest greeting, SecretExchange exchange, int timeoutMs) {
+    return accept(
+        greetings,
+        exchange
+            .before(greeting)
+            .compose(proved -> call(NodeMethods.HELLO, greeting, timeoutMs, greetings.headers()))
+            .map(exchange::checked));
+  }
+
+  /** For a connection that was kept: the other node may have changed its status, or died. */
+  Future<NodeConnection> greetAgain(Greetings greetings) {
+    return accept(
+        greetings,
+        greetings
+            .request(target.nodeId())
+            .compose(
+                greeting ->
+                    call(NodeMethods.HELLO, greeting, answerTimeoutMs, greetings.headers())));
+  }
+
+  private Future<NodeConnection> accept(Greetings greetings, Future<HelloReply> answer) {
+    return answer
+        .compose(reply -> greetings.onReply(address, target.nodeId(), reply).map(reply))
         .map(this::welcomed)
         .onFailure(refused -> close());
   }
@@ -177,6 +204,11 @@ public final class NodeConnection {
     leader = Forms.leader(reply.getStatus().getLeader());
     version = Greetings.commonVersion(reply.getVersion());
     commandVersions = Forms.commandVersions(reply.getCommandsList());
+    return this;
+  }
+
+  private NodeConnection opened(long startMs) {
+    openingMs = Clock.SYSTEM.nowMs() - startMs;
     pingTimer = vertx.setPeriodic(Limits.PING_INTERVAL_MS, id -> ping());
     return this;
   }
@@ -194,8 +226,12 @@ public final class NodeConnection {
     }
   }
 
-  int answerTimeoutMs() {
-    return answerTimeoutMs;
+  Target target() {
+    return target;
+  }
+
+  boolean wasSlowToOpen() {
+    return openingMs >= answerTimeoutMs;
   }
 
   /** The other node, as it described itself in the greeting. */
@@ -325,7 +361,7 @@ public final class NodeConnection {
         vertx.setTimer(
             timeoutMs,
             late -> {
-              if (answer.tryFail(unknownFate(NO_ANSWER + timeoutMs + " ms"))) {
+              if (answer.tryFail(new NoAnswer(address, timeoutMs))) {
                 call.cancel();
               }
             });
@@ -377,9 +413,10 @@ public final class NodeConnection {
     return new ApiException(ErrorCode.REQUEST_TIMED_OUT, address + ": " + why);
   }
 
-  /** Whether a call failed because its time was over. */
+  /** Whether a call or an attempt to connect failed because its time was over. */
   static boolean isLate(Throwable failure) {
-    return failure instanceof ApiException && failure.getMessage().contains(NO_ANSWER);
+    return failure instanceof NoAnswer
+        || (failure instanceof NotConnected notConnected && notConnected.timedOut());
   }
 
   /** Whether connecting failed because the host refused it: no process listens on the port. */
@@ -394,7 +431,7 @@ public final class NodeConnection {
     }
     Throwable cause = notConnected.getCause();
     return cause instanceof SocketException
-        ? ConnectionFailure.reason(cause).equals("connection reset")
+        ? ConnectionFailure.isReset(cause)
         : !(cause instanceof UnknownHostException);
   }
 
@@ -420,6 +457,15 @@ public final class NodeConnection {
     boolean timedOut() {
       return getCause() instanceof ConnectTimeoutException
           || getCause() instanceof TimeoutException;
+    }
+  }
+
+  /** A call's time was over. The other node may have executed the request. */
+  private static final class NoAnswer extends ApiException {
+    private static final long serialVersionUID = 1L;
+
+    NoAnswer(HostPort address, long timeoutMs) {
+      super(ErrorCode.REQUEST_TIMED_OUT, address + ": no answer in " + timeoutMs + " ms");
     }
   }
 

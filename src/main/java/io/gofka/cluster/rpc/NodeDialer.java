@@ -1,5 +1,6 @@
 package io.gofka.cluster.rpc;
 
+import io.gofka.cluster.rpc.NodeConnection.Target;
 import io.gofka.common.Backoff;
 import io.gofka.common.ConnectionFailure;
 import io.gofka.common.HostNames;
@@ -32,6 +33,7 @@ public final class NodeDialer {
 
   private final HostNames names;
   private final LinkFaults faults;
+  private final SlowHandshakes slow;
   private final SecretRefusals refusals = new SecretRefusals();
 
   /** Names of the nodes that have answered at an address. */
@@ -58,6 +60,7 @@ public final class NodeDialer {
             .filter(tls -> !tls.isRequired())
             .map(tls -> vertx.createHttpClient(options()));
     this.names = new HostNames(vertx);
+    this.slow = new SlowHandshakes(vertx);
     this.faults = new LinkFaults(vertx);
   }
 
@@ -66,7 +69,7 @@ public final class NodeDialer {
         .setProtocolVersion(HttpVersion.HTTP_2)
         .setHttp2ClearTextUpgrade(false)
         .setTcpNoDelay(true)
-        .setConnectTimeout(settings.answerTimeoutMs())
+        .setConnectTimeout(settings.handshakeTimeoutMs())
         .setReadIdleTimeout(settings.idleTimeoutMs())
         .setIdleTimeoutUnit(java.util.concurrent.TimeUnit.MILLISECONDS)
         .setHttp2KeepAliveTimeout(0)
@@ -78,15 +81,33 @@ public final class NodeDialer {
                 .setMaxHeaderListSize(Limits.MAX_HEADER_BYTES));
   }
 
-  /** See {@link NodeConnection#open}. */
+  /** See {@link NodeConnection#open} and {@link SlowHandshakes}. */
   public Future<NodeConnection> dial(HostPort address, String toNodeId) {
     String nodeId = toNodeId.isEmpty() ? known.getOrDefault(address, "") : toNodeId;
+    Target target = new Target(address, toNodeId);
     return faults.isCut(nodeId)
         ? faults
             .whenWhole(nodeId)
             .recover(cause -> Future.failedFuture(new NodeConnection.NotConnected(address, cause)))
-            .compose(whole -> open(address, toNodeId))
-        : open(address, toNodeId);
+            .compose(whole -> takeOrOpen(target))
+        : takeOrOpen(target);
+  }
+
+  /** Takes back a connection without open calls. Closes it, unless it was slow to open. */
+  public void release(NodeConnection connection) {
+    slow.release(connection);
+  }
+
+  private Future<NodeConnection> takeOrOpen(Target target) {
+    return slow.take(target)
+        .map(kept -> kept.greetAgain(greetings))
+        .orElseGet(() -> open(target, settings.answerTimeoutMs()))
+        .onFailure(
+            cause -> {
+              if (NodeConnection.isLate(cause)) {
+                slow.onTimeout(target, () -> open(target, settings.handshakeTimeoutMs()));
+              }
+            });
   }
 
   private Optional<TlsMaterial> tlsMaterial() {
@@ -94,7 +115,7 @@ public final class NodeDialer {
   }
 
   /** A resumed TLS session would go on with the certificates of files that have changed since. */
-  private Future<NodeConnection> open(HostPort address, String toNodeId) {
+  private Future<NodeConnection> open(Target target, int timeoutMs) {
     Optional<TlsMaterial> now = tlsMaterial();
     if (!now.equals(ofSessions) || sessionsForgotten.failed()) {
       ofSessions = now;
@@ -102,29 +123,29 @@ public final class NodeDialer {
           agent.updateSSLOptions(
               settings.tls().orElseThrow().applyTo(options()).getSslOptions(), true);
     }
-    return sessionsForgotten.compose(done -> connect(address, toNodeId));
+    return sessionsForgotten.compose(done -> connect(target, timeoutMs));
   }
 
-  private Future<NodeConnection> connect(HostPort address, String toNodeId) {
-    return connect(agent, address, toNodeId)
+  private Future<NodeConnection> connect(Target target, int timeoutMs) {
+    return connect(agent, target, timeoutMs)
         .recover(
             cause ->
                 fallback.isPresent() && NodeConnection.isFailedHandshake(cause)
-                    ? connectInPlaintext(address, toNodeId, cause)
-                    : Future.failedFuture(explained(address, cause)));
+                    ? connectInPlaintext(target, timeoutMs, cause)
+                    : Future.failedFuture(explained(target.address(), cause)));
   }
 
-  private Future<NodeConnection> connect(
-      HttpClientAgent client, HostPort address, String toNodeId) {
+  private Future<NodeConnection> connect(HttpClientAgent client, Target target, int timeoutMs) {
+    HostPort address = target.address();
     return NodeConnection.open(
             vertx,
             client,
             names,
-            address,
+            target,
             greetings,
-            toNodeId,
+            timeoutMs,
             settings.answerTimeoutMs(),
-            connection -> new SecretExchange(settings.secret(), connection, refusals))
+            connection -> new SecretExchange(settings.secret(), connection, refusals, timeoutMs))
         .onSuccess(
             connection -> {
               if (known.size() < MAX_KNOWN || known.containsKey(address)) {
@@ -135,15 +156,15 @@ public final class NodeDialer {
   }
 
   /** Also after a bad certificate, so that the mistake shows in the log and splits no cluster. */
-  private Future<NodeConnection> connectInPlaintext(
-      HostPort address, String toNodeId, Throwable ofTls) {
+  private Future<NodeConnection> connectInPlaintext(Target target, int timeoutMs, Throwable ofTls) {
+    HostPort address = target.address();
     String why =
         settings
             .tls()
             .orElseThrow()
             .problem(ofTls)
             .orElse(ConnectionFailure.reason(ofTls.getCause()) + "; that node's log may say why");
-    return connect(fallback.orElseThrow(), address, toNodeId)
+    return connect(fallback.orElseThrow(), target, timeoutMs)
         .onSuccess(connection -> refusals.connectedInPlaintext(address, why))
         .recover(
             cause ->
@@ -192,6 +213,7 @@ public final class NodeDialer {
   }
 
   public Future<Void> close() {
+    slow.close();
     return fallback.isEmpty() ? agent.close() : agent.close().eventually(fallback.get()::close);
   }
 }

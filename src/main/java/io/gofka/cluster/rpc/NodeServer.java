@@ -247,7 +247,7 @@ public final class NodeServer {
     ConnectedNode node =
         new ConnectedNode(new SecretCheck(settings.secret()), Handover.prepare(channel));
     connected.put(connection, node);
-    node.greetingTimer = vertx.setTimer(settings.greetingTimeoutMs(), late -> connection.close());
+    node.greetingTimer = vertx.setTimer(settings.handshakeTimeoutMs(), late -> connection.close());
     connection.exceptionHandler(
         broken -> LOG.debug("The connection to {} broke", connection.remoteAddress(), broken));
     connection.closeHandler(v -> onClosed(connection, node));
@@ -303,7 +303,7 @@ public final class NodeServer {
       HttpServerRequest request, ConnectedNode node, BiConsumer<StreamSocket, NodeStatus> handler) {
     HttpConnection connection = request.connection();
     Context context = vertx.getOrCreateContext();
-    node.greetingTimer = vertx.setTimer(settings.greetingTimeoutMs(), late -> connection.close());
+    node.greetingTimer = vertx.setTimer(settings.handshakeTimeoutMs(), late -> connection.close());
     request.exceptionHandler(broken -> connection.close());
     request.endHandler(ended -> connection.close());
     request.response().putHeader("content-type", "application/grpc").setChunked(true).writeHead();

@@ -74,7 +74,7 @@ public final class NodeTls {
         .setClientAuth(ClientAuth.REQUIRED)
         .setSslEngineOptions(
             onWorkers(required ? new JdkSSLEngineOptions() : TlsOrPlaintext.engineOptions()))
-        .setSslHandshakeTimeout(Limits.GREETING_TIMEOUT_MS)
+        .setSslHandshakeTimeout(Limits.HANDSHAKE_TIMEOUT_MS)
         .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
     load().applyTo(options.getSslOptions());
     return options;

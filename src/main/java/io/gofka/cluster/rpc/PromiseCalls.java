@@ -35,7 +35,8 @@ final class PromiseCalls {
     return dialer
         .dial(call.address(), call.nodeId())
         .compose(
-            connection -> ask(connection, call.request()).onComplete(replied -> connection.close()))
+            connection ->
+                ask(connection, call.request()).onComplete(replied -> dialer.release(connection)))
         .recover(cause -> Future.failedFuture(Refusals.asApiException(cause)));
   }
 

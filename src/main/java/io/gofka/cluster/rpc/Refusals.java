@@ -52,10 +52,8 @@ public final class Refusals {
     if (cause instanceof ApiException refused) {
       return refused;
     }
-    boolean silent =
-        cause instanceof NodeConnection.NotConnected unconnected && unconnected.timedOut();
     return new ApiException(
-        silent ? ErrorCode.REQUEST_TIMED_OUT : ErrorCode.BROKER_NOT_AVAILABLE,
+        NodeConnection.isLate(cause) ? ErrorCode.REQUEST_TIMED_OUT : ErrorCode.BROKER_NOT_AVAILABLE,
         String.valueOf(cause.getMessage()));
   }
 

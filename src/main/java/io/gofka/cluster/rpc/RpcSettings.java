@@ -41,8 +41,8 @@ public record RpcSettings(
     return 3 * answerTimeoutMs;
   }
 
-  /** Timeout for the greeting on an accepted connection. */
-  int greetingTimeoutMs() {
-    return Math.max(Limits.GREETING_TIMEOUT_MS, answerTimeoutMs);
+  /** See {@link Limits#HANDSHAKE_TIMEOUT_MS}. */
+  int handshakeTimeoutMs() {
+    return Math.max(Limits.HANDSHAKE_TIMEOUT_MS, answerTimeoutMs);
   }
 }

@@ -259,7 +259,7 @@ public final class RpcVerticle extends BusVerticle {
         .dial(hello.address(), "")
         .map(
             connection -> {
-              connection.close();
+              dialer.release(connection);
               return connection.remote();
             })
         .recover(cause -> Future.failedFuture(briefly(Refusals.asApiException(cause))));
@@ -277,7 +277,7 @@ public final class RpcVerticle extends BusVerticle {
         .dial(probe.address(), "")
         .map(
             connection -> {
-              connection.close();
+              dialer.release(connection);
               return new ProbeNode.Result(
                   ProbeNode.Outcome.ANSWERED, Optional.of(connection.remote().incarnationId()));
             })

@@ -15,12 +15,15 @@ final class SecretExchange {
   private final ClusterSecret secret;
   private final NodeConnection connection;
   private final SecretRefusals refusals;
+  private final int timeoutMs;
   private Optional<String> provedNodeId = Optional.empty();
 
-  SecretExchange(ClusterSecret secret, NodeConnection connection, SecretRefusals refusals) {
+  SecretExchange(
+      ClusterSecret secret, NodeConnection connection, SecretRefusals refusals, int timeoutMs) {
     this.secret = secret;
     this.connection = connection;
     this.refusals = refusals;
+    this.timeoutMs = timeoutMs;
   }
 
   /** Succeeds when the greeting, which describes the cluster, may be sent. */
@@ -73,7 +76,7 @@ final class SecretExchange {
   }
 
   private Future<ProofReply> call(ProofRequest request) {
-    return connection.call(NodeMethods.PROVE, request, connection.answerTimeoutMs());
+    return connection.call(NodeMethods.PROVE, request, timeoutMs);
   }
 
   /**

@@ -12,7 +12,8 @@
  *
  * <p>With a secret, both sides prove it before the greeting ({@link
  * io.gofka.cluster.rpc.SecretProofs}). {@link io.gofka.cluster.rpc.NodeTls} encrypts the
- * connections.
+ * connections. {@link io.gofka.cluster.rpc.SlowHandshakes} reaches a node whose handshake takes
+ * longer than a caller waits.
  *
  * <p><b>Asking another broker.</b> A feature names a broker and one of its own bus addresses in
  * {@link io.gofka.platform.bus.BrokerBus#request}. {@link io.gofka.cluster.rpc.BrokerCall} does the

@@ -1,13 +1,18 @@
 package io.gofka.cluster.rpc;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.gofka.common.HostPort;
 import io.netty.channel.ChannelOption;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,12 +20,15 @@ import java.util.function.Supplier;
 
 /** A way to a node that can be cut: so that both sides notice, or so that packets vanish. */
 public final class Detour {
+  private record Hold(String text, Supplier<Future<?>> end) {}
+
   private final NetServer server;
   private final NetClient client;
   private final Supplier<HostPort> target;
   private final Set<NetSocket> open = ConcurrentHashMap.newKeySet();
   private volatile boolean vanishing;
   private volatile boolean full;
+  private volatile Optional<Hold> hold = Optional.empty();
   private final AtomicInteger refused = new AtomicInteger();
 
   public Detour(Vertx vertx, Supplier<HostPort> target) {
@@ -47,13 +55,13 @@ public final class Detour {
         .onFailure(refused -> in.close())
         .onSuccess(
             out -> {
-              pass(in, out);
-              pass(out, in);
+              pass(in, out, hold);
+              pass(out, in, Optional.empty());
               in.resume();
             });
   }
 
-  private void pass(NetSocket from, NetSocket to) {
+  private void pass(NetSocket from, NetSocket to, Optional<Hold> pending) {
     open.add(from);
     from.closeHandler(
         closed -> {
@@ -64,13 +72,37 @@ public final class Detour {
     to.drainHandler(drained -> from.resume());
     from.handler(
         bytes -> {
-          if (!vanishing) {
-            to.write(bytes);
-            if (to.writeQueueFull()) {
-              from.pause();
-            }
+          if (pending.filter(at -> bytes.toString(ISO_8859_1).contains(at.text())).isEmpty()) {
+            write(from, to, bytes);
+            return;
           }
+          from.pause().handler(later -> write(from, to, later));
+          pending
+              .orElseThrow()
+              .end()
+              .get()
+              .compose(over -> to.write(bytes))
+              .onComplete(sent -> from.resume());
         });
+  }
+
+  private void write(NetSocket from, NetSocket to, Buffer bytes) {
+    if (!vanishing) {
+      to.write(bytes);
+      if (to.writeQueueFull()) {
+        from.pause();
+      }
+    }
+  }
+
+  /**
+   * Each new connection stalls once, when its client sends a text.
+   *
+   * @param text empty for the first bytes
+   * @param end called for each connection that stalls
+   */
+  void holdAt(String text, Supplier<Future<?>> end) {
+    hold = Optional.of(new Hold(text, end));
   }
 
   /** Connections that are open break; new ones are made. */

@@ -175,7 +175,7 @@ public final class MetadataSubscription {
           .compose(
               made -> {
                 if (closed) {
-                  made.close();
+                  dialer.release(made);
                   return Future.failedFuture("no longer wanted");
                 }
                 connection = Optional.of(made);

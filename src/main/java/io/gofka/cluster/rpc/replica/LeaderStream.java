@@ -23,10 +23,8 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -46,9 +44,6 @@ import org.slf4j.Logger;
  */
 final class LeaderStream {
   private static final Logger LOG = Loggers.of(LeaderStream.class);
-
-  /** For the greeting: Vert.x doesn't release what it has sent. */
-  private static final ByteBufAllocator UNPOOLED = new UnpooledByteBufAllocator(false, true);
 
   private static final int MAX_UNSENT_BYTES = 64 * 1024;
 
@@ -270,7 +265,7 @@ final class LeaderStream {
               .setBrokerEpoch(image.broker(brokerId).map(BrokerImage::epoch).orElse(-1L))
               .setToBrokerId(leaderId)
               .build();
-      ByteBuf frame = ReplicaFrameWriter.hello(UNPOOLED, hello);
+      ByteBuf frame = ReplicaFrameWriter.hello(PooledByteBufAllocator.DEFAULT, hello);
       Buffer greeting = Buffer.buffer(ByteBufUtil.getBytes(frame));
       frame.release();
       opened.write(greeting).onFailure(broken -> end(String.valueOf(broken.getMessage())));

@@ -13,14 +13,16 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasName;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
@@ -29,10 +31,12 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.gofka.cluster.internals.GrpcInternals;
 import io.gofka.cluster.internals.ReusablePorts;
 import io.gofka.common.Clock;
+import io.gofka.common.internals.VertxWarnings;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.gofka.protocol.ApiKey;
+import io.gofka.support.ClassesWithImports;
 import io.gofka.support.PackageOrder;
 import io.vertx.core.eventbus.EventBus;
 import java.nio.file.NoSuchFileException;
@@ -43,6 +47,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -50,9 +55,16 @@ import org.slf4j.LoggerFactory;
  * Which way imports point, and what a core may not touch. A rule that is wrong changes together
  * with this test.
  */
-@AnalyzeClasses(packages = "io.gofka", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(locations = ArchitectureTest.Product.class)
 @ArchTag("ci") // ArchUnit's engine doesn't read @InCi.
 class ArchitectureTest {
+  public static final class Product implements LocationProvider {
+    @Override
+    public Set<Location> get(Class<?> test) {
+      return Set.of(Location.of(ClassesWithImports.jar().toUri()));
+    }
+  }
+
   private static final String[] FEATURES = {
     "io.gofka.protocol.record..",
     "io.gofka.platform.disk..",
@@ -423,6 +435,64 @@ class ArchitectureTest {
                               "io.gofka.log.replica..",
                               "io.gofka.metadata.image..",
                               "io.gofka.common.."))));
+
+  private static final String[] ADAPTERS = {
+    "io.gofka.common.internals", "io.gofka.cluster.internals"
+  };
+
+  /** Vert.x's TLS factories count too: they depend on how Vert.x builds its pipeline. */
+  private static final String INTERNAL_PACKAGES =
+      "(io\\.vertx|io\\.netty|com\\.hazelcast)\\b.*\\.(impl|internal|spi\\.tls)\\b.*";
+
+  @ArchTest
+  static final ArchRule ONLY_ADAPTERS_USE_THE_INTERNALS_OF_LIBRARIES =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(ADAPTERS)
+          .should()
+          .dependOnClassesThat(nameMatching(INTERNAL_PACKAGES))
+          .orShould()
+          .accessTargetWhere(accessTo("io\\.netty\\..*\\.unsafe\\(.*"));
+
+  /** StreamSocket names only its own handler. */
+  @ArchTest
+  static final ArchRule ONLY_ADAPTERS_FIND_THE_HANDLERS_OF_VERTX_BY_NAME =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(ADAPTERS)
+          .and()
+          .doNotHaveSimpleName("StreamSocket")
+          .should()
+          .accessTargetWhere(
+              accessTo(
+                  ".*ChannelPipeline\\.(addBefore|get|context|remove|replace)\\(java.lang.String.*"));
+
+  /** FileMappings opens a class of the JDK, and PlainValues opens the user's records. */
+  @ArchTest
+  static final ArchRule REFLECTION_OPENS_NO_LIBRARY =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*\\.(FileMappings|PlainValues)(\\$.*)?")
+          .should()
+          .accessTargetWhere(
+              accessTo("java\\.lang\\..*\\.((set|trySet)Accessible|privateLookupIn)\\(.*"));
+
+  private static DescribedPredicate<JavaAccess<?>> accessTo(String fullNames) {
+    Pattern pattern = Pattern.compile(fullNames);
+    return DescribedPredicate.describe(
+        "the target matches " + fullNames,
+        access -> pattern.matcher(access.getTarget().getFullName()).matches());
+  }
+
+  /** The compiler inlines the only constants that StandardLogging takes from VertxWarnings. */
+  @ArchTest
+  static final ArchRule RULES_SEE_WHAT_ONLY_THE_SOURCE_NAMES =
+      classes()
+          .that()
+          .haveSimpleName("StandardLogging")
+          .should()
+          .dependOnClassesThat()
+          .areAssignableTo(VertxWarnings.class);
 
   /** Its classes are loaded only when it is configured. */
   @ArchTest

@@ -1,8 +1,8 @@
 package io.gofka.node;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.VertxWarnings.LongEvent;
 import io.vertx.core.VertxException;
-import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -42,16 +42,16 @@ final class BlockedThreadLog {
   }
 
   /** Called repeatedly while an event takes longer than allowed. */
-  void onLongEvent(BlockedThreadEvent event) {
+  void onLongEvent(LongEvent event) {
     onLongEvent(event, System.nanoTime());
   }
 
-  synchronized void onLongEvent(BlockedThreadEvent event, long now) {
+  synchronized void onLongEvent(LongEvent event, long now) {
     Thread thread = event.thread();
-    long startNanos = now - event.duration();
+    long startNanos = now - event.durationNanos();
     WaitHistory.Waits waited = waits.since(thread, startNanos);
-    long blockedNanos = event.duration() - waited.longestNanos();
-    if (blockedNanos < event.maxExecTime()) {
+    long blockedNanos = event.durationNanos() - waited.longestNanos();
+    if (blockedNanos < event.limitNanos()) {
       if (!isBefore(startNanos, delaysCounted.put(thread, now))) {
         onDelay(waited, now);
       }
@@ -68,7 +68,7 @@ final class BlockedThreadLog {
           "Thread {} has been blocked for {} ms, time limit is {} ms{}",
           thread.getName(),
           TimeUnit.NANOSECONDS.toMillis(blockedNanos),
-          TimeUnit.NANOSECONDS.toMillis(event.maxExecTime()),
+          TimeUnit.NANOSECONDS.toMillis(event.limitNanos()),
           computing(Math.min(blockedNanos, waited.computedNanos())),
           stack);
     }

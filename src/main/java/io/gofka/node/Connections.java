@@ -29,7 +29,7 @@ final class Connections {
       return true;
     }
     open.remove(channel);
-    channel.unsafe().closeForcibly();
+    Channels.closeUnregistered(channel);
     if (channel.parent() == null) { // Otherwise Netty would log that it can't accept a client.
       registration.tryFailure(new ClosedChannelException());
     }

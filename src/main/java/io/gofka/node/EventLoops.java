@@ -3,6 +3,7 @@ package io.gofka.node;
 import io.gofka.common.internals.CloseHooks;
 import io.gofka.common.internals.Contexts;
 import io.gofka.common.internals.Deployments;
+import io.gofka.common.internals.VertxWarnings;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
@@ -11,7 +12,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.internal.VertxInternal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class EventLoops {
   /** Loops beside those for data: control and page. */
   private static final int OTHERS = 2;
 
-  private final VertxInternal vertx;
+  private final Vertx vertx;
   private final List<EventLoop> data;
   private final EventLoop control;
   private final EventLoop page;
@@ -47,7 +47,7 @@ public final class EventLoops {
   /**
    * @param loops those for data, then the others
    */
-  private EventLoops(VertxInternal vertx, List<EventLoop> loops) {
+  private EventLoops(Vertx vertx, List<EventLoop> loops) {
     this.vertx = vertx;
     int dataLoops = loops.size() - OTHERS;
     this.data = List.copyOf(loops.subList(0, dataLoops));
@@ -95,31 +95,31 @@ public final class EventLoops {
    * @throws IllegalStateException when the instance has too few
    */
   public static EventLoops of(Vertx vertx, int dataLoops) {
-    VertxInternal internal = (VertxInternal) vertx;
     int wanted = dataLoops + OTHERS;
     Set<EventLoop> distinct = new LinkedHashSet<>();
     for (int i = 0; i < 2 * wanted && distinct.size() < wanted; i++) {
-      distinct.add(internal.createEventLoopContext().nettyEventLoop());
+      distinct.add(Contexts.eventLoop(Contexts.create(vertx)));
     }
     if (distinct.size() < wanted) {
       throw new IllegalStateException(
           "Vert.x has " + distinct.size() + " event loops, but needs " + wanted);
     }
     List<EventLoop> loops = new ArrayList<>(distinct);
-    watch(internal, loops);
-    return new EventLoops(internal, loops);
+    watch(vertx, loops);
+    return new EventLoops(vertx, loops);
   }
 
-  private static void watch(VertxInternal vertx, List<EventLoop> loops) {
+  private static void watch(Vertx vertx, List<EventLoop> loops) {
     ProcessorWaits waits = ProcessorWaits.begin(checkIntervalMs());
-    vertx.addCloseHook(
-        closed -> {
-          waits.close();
-          closed.succeed();
-        });
+    CloseHooks.of(vertx)
+        .add(
+            closed -> {
+              waits.close();
+              closed.succeed();
+            });
     loops.forEach(loop -> loop.execute(waits::watchThisThread));
     BlockedThreadLog log = new BlockedThreadLog(waits::since);
-    vertx.blockedThreadChecker().setThreadBlockedHandler(log::onLongEvent);
+    VertxWarnings.onLongEvent(vertx, log::onLongEvent);
   }
 
   /**

@@ -10,12 +10,12 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.VertxWarnings.LongEvent;
 import io.gofka.node.WaitHistory.Sample;
 import io.gofka.node.WaitHistory.Waits;
 import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
-import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -52,7 +52,7 @@ class BlockedThreadLogTest {
   /** An event that began at a time goes on at another one. */
   private void eventLasts(long startMs, long nowMs) {
     long duration = nanos(nowMs - startMs);
-    log.onLongEvent(new BlockedThreadEvent(thread, duration, nanos(LIMIT_MS), 0), nanos(nowMs));
+    log.onLongEvent(new LongEvent(thread, duration, nanos(LIMIT_MS)), nanos(nowMs));
   }
 
   private List<String> messages() {

@@ -5,7 +5,6 @@ import io.gofka.common.Uuids;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.recovery.RecoveryPlanner;
 import java.util.Optional;
 
 /**
@@ -29,7 +28,7 @@ public final class SetAsideRules {
   /** Whether an unclean election or a disaster recovery came after this leader epoch. */
   public static boolean mayHaveLostSince(PartitionImage state, int leaderEpoch) {
     return state.uncleanLeaderEpoch() > leaderEpoch
-        || (long) state.leaderEpoch() - leaderEpoch >= RecoveryPlanner.EPOCH_GAP;
+        || (long) state.leaderEpoch() - leaderEpoch >= PartitionImage.RECOVERY_EPOCH_GAP;
   }
 
   /**

@@ -1,13 +1,12 @@
 package io.gofka.log.disk;
 
-import io.gofka.log.partition.LogRepair;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 
 /**
  * A file could not be synced. The kernel may have marked its pages as written nevertheless; then
  * the next sync succeeds without writing anything. So no later sync of that file proves anything
- * until the data that is not durable was verified and written again, see {@link LogRepair}.
+ * until the data that is not durable was verified and written again, see {@code LogRepair}.
  */
 public final class SyncFailedException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -6,7 +6,6 @@ import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.Bucket.Depth;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.config.RemoteConfig;
-import io.gofka.streams.query.Page;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;

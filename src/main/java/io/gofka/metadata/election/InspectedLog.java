@@ -2,6 +2,7 @@ package io.gofka.metadata.election;
 
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.image.PartitionImage;
 import java.util.List;
 
 /**
@@ -18,9 +19,6 @@ public record InspectedLog(
     long endOffset,
     long highWatermark,
     List<OffsetAndEpoch> epochs) {
-
-  /** A disaster recovery raises each leader epoch by at least this much. */
-  public static final int RECOVERY_EPOCH_GAP = 1_000_000;
 
   public InspectedLog {
     epochs = List.copyOf(epochs);
@@ -59,7 +57,8 @@ public record InspectedLog(
   private long comparableEndOffset(InspectedLog other) {
     int last = other.lastEpoch();
     return epochs.stream()
-        .filter(start -> last >= 0 && start.leaderEpoch() - last >= RECOVERY_EPOCH_GAP)
+        .filter(
+            start -> last >= 0 && start.leaderEpoch() - last >= PartitionImage.RECOVERY_EPOCH_GAP)
         .mapToLong(OffsetAndEpoch::offset)
         .findFirst()
         .orElse(endOffset);

@@ -62,7 +62,7 @@ public record LogChoice(InspectedLog chosen, List<Integer> complete, List<Intege
 
   /** Then both branches may be committed, each by another quorum. */
   private static boolean hasMissedRecovery(InspectedLog log, InspectedLog chosen) {
-    return chosen.lastEpoch() - log.lastEpoch() >= InspectedLog.RECOVERY_EPOCH_GAP;
+    return chosen.lastEpoch() - log.lastEpoch() >= PartitionImage.RECOVERY_EPOCH_GAP;
   }
 
   private static boolean isBehind(InspectedLog log, InspectedLog other) {

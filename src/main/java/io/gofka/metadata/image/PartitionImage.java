@@ -39,6 +39,9 @@ public record PartitionImage(
   public static final int NO_LEADER = -1;
   public static final int NO_UNCLEAN_ELECTION = -1;
 
+  /** A disaster recovery raises each leader epoch by at least this much. */
+  public static final int RECOVERY_EPOCH_GAP = 1_000_000;
+
   public PartitionImage {
     replicas = List.copyOf(replicas);
     isr = isr.equals(replicas) ? replicas : List.copyOf(isr); // Most of them; saves a list each.

@@ -1,6 +1,5 @@
 package io.gofka.metadata.raft;
 
-import io.gofka.metadata.raft.core.RaftCore;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -30,7 +29,7 @@ public record QuorumState(
   /** In place of the directory id of a voter that is not bound to one and has not answered yet. */
   public static final UUID UNKNOWN_DIRECTORY = new UUID(0, 0);
 
-  /** The roles of a replica; {@link RaftCore} lists the transitions. */
+  /** The roles of a replica; {@code RaftCore} lists the transitions. */
   public enum Role {
     FOLLOWER,
     PRE_CANDIDATE,

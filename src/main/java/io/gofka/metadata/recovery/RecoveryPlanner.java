@@ -48,7 +48,7 @@ import java.util.random.RandomGenerator;
  */
 public final class RecoveryPlanner {
   /** More than the elections and ISR changes of one partition between export and loss. */
-  public static final int EPOCH_GAP = InspectedLog.RECOVERY_EPOCH_GAP;
+  public static final int EPOCH_GAP = PartitionImage.RECOVERY_EPOCH_GAP;
 
   /** Each lost controller process may have skipped up to a period. */
   static final long PRODUCER_ID_GAP = 16 * ProducerIdBlocks.PERIOD;

@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.internals.Contexts;
+import io.gofka.common.internals.VertxWarnings;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -15,8 +16,6 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
-import io.vertx.core.eventbus.impl.MessageConsumerImpl;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,7 @@ public class Bus {
   private final Map<String, Set<EventLoop>> listening = new ConcurrentHashMap<>();
 
   private record Local<Q, R>(
-      ContextInternal context, Function<Q, Future<R>> handler, MessageConsumer<Q> consumer) {}
+      Context context, Function<Q, Future<R>> handler, MessageConsumer<Q> consumer) {}
 
   /**
    * A bus over {@code vertx}; make one for each Vert.x instance, because the codec can be
@@ -100,7 +99,7 @@ public class Bus {
   /** Sends a request to {@code address}. The future completes on the caller's context. */
   public <Q, R> Future<R> request(Address<Q, R> address, Q message) {
     Local<Q, R> owner = localOwner(address);
-    if (owner != null && owner.context.nettyEventLoop().inEventLoop()) {
+    if (owner != null && Contexts.eventLoop(owner.context).inEventLoop()) {
       return callDirectly(address.name(), owner, message);
     }
     Context caller = vertx.getOrCreateContext();
@@ -139,7 +138,7 @@ public class Bus {
    * @throws IllegalStateException when the address has a handler already
    */
   public <Q, R> Future<Void> serve(Address<Q, R> address, Function<Q, Future<R>> handler) {
-    ContextInternal context = ContextInternal.current();
+    Context context = Vertx.currentContext();
     if (context == null) {
       throw new IllegalStateException(address.name() + " must be served from a Vert.x context");
     }
@@ -174,19 +173,18 @@ public class Bus {
       loop.execute(turn::complete); // Behind the announcements, since a loop keeps the order.
       turns.add(turn.future());
     }
-    ContextInternal caller = ContextInternal.current();
-    Promise<Void> all = caller == null ? Promise.promise() : caller.promise();
+    Promise<Void> all = Contexts.callersPromise();
     Future.all(turns).<Void>mapEmpty().onComplete(all);
     return all.future();
   }
 
   /** Calls {@code listener} on the current context for each event announced from now on. */
   public <T> Future<Void> listen(Announcement<T> announcement, Consumer<T> listener) {
-    ContextInternal context = ContextInternal.current();
+    Context context = Vertx.currentContext();
     if (context != null) {
       listening
           .computeIfAbsent(announcement.name(), name -> ConcurrentHashMap.newKeySet())
-          .add(context.nettyEventLoop());
+          .add(Contexts.eventLoop(context));
     }
     return Bus.<T>consumerOf(eventBus, announcement.name())
         .handler(message -> listener.accept(message.body()))
@@ -199,14 +197,13 @@ public class Bus {
    */
   public static <T> MessageConsumer<T> consumerOf(EventBus eventBus, String address) {
     MessageConsumer<T> consumer = eventBus.localConsumer(address);
-    if (consumer instanceof MessageConsumerImpl<T> actual) {
-      actual.discardHandler(
-          message -> {
-            if (consumer.isRegistered()) {
-              LOG.warn("A message to {} is discarded: too many are waiting", address);
-            }
-          });
-    }
+    VertxWarnings.onDiscard(
+        consumer,
+        () -> {
+          if (consumer.isRegistered()) {
+            LOG.warn("A message to {} is discarded: too many are waiting", address);
+          }
+        });
     return consumer;
   }
 
@@ -221,14 +218,8 @@ public class Bus {
    * caller.
    */
   private static <Q, R> Future<R> callDirectly(String address, Local<Q, R> owner, Q message) {
-    Future<R> reply;
-    ContextInternal caller = owner.context.beginDispatch();
-    try {
-      reply = call(address, owner.handler, message);
-    } finally {
-      owner.context.endDispatch(caller);
-    }
-    Promise<R> answer = caller == null ? Promise.promise() : caller.promise();
+    Future<R> reply = Contexts.callAs(owner.context, () -> call(address, owner.handler, message));
+    Promise<R> answer = Contexts.callersPromise();
     reply.onComplete(
         (value, cause) -> answer.complete(value, cause == null ? null : refusal(cause)));
     return answer.future();

@@ -2,12 +2,12 @@ package io.gofka.platform.bus;
 
 import io.gofka.common.Clock;
 import io.gofka.common.ClockMoves;
+import io.gofka.common.internals.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.internal.ContextInternal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -22,7 +22,7 @@ public final class VertxLoop implements Loop {
   /** Vert.x warns about work that takes longer. A recovery may read many gigabytes. */
   private static final long MAX_WORK_MINUTES = 60;
 
-  private final ContextInternal context;
+  private final Context context;
   private final Vertx vertx;
   private final Bus bus;
   private final Clock clock;
@@ -30,7 +30,7 @@ public final class VertxLoop implements Loop {
   private volatile boolean closed;
 
   public VertxLoop(Context context, Bus bus, Clock clock) {
-    this.context = (ContextInternal) context;
+    this.context = context;
     this.vertx = context.owner();
     this.bus = bus;
     this.clock = clock;
@@ -53,7 +53,8 @@ public final class VertxLoop implements Loop {
 
   @Override
   public long after(long delayMs, Runnable action) {
-    return context.setTimer(
+    return Contexts.setTimer(
+        context,
         Math.max(1, delayMs),
         id -> {
           if (!closed) {
@@ -143,7 +144,7 @@ public final class VertxLoop implements Loop {
   private final class Workers {
     private final Pool pool;
     private final WorkerExecutor executor;
-    private final Promise<Void> drained = context.promise();
+    private final Promise<Void> drained = Contexts.promise(context);
     private int outstanding;
     private boolean draining;
 

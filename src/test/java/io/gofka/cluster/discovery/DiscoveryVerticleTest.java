@@ -1,6 +1,7 @@
 package io.gofka.cluster.discovery;
 
 import static io.gofka.support.Hang.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.hazelcast.core.Hazelcast;
@@ -11,10 +12,14 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Vertx;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class DiscoveryVerticleTest {
 
@@ -71,6 +78,19 @@ class DiscoveryVerticleTest {
     awaitLast(List.of());
     await(otherVertx.deployVerticle(verticle(otherVertx, "listed", contact)));
     awaitLast(List.of(node("listed")));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void outgoingConnectionLeavesItsPortFreeForAListener() throws Exception {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket listed = new ServerSocket(contact, 50, loopback)) {
+      listed.setSoTimeout(Hang.LIMIT_MS);
+      await(vertx.deployVerticle(verticle(vertx, "caller", ports.get(0))));
+      try (Socket accepted = listed.accept()) {
+        assertDoesNotThrow(() -> new ServerSocket(accepted.getPort(), 1, loopback).close());
+      }
+    }
   }
 
   @Test

@@ -76,7 +76,7 @@ class LogChoiceTest {
 
   @Test
   void logThatHasMissedARecoveryLosesAndIsKept() {
-    int epoch = 2 * InspectedLog.RECOVERY_EPOCH_GAP;
+    int epoch = 2 * PartitionImage.RECOVERY_EPOCH_GAP;
 
     assertChoice(List.of(2), List.of(1), choose(LED_BY_1, 0, log(3, 0, 0, 0), log(1, 0, epoch)));
     assertChoice(List.of(2), List.of(1), choose(LED_BY_1, 0, log(1, 0, 0, 0), log(2, 0, epoch)));
@@ -84,7 +84,7 @@ class LogChoiceTest {
 
   @Test
   void recordsSinceARecoveryWinOverAnOldLogThatBeginsAfterThem() {
-    int epoch = 2 * InspectedLog.RECOVERY_EPOCH_GAP;
+    int epoch = 2 * PartitionImage.RECOVERY_EPOCH_GAP;
     var returned = new InspectedLog(PARTITION, 0, 5, 9, 9, List.of(new OffsetAndEpoch(5, 0)));
 
     assertChoice(List.of(2), List.of(1), choose(LED_BY_1, 0, returned, log(2, epoch, epoch)));
@@ -92,7 +92,7 @@ class LogChoiceTest {
 
   @Test
   void logThatLagsSinceBeforeARecoveryIsAPrefix() {
-    int epoch = 2 * InspectedLog.RECOVERY_EPOCH_GAP;
+    int epoch = 2 * PartitionImage.RECOVERY_EPOCH_GAP;
     var ahead = new InspectedLog(PARTITION, 0, 5, 9, 9, List.of(new OffsetAndEpoch(5, epoch)));
 
     assertChoice(List.of(2), List.of(), choose(LED_BY_1, 0, log(2, 0, 0), ahead));

@@ -730,6 +730,8 @@
             <configuration>
               <sources>
                 <source>${project.build.directory}/generated-sources/protocol</source>
+                <!-- For IDEs, which don't run protoc. -->
+                <source>${project.build.directory}/generated-sources/protobuf</source>
               </sources>
             </configuration>
           </execution>

@@ -214,7 +214,7 @@ class KafkaDescriptionsTest {
             .setResourceName(resource.name())
             .setConfigurationKeys(null);
     scala.collection.immutable.List<DescribeConfigsResource> list =
-        CollectionConverters.asScala(List.of(asked)).toList();
+        scala.collection.immutable.List.from(CollectionConverters.asScala(List.of(asked)));
     DescribeConfigsResult result = kafka.describeConfigs(list, true, true).head();
     assertEquals(0, result.errorCode(), result.errorMessage());
     Map<String, String> described = new TreeMap<>();

@@ -768,7 +768,7 @@
           <forkCount>${test.forks}</forkCount>
           <!-- Begins with the simulations and the browser: started last, a long test keeps one process waiting. -->
           <runOrder>reversealphabetical</runOrder>
-          <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true -Dgofka.fork=${surefire.forkNumber}</argLine>
+          <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true -Dgofka.fork=${surefire.forkNumber} -Djdk.net.hosts.file=target/hosts-${surefire.forkNumber}</argLine>
           <!-- Leaves out two lines for each class. The tests print their own progress, and Maven the totals. -->
           <statelessTestsetInfoReporter>
             <disable>true</disable>
@@ -792,7 +792,7 @@
           <excludedGroups>${test.excluded.tags}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
           <runOrder>reversealphabetical</runOrder> <!-- As above. -->
-          <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dgofka.fork=${surefire.forkNumber}</argLine>
+          <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dgofka.fork=${surefire.forkNumber} -Djdk.net.hosts.file=target/hosts-${surefire.forkNumber}</argLine>
           <statelessTestsetInfoReporter>
             <disable>true</disable>
           </statelessTestsetInfoReporter>

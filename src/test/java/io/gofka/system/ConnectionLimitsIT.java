@@ -115,9 +115,10 @@ class ConnectionLimitsIT {
     awaitClosed(true);
     alter(OpType.DELETE, "max.connections.per.ip.overrides", null);
     awaitClosed(false);
+    // A name with an empty label fails without a query to a name server.
     assertThrows(
         Exception.class,
-        () -> alter(OpType.SET, "max.connections.per.ip.overrides", "name.invalid:1"));
+        () -> alter(OpType.SET, "max.connections.per.ip.overrides", "name..invalid:1"));
   }
 
   /** Whether one of more connections than the host may have is closed. */

@@ -20,12 +20,4 @@ public enum GroupType {
   public String toString() {
     return text;
   }
-
-  /**
-   * Ends the error message for a member that joins a group of another type. Kafka's protocol has no
-   * field for the type, so this text is a wire format: released clients read it.
-   */
-  public static String errorSuffix(String actualType) {
-    return " It is a " + actualType + " group.";
-  }
 }

@@ -76,20 +76,25 @@ final class EpochCalls {
                     .subscribedTopicNames(List.copyOf(subscribed))
                     .topicPartitions(withIds(owned)));
     return coordinator
-        .sendWithin(settings.heartbeatTimeoutMs(), call(request))
-        .map(
+        .sendWithin(settings.heartbeatTimeoutMs(), call(request)).compose(this::learnActualType).map(
             response -> {
               ErrorCode error = ErrorCode.of(response.errorCode());
               if (error == ErrorCode.NONE) {
                 return core.onHeartbeat(heartbeat.turn(), answer(response), nowMs());
               }
               LOG.debug("Group {}: {}: {}", membership.group(), error, response.errorMessage());
-              actualType = WrongGroupType.namedIn(response.errorMessage());
               return core.onRefused(heartbeat.turn(), error, nowMs());
             });
   }
 
-  /** The type of the group, if the last refusal has named one that no consumer can join. */
+  private Future<ConsumerGroupHeartbeatResponse> learnActualType(ConsumerGroupHeartbeatResponse response) {
+    actualType = Optional.empty();
+    if (response.errorCode() != ErrorCode.GROUP_ID_NOT_FOUND.code()) { return Future.succeededFuture(response); }
+    return WrongGroupType.actualType(coordinator, membership.group(), settings.heartbeatTimeoutMs())
+       .map(type -> { actualType = type; return response; });
+  }
+
+  /** The group's type, if the last heartbeat was refused because no consumer can join that type. */
   Optional<GroupType> typeWithoutConsumers() {
     return actualType.filter(type -> type == GroupType.SHARE || type == GroupType.STREAMS);
   }

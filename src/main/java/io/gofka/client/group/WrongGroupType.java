@@ -1,5 +1,9 @@
 package io.gofka.client.group;
 
+import io.gofka.client.connection.Call;
+import io.vertx.core.Future;
+import io.gofka.protocol.message.ListGroupsResponse;
+import io.gofka.protocol.message.ListGroupsRequest;
 import io.gofka.common.GroupType;
 import java.util.Arrays;
 import java.util.Optional;
@@ -8,14 +12,16 @@ import java.util.Optional;
 public final class WrongGroupType {
   private WrongGroupType() {}
 
-  /**
-   * The type that the group has, if the broker tells it. Gofka does; Apache Kafka doesn't.
-   *
-   * @param message of an answer with GROUP_ID_NOT_FOUND; may be null
-   */
-  public static Optional<GroupType> namedIn(String message) {
-    return Arrays.stream(GroupType.values())
-        .filter(type -> message != null && message.endsWith(GroupType.errorSuffix(type.toString())))
+  /** Asks the coordinator for the group's type. Empty if the coordinator doesn't tell it in time. */
+  public static Future<Optional<GroupType>> actualType(CoordinatorLink coordinator, String group, int timeoutMs) {
+    if (coordinator.isClosed()) { return Future.succeededFuture(Optional.empty()); }
+    return coordinator.sendWithin(timeoutMs, Call.of(new ListGroupsRequest()))
+        .map(listing -> typeIn(listing, group)).otherwise(Optional.empty());
+  }
+
+  static Optional<GroupType> typeIn(ListGroupsResponse listing, String group) {
+    return listing.groups().stream().filter(listed -> listed.groupId().equals(group))
+        .flatMap(listed -> Arrays.stream(GroupType.values()).filter(type -> type.name().equalsIgnoreCase(listed.groupType())))
         .findFirst();
   }
 

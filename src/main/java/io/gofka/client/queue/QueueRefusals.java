@@ -1,5 +1,7 @@
 package io.gofka.client.queue;
 
+import io.gofka.common.GroupType;
+import java.util.Optional;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.group.WrongGroupType;
 import io.gofka.common.ApiException;
@@ -29,7 +31,12 @@ final class QueueRefusals {
         : !(cause instanceof ClientException failure && failure.kind().isTemporary());
   }
 
-  static Throwable explain(String queue, Throwable cause) {
+  static ApiException noShareGroup(Optional<GroupType> actual) {
+ return new ApiException(ErrorCode.GROUP_ID_NOT_FOUND, actual.filter(type -> type != GroupType.SHARE).map(WrongGroupType::explain)
+ .orElse("there is a group of this name that isn't a share group; use another name," + " or delete that group"));
+}
+
+static Throwable explain(String queue, Throwable cause) {
     if (cause instanceof ClientException failure
         && failure.kind() == ClientException.Kind.UNSUPPORTED) {
       return explain(queue, new ApiException(ErrorCode.UNSUPPORTED_VERSION, cause.getMessage()));
@@ -42,12 +49,6 @@ final class QueueRefusals {
           case UNSUPPORTED_VERSION ->
               "the cluster has no share groups; it needs Gofka or Kafka 4.1 or later, with the"
                   + " feature share.version=1";
-          case GROUP_ID_NOT_FOUND ->
-              WrongGroupType.namedIn(refused.getMessage())
-                  .map(WrongGroupType::explain)
-                  .orElse(
-                      "there is a group of this name that isn't a share group; use another name,"
-                          + " or delete that group");
           case GROUP_AUTHORIZATION_FAILED ->
               "this user may not consume as its member; grant Read on the group";
           case GROUP_MAX_SIZE_REACHED -> "it is full; the brokers' limit is group.share.max.size";

@@ -1,5 +1,7 @@
 package io.gofka.client.queue;
 
+import io.gofka.client.group.WrongGroupType;
+import io.gofka.common.GroupType;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Cluster;
@@ -162,10 +164,13 @@ final class ShareMember {
     }
     if (isTemporary) {
       cluster.pause(retries.nextMs()).onSuccess(over -> heartbeat());
-    } else {
-      onFailure.accept(cause);
-    }
-  }
+    } else if (cause instanceof ApiException refused && refused.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND) {
+ WrongGroupType.actualType(coordinator, group, settings.heartbeatTimeoutMs()).onSuccess(this::onWrongType);
+} else { onFailure.accept(cause); } }
+
+private void onWrongType(Optional<GroupType> actual) {
+ if (!hasEnded) { onFailure.accept(QueueRefusals.noShareGroup(actual)); }
+}
 
   /** One attempt: a member that the coordinator still lists keeps no records from others. */
   Future<Void> leave() {

@@ -1,5 +1,8 @@
 package io.gofka.client.group;
 
+import java.util.List;
+import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
+import io.gofka.protocol.message.ListGroupsResponse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.GroupType;
@@ -7,16 +10,17 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WrongGroupTypeTest {
+  private final ListGroupsResponse listing = new ListGroupsResponse().groups(List.of(
+     new ListedGroup().groupId("of-old-broker"), new ListedGroup().groupId("g").groupType("streams")));
+
   @Test
-  void typeIsTakenFromTheLastSentence() {
-    assertEquals(
-        Optional.of(GroupType.STREAMS),
-        WrongGroupType.namedIn("Group g is not a consumer group. It is a streams group."));
+  void listingTellsTheType() {
+    assertEquals(Optional.of(GroupType.STREAMS), WrongGroupType.typeIn(listing, "g"));
   }
 
   @Test
-  void answersOfApacheKafkaNameNoType() {
-    assertEquals(Optional.empty(), WrongGroupType.namedIn("Group g is not a consumer group."));
-    assertEquals(Optional.empty(), WrongGroupType.namedIn(null));
+  void typeIsUnknownIfTheListingLacksTheGroupOrItsType() {
+    assertEquals(Optional.empty(), WrongGroupType.typeIn(listing, "hidden"));
+    assertEquals(Optional.empty(), WrongGroupType.typeIn(listing, "of-old-broker"));
   }
 }

@@ -114,13 +114,13 @@ public final class EpochGroups<G extends EpochGroup<?, ?>> {
     return table.find(groupId).isPresent() || table.hasOffsets(groupId);
   }
 
-  /** Begins with Kafka's sentence, which its tools look for. Our client reads the second one. */
+  /** Kafka's tools read the first sentence, and the client of Gofka 0.3.0 reads the second. */
   private ApiException notFound(String groupId) {
     // Offsets without a group count as a classic group.
     String actual = table.find(groupId).map(Group::type).orElse(GroupType.CLASSIC.toString());
     String text =
         isTaken(groupId)
-            ? " is not a " + type + " group." + GroupType.errorSuffix(actual)
+            ? " is not a " + type + " group. It is a " + actual + " group."
             : " not found.";
     return new ApiException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + text);
   }

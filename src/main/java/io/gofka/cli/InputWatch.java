@@ -16,9 +16,12 @@ public final class InputWatch {
 
   private InputWatch() {}
 
-  /** Starts to watch if the system property is set. */
+  /** Whether this process is a node of a demo. */
+static boolean isAsked() { return Boolean.getBoolean(PROPERTY); }
+
+/** Starts to watch if the system property is set. */
   public static void beginIfAsked() {
-    if (Boolean.getBoolean(PROPERTY)) {
+    if (isAsked()) {
       Thread thread = new Thread(InputWatch::watch, "input-watch");
       thread.setDaemon(true);
       thread.start();

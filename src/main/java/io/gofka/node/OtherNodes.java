@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.platform.port.PortWait;
 import io.gofka.cluster.discovery.DiscoveryVerticle;
 import io.gofka.cluster.discovery.Places;
 import io.gofka.cluster.rpc.NodeTls;
@@ -126,7 +127,7 @@ final class OtherNodes {
                         + "server.port: can't listen for other nodes at "
                         + config.server().bindAddress()
                         + ": "
-                        + reason))
+                        + reason, PortWait.isInUse(cause)))
         .orElse(cause);
   }
 

@@ -4,7 +4,12 @@ package io.gofka.node;
 public final class StartException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  public StartException(String message) {
-    super(message, null, false, false);
-  }
+  private final boolean isPortInUse;
+
+public StartException(String message) { this(message, false); }
+
+public StartException(String message, boolean isPortInUse) { super(message, null, false, false); this.isPortInUse = isPortInUse; }
+
+/** Whether another process listens at a port that the node needs. */
+public boolean isPortInUse() { return isPortInUse; }
 }

@@ -101,7 +101,7 @@ final class NodeProcessShell {
     long deadline = Clock.SYSTEM.nowMs() + START_LIMIT_MS;
     while (!output().contains(readyText)) {
       if (state() == State.ENDED) {
-        throw new IllegalStateException(name + " did not start:\n" + lastLines());
+        throw notStarted();
       }
       if (Clock.SYSTEM.nowMs() > deadline) {
         throw new IllegalStateException(
@@ -111,7 +111,12 @@ final class NodeProcessShell {
     }
   }
 
-  private String lastLines() {
+  private synchronized IllegalStateException notStarted() {
+ String message = name + " did not start:\n" + lastLines();
+ return !process.isAlive() && process.exitValue() == PortTakenException.EXIT_CODE ? new PortTakenException(message) : new IllegalStateException(message);
+}
+
+private String lastLines() {
     List<String> lines = output().lines().toList();
     return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
   }

@@ -1,5 +1,6 @@
 package io.gofka.cli.demo;
 
+import io.gofka.chaos.demo.PortTakenException;
 import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.cli.CtrlC;
 import io.gofka.cli.ServerRunner;
@@ -94,15 +95,15 @@ public final class DemoCommand implements Callable<Integer> {
               ending.set(true);
               current.get().close();
             });
-    String problem = BindFailure.IN_USE;
-    for (int i = 0; i < ATTEMPTS && problem.contains(BindFailure.IN_USE) && !ending.get(); i++) {
+    String problem = "";
+    for (int i = 0; i < ATTEMPTS &&  !ending.get(); i++) {
       try (DemoShell demo = new DemoShell(data)) {
         current.set(demo);
         if (!ending.get()) {
           run(demo, ending::get);
         }
-      } catch (IOException | IllegalStateException failure) {
-        problem = String.valueOf(failure.getMessage());
+      } catch (PortTakenException taken) { problem = taken.getMessage(); } catch (IOException | IllegalStateException failure) {
+        problem = String.valueOf(failure.getMessage());break;
       }
     }
     if (!ending.get()) { // Otherwise the nodes didn't end by themselves.

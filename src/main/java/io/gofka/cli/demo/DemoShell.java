@@ -1,5 +1,6 @@
 package io.gofka.cli.demo;
 
+import io.gofka.chaos.demo.PortTakenException;
 import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.chaos.demo.FileDemoFolder;
 import io.gofka.chaos.demo.FreePorts;
@@ -66,7 +67,7 @@ final class DemoShell implements AutoCloseable {
     folder =
         data.isPresent() ? FileDemoFolder.kept(data.get()) : FileDemoFolder.temporary(temporary);
     DemoPlan plan = planning.apply(new FreePorts(DemoShell::isFree));
-    processes = new ProcessesShell(plan, folder, NodeCommand.java(), ServerRunner.READY);
+    processes = new ProcessesShell(plan, folder, NodeCommand.java(), ServerRunner.READY_MARK);
     processes.start();
     Path home = Files.createDirectories(folder.path().resolve(DemoPlan.VISUALIZER));
     Path config =
@@ -92,7 +93,7 @@ final class DemoShell implements AutoCloseable {
           .get(PAGE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof StartException refused) {
-        throw new IllegalStateException(refused.getMessage(), refused);
+        throw refused.isPortInUse() ? new PortTakenException(refused.getMessage()) : new IllegalStateException(refused.getMessage(), refused);
       }
       throw new IllegalStateException("The dashboard did not start", failed.getCause());
     } catch (TimeoutException late) {

@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import io.gofka.platform.port.PortWait;
 import io.gofka.node.StartException;
 import io.gofka.node.listener.BindFailure;
 import java.util.List;
@@ -53,6 +54,6 @@ public record HttpEndpoint(String address, OptionalInt port, Optional<Boolean> c
   public StartException asStartException(String setting, int tried, Throwable cause) {
     String reason = BindFailure.reason(cause).orElse(String.valueOf(cause.getMessage()));
     return new StartException(
-        setting + ": the HTTP server can't listen at " + address + ":" + tried + ": " + reason);
+        setting + ": the HTTP server can't listen at " + address + ":" + tried + ": " + reason, PortWait.isInUse(cause));
   }
 }

@@ -6,9 +6,6 @@ import java.util.Optional;
 
 /** Explains why a port can't be opened. */
 public final class BindFailure {
-  /** In the reason of a port that another process has. */
-  public static final String IN_USE = "the port is in use";
-
   private BindFailure() {}
 
   /** The reason as a sentence, for failures that the user can correct. */
@@ -18,7 +15,7 @@ public final class BindFailure {
       return Optional.of(cause.getMessage());
     }
     if (PortWait.isInUse(cause)) {
-      return Optional.of(IN_USE + " by another process.");
+      return Optional.of("the port is in use by another process.");
     }
     if (message.contains("assign requested address")) { // "Can't" on macOS, "Cannot" elsewhere.
       return Optional.of("this machine has no such address.");

@@ -1,5 +1,6 @@
 package io.gofka.node.listener;
 
+import io.gofka.platform.port.PortWait;
 import static io.gofka.platform.config.BrokerNetworkKeys.CONNECTIONS_MAX_IDLE_MS;
 import static io.gofka.platform.config.BrokerNetworkKeys.QUEUED_MAX_REQUEST_BYTES;
 import static io.gofka.platform.config.BrokerNetworkKeys.SOCKET_LISTEN_BACKLOG_SIZE;
@@ -147,7 +148,7 @@ final class KafkaListener {
         .<Throwable>map(
             reason ->
                 new StartException(
-                    "The Kafka listener " + listener + " can't be opened: " + reason))
+                    "The Kafka listener " + listener + " can't be opened: " + reason, PortWait.isInUse(cause)))
         .orElse(cause);
   }
 }

@@ -52,8 +52,7 @@ final class ClusterRules {
     } else if (self != null && !self.equals(values.address())) {
       add(
           NodeKeys.PEERS,
-          "a list in which this node has the address of server.address and server.port, "
-              + values.address());
+          "a list in which this node has the address of server.address and server.port, " + values.address(), NodeKeys.ADDRESS.name(), NodeKeys.PORT.name());
     }
   }
 
@@ -76,7 +75,7 @@ final class ClusterRules {
               ? NodeKeys.ROLES.name()
               : NodeConfigReader.KAFKA + KafkaQuorum.ROLES,
           "a list with controller, unless broker.controller_address or server.cluster.peers says"
-              + " where the controllers are, or server.cluster.discovery finds them");
+              + " where the controllers are, or server.cluster.discovery finds them", NodeKeys.CONTROLLER_ADDRESS.name(), NodeKeys.PEERS.name(), NodeKeys.DISCOVERY.name());
     }
   }
 
@@ -134,7 +133,7 @@ final class ClusterRules {
           heartbeatSet ? NodeKeys.HEARTBEAT_INTERVAL : NodeKeys.KRAFT_TIMEOUT,
           heartbeatSet
               ? "less than kraft.timeout, which is " + Durations.format(timeoutMs)
-              : "more than broker.heartbeat_interval, which is " + Durations.format(heartbeatMs));
+              : "more than broker.heartbeat_interval, which is " + Durations.format(heartbeatMs), NodeKeys.HEARTBEAT_INTERVAL.name(), NodeKeys.KRAFT_TIMEOUT.name());
     }
   }
 
@@ -150,7 +149,7 @@ final class ClusterRules {
     if (port != 0
         && values.isSet(NodeKeys.PORT.name())
         && Listener.portsOf(listeners.orElse("PLAINTEXT://:9092")).contains(port)) {
-      add(NodeKeys.PORT, "another port than those of kafka.listeners, which are for Kafka clients");
+      add(NodeKeys.PORT, "another port than those of kafka.listeners, which are for Kafka clients", "kafka.listeners");
     }
   }
 
@@ -158,11 +157,11 @@ final class ClusterRules {
     return values.isSet(key) ? key : other;
   }
 
-  private void add(ConfigKey<?> key, String allowed) {
-    add(values.nameUsed(key), allowed);
+  private void add(ConfigKey<?> key, String allowed, String... otherKeys) {
+    add(values.nameUsed(key), allowed, otherKeys);
   }
 
-  private void add(String key, String allowed) {
-    mistakes.add(Mistake.badValue(values.setting(key), allowed));
+  private void add(String key, String allowed, String... otherKeys) {
+    mistakes.add(Mistake.badValue(values.setting(key), allowed).against(otherKeys));
   }
 }

@@ -177,21 +177,21 @@ final class ClusterSecurityKeys {
     if (values.find(SECRET_REQUIRED).orElse(false) && !values.isSet(SECRET.name())) {
       mistakes.add(
           Mistake.badValue(
-              values.setting(SECRET_REQUIRED.name()), "left out without server.cluster.secret"));
+              values.setting(SECRET_REQUIRED.name()), "left out without server.cluster.secret").against(SECRET.name()));
     }
     if (values.find(TLS_REQUIRED).orElse(false) && tls(values).isEmpty()) {
       mistakes.add(
-          Mistake.refused(values.setting(TLS_REQUIRED.name()), "", "it needs " + KEYSTORE.name()));
+          Mistake.needs(values.setting(TLS_REQUIRED.name()), KEYSTORE));
     }
     if (values.isSet(KEYSTORE.name()) && !values.isSet(TRUSTSTORE.name())) {
       // Otherwise every certificate of a public CA would be that of a node.
       mistakes.add(
-          Mistake.refused(values.setting(KEYSTORE.name()), "", "it needs " + TRUSTSTORE.name()));
+          Mistake.needs(values.setting(KEYSTORE.name()), TRUSTSTORE));
     }
     for (ConfigKey<?> key : List.of(TRUSTSTORE, PASSWORD)) {
       if (values.isSet(key.name()) && !values.isSet(KEYSTORE.name())) {
         mistakes.add(
-            Mistake.refused(values.setting(key.name()), "", "it needs " + KEYSTORE.name()));
+            Mistake.needs(values.setting(key.name()), KEYSTORE));
       }
     }
     return mistakes;
@@ -231,6 +231,6 @@ final class ClusterSecurityKeys {
                 + " While other nodes run without the secret, or if a firewall protects the port, set %s")
             .formatted(
                 rights.form().assignment(SECRET.name(), "<16 characters or more>"),
-                rights.form().assignment(SECRET_REQUIRED.name(), "false")));
+                rights.form().assignment(SECRET_REQUIRED.name(), "false"))).against(SECRET.name(), SECRET_REQUIRED.name(), NodeKeys.PORT.name());
   }
 }

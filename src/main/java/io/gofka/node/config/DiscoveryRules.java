@@ -38,7 +38,7 @@ final class DiscoveryRules {
               values.setting(NodeKeys.DISCOVERY.name()),
               "a controller also needs server.cluster.controllers, the number of controllers that a"
                   + " new cluster begins with, such as 3. Otherwise controllers that haven't found"
-                  + " each other yet would form several clusters"));
+                  + " each other yet would form several clusters").against(NodeKeys.CONTROLLERS.name()));
     } else if (peers.isPresent() && values.controllers() != peers.get().size()) {
       add(
           NodeKeys.CONTROLLERS,
@@ -58,7 +58,7 @@ final class DiscoveryRules {
     int port = values.get(HazelcastKeys.PORT);
     String listeners = values.kafka("listeners").orElse("PLAINTEXT://:9092");
     if (port == values.address().port() || Listener.portsOf(listeners).contains(port)) {
-      add(HazelcastKeys.PORT, "another port than those of server.port and kafka.listeners");
+      add(HazelcastKeys.PORT, "another port than those of server.port and kafka.listeners", NodeKeys.PORT.name(), "kafka.listeners");
     }
   }
 
@@ -71,10 +71,10 @@ final class DiscoveryRules {
     }
     needy.stream()
         .filter(key -> values.isSet(key.name()))
-        .forEach(key -> add(key, "set only with server.cluster.discovery: hazelcast"));
+        .forEach(key -> add(key, "set only with server.cluster.discovery: hazelcast", NodeKeys.DISCOVERY.name()));
   }
 
-  private void add(ConfigKey<?> key, String allowed) {
-    mistakes.add(Mistake.badValue(values.setting(key.name()), allowed));
+  private void add(ConfigKey<?> key, String allowed, String... otherKeys) {
+    mistakes.add(Mistake.badValue(values.setting(key.name()), allowed).against(otherKeys));
   }
 }

@@ -70,7 +70,7 @@ public final class GivenSettings {
     settings.remove(key);
   }
 
-  public void refuse(String where, String problem) {
+  public void refuse(Origin where, String problem) {
     mistakes.add(Mistake.inFile(where, problem));
   }
 

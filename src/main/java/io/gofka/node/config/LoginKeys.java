@@ -158,7 +158,7 @@ public final class LoginKeys {
           Mistake.badValue(
               values.setting(TRUSTSTORE_PASSWORD.name()),
               "[hidden]",
-              "set together with " + TRUSTSTORE.name()));
+              "set together with " + TRUSTSTORE.name()).against(TRUSTSTORE.name()));
     }
     return conflicts;
   }

@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import java.util.List;
 import io.gofka.platform.config.ConfigKey;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -10,10 +11,10 @@ import java.util.regex.Pattern;
  * @param where file and line, or environment variable
  * @param key name of the setting; empty when the mistake concerns the whole file
  * @param value as it was written; empty when it must not be shown
- * @param allowed what the value must be, or why the setting is refused
- * @param problem all of this in one line, without the place
+ * @param problem the mistake in one line, without the place
+ * @param otherKeys the settings that it conflicts with
  */
-public record Mistake(String where, String key, String value, String allowed, String problem) {
+public record Mistake(Origin where, String key, String value, String problem, List<String> otherKeys) {
   /** Longer values are cut. */
   private static final int MAX_SHOWN = 200;
 
@@ -24,8 +25,10 @@ public record Mistake(String where, String key, String value, String allowed, St
       Pattern.compile(
           "(?is).*(secre?t(?!_required)|password|jaas|login\\.user|registry\\.(url|token)).*");
 
-  public static Mistake inFile(String where, String problem) {
-    return new Mistake(where, "", "", problem, problem);
+  public Mistake(Origin where, String key, String value, String problem) { this(where, key, value, problem, List.of()); }
+
+public static Mistake inFile(Origin where, String problem) {
+    return new Mistake(where, "", "", problem);
   }
 
   public static Mistake badValue(Setting setting, String allowed) {
@@ -41,7 +44,7 @@ public record Mistake(String where, String key, String value, String allowed, St
     }
     String start = oneLine(setting.name()) + " is \"" + oneLine(shown) + "\"";
     return new Mistake(
-        setting.where(), setting.key(), shown, allowed, start + ", but must be " + allowed);
+        setting.where(), setting.key(), shown, start + ", but must be " + allowed);
   }
 
   /** The value is valid, but not for this node or this release. */
@@ -51,7 +54,6 @@ public record Mistake(String where, String key, String value, String allowed, St
         setting.where(),
         setting.key(),
         setting.value(),
-        reason,
         start + "\", which is not accepted: " + reason);
   }
 
@@ -63,11 +65,16 @@ public record Mistake(String where, String key, String value, String allowed, St
         setting.where(),
         setting.key(),
         isSecret(setting) ? "" : value,
-        reason,
         oneLine(name) + " is not accepted: " + reason);
   }
 
-  public String message() {
+  /** The setting has no use without another setting, which is missing. */
+static Mistake needs(Setting setting, ConfigKey<?> missing) { return refused(setting, "", "it needs " + missing.name()).against(missing.name()); }
+
+/** This mistake as a conflict, which is not reported while one of these settings is invalid. */
+Mistake against(String... keys) { return new Mistake(where, key, value, problem, List.of(keys)); }
+
+public String message() {
     return where + ": " + problem;
   }
 

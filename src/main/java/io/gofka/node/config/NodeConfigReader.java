@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import java.util.Collections;
 import io.gofka.node.config.environment.EnvironmentSettings;
 import io.gofka.node.config.environment.StraySettings;
 import io.gofka.node.config.file.DottedPeers;
@@ -36,7 +37,6 @@ import java.util.stream.Collectors;
 public final class NodeConfigReader {
   public static final String KAFKA = "kafka.";
 
-  private static final Pattern LINE = Pattern.compile("(?s).*:(\\d{1,9})");
 
   private final List<Mistake> mistakes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
@@ -89,7 +89,7 @@ public final class NodeConfigReader {
     List<Setting> all = new ArrayList<>();
     new TreeMap<>(settings)
         .forEach(
-            (key, value) -> all.add(new Setting(key, value, "given settings", Setting.Form.YAML)));
+            (key, value) -> all.add(new Setting(key, value, new Origin.Other("given settings"), Setting.Form.YAML)));
     DottedPeers.joined(all).forEach(reader.given::put);
     return reader.checked(Map.of());
   }
@@ -133,12 +133,13 @@ public final class NodeConfigReader {
     }
     NodeValues values = withDerived(new NodeValues(understood));
     for (Mistake conflict : conflicts(values)) {
-      if (notUnderstood.stream().noneMatch(key -> compares(conflict, key))) {
+      // The rules have seen the default in place of an invalid value.
+if (Collections.disjoint(conflict.otherKeys(), notUnderstood)) {
         mistakes.add(conflict);
       }
     }
     if (!mistakes.isEmpty()) {
-      mistakes.sort(Comparator.comparingInt(NodeConfigReader::line).thenComparing(Mistake::where));
+      mistakes.sort(Comparator.comparingInt(NodeConfigReader::line).thenComparing(mistake -> mistake.where().toString()));
       noteAboutNoEffect(values, understood.values()).ifPresent(notes::add);
       throw new ConfigMistakesException(mistakes, notes);
     }
@@ -176,11 +177,8 @@ public final class NodeConfigReader {
 
   /** The line in the file; mistakes in environment variables come last. */
   private static int line(Mistake mistake) {
-    Matcher line = LINE.matcher(mistake.where());
-    if (line.matches()) {
-      return Integer.parseInt(line.group(1));
-    }
-    return mistake.where().startsWith(EnvironmentSettings.WHERE) ? Integer.MAX_VALUE : 0;
+    if (mistake.where() instanceof Origin.Line line) { return line.number(); }
+return mistake.where().variable().isPresent() ? Integer.MAX_VALUE : 0;
   }
 
   /** Sentences about settings that could be meant otherwise. */
@@ -209,19 +207,11 @@ public final class NodeConfigReader {
               ? AdvertisedOnly.remedy(values).map(setting -> "; set " + setting).orElse("")
               : "";
       conflicts.add(
-          Mistake.badValue(values.origin(error.key()), error.value(), error.allowed() + remedy));
+          Mistake.badValue(values.origin(error.key()), error.value(), error.allowed() + remedy).against(error.otherKeys().stream().flatMap(NodeValues::namesOf).toArray(String[]::new)));
     }
     return conflicts;
   }
 
-  /**
-   * Whether a conflict is with {@code key}, for which only the default is known because its value
-   * is invalid.
-   */
-  private static boolean compares(Mistake conflict, String key) {
-    String name = key.startsWith(KAFKA) ? key.substring(KAFKA.length()) : key;
-    return conflict.allowed().contains(name);
-  }
 
   /** One line for all of them: a complete configuration of Kafka has many. */
   private static Optional<String> noteAboutNoEffect(NodeValues values, Collection<Setting> valid) {

@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import java.util.stream.Stream;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.node.config.file.MirrorReferences;
@@ -84,17 +85,24 @@ public final class NodeValues implements ConfigValues {
   /** The setting with this name; for messages about a missing one, an empty setting. */
   Setting setting(String key) {
     Setting setting = settings.get(key);
-    return setting == null ? new Setting(key, "", "default", Setting.Form.YAML) : setting;
+    return setting == null ? new Setting(key, "", Origin.DEFAULT, Setting.Form.YAML) : setting;
   }
 
   /** The setting that the user wrote for a value that is stored under Kafka's name. */
   Setting origin(String kafkaName) {
-    ConfigKey<?> alias = ALIASES.getOrDefault(kafkaName, LoginKeys.BY_KAFKA_NAME.get(kafkaName));
+    ConfigKey<?> alias = aliasOrNull(kafkaName);
     boolean byAlias = alias != null && isSet(alias.name()) && kafka(kafkaName).isEmpty();
     return setting(byAlias ? alias.name() : NodeConfigReader.KAFKA + kafkaName);
   }
 
-  /** With their secrets. */
+  /** The full names under which a user can write a setting of Kafka. */
+static Stream<String> namesOf(String kafkaName) {
+ return Stream.concat(Stream.of(NodeConfigReader.KAFKA + kafkaName), Stream.ofNullable(aliasOrNull(kafkaName)).map(ConfigKey::name));
+}
+
+private static ConfigKey<?> aliasOrNull(String kafkaName) { return ALIASES.getOrDefault(kafkaName, LoginKeys.BY_KAFKA_NAME.get(kafkaName)); }
+
+/** With their secrets. */
   public Collection<Setting> all() {
     return settings.values();
   }

@@ -103,7 +103,7 @@ public final class PageClientKeys {
   /** A secret without its client would leave single sign-on off unnoticed. */
   static List<Mistake> check(NodeValues values) {
     return values.isSet(SECRET.name()) && !values.isSet(ID.name())
-        ? List.of(Mistake.refused(values.setting(SECRET.name()), "", "it needs " + ID.name()))
+        ? List.of(Mistake.needs(values.setting(SECRET.name()), ID))
         : List.of();
   }
 }

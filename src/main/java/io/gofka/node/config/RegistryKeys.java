@@ -94,7 +94,7 @@ public final class RegistryKeys {
 
   private static Optional<Mistake> needs(NodeValues values, ConfigKey<?> key, ConfigKey<?> other) {
     return values.isSet(key.name()) && !values.isSet(other.name())
-        ? Optional.of(Mistake.refused(values.setting(key.name()), "", "it needs " + other.name()))
+        ? Optional.of(Mistake.needs(values.setting(key.name()), other))
         : Optional.empty();
   }
 }

@@ -7,7 +7,7 @@ package io.gofka.node.config;
  * @param where file and line, or environment variable
  * @param form syntax of that place
  */
-public record Setting(String key, String value, String where, Form form) {
+public record Setting(String key, String value, Origin where, Form form) {
   /** The syntax of a place, so that a message can show what to write there. */
   public enum Form {
     YAML {

@@ -90,6 +90,6 @@ public final class BrokerAclKeys {
             config.setText(key).orElseThrow(),
             "set together with "
                 + AUTHORIZER_CLASS_NAME.name()
-                + ", without which everybody may do everything"));
+                + ", without which everybody may do everything").against(AUTHORIZER_CLASS_NAME.name()));
   }
 }

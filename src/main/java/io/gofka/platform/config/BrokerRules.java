@@ -94,7 +94,7 @@ final class BrokerRules {
             ConfigError.of(
                 "advertised.listeners",
                 advertised.toString(),
-                "an address whose name is one of those in listeners: " + String.join(", ", names)));
+                "an address whose name is one of those in listeners: " + String.join(", ", names)).against(LISTENERS.name()));
       }
     }
   }
@@ -106,7 +106,7 @@ final class BrokerRules {
               "listeners",
               listener.toString(),
               "without TLS as long as the listener has no key: set ssl.keystore.location (gofka"
-                  + " certs demo makes one to start with)"));
+                  + " certs demo makes one to start with)").against(SSL_KEYSTORE_LOCATION.name()));
     }
 
     if (protocol.sasl()) {
@@ -132,7 +132,7 @@ final class BrokerRules {
                 + "; "
                 + listener.name()
                 + " stands for "
-                + standsFor));
+                + standsFor).against("listener.security.protocol.map"));
   }
 
   /** A misspelled name of a listener would leave the listener without the setting. */
@@ -150,7 +150,7 @@ final class BrokerRules {
   private static ConfigError noSuchListener(String name, String listener) {
     String reason = "for a listener in listener.security.protocol.map, which has no " + listener;
     return ConfigError.badName(
-        name, "[hidden]", reason, "Configuration " + name + " must be " + reason);
+        name, "[hidden]", reason, "Configuration " + name + " must be " + reason).against("listener.security.protocol.map");
   }
 
   private void checkIdentity() {
@@ -179,9 +179,9 @@ final class BrokerRules {
     errors.add(
         blameLarger
             ? ConfigError.of(
-                larger, Long.toString(most), "at least " + smaller + ", which is " + least)
+                larger, Long.toString(most), "at least " + smaller + ", which is " + least).against(smaller)
             : ConfigError.of(
-                smaller, Long.toString(least), "at most " + larger + ", which is " + most));
+                smaller, Long.toString(least), "at most " + larger + ", which is " + most).against(larger));
   }
 
   private long number(String name) {

@@ -1,5 +1,7 @@
 package io.gofka.platform.config;
 
+import java.util.List;
+
 /**
  * A setting that is not accepted.
  *
@@ -7,8 +9,13 @@ package io.gofka.platform.config;
  * @param value as it was written; hidden for passwords
  * @param allowed what the value must be, or why the setting is refused
  * @param message all of this as one sentence, for the client
+ * @param otherKeys the settings that it conflicts with
  */
-public record ConfigError(String key, String value, String allowed, String message) {
+public record ConfigError(String key, String value, String allowed, String message, List<String> otherKeys) {
+ConfigError(String key, String value, String allowed, String message) { this(key, value, allowed, message, List.of()); }
+
+ConfigError against(String... keys) { return new ConfigError(key, value, allowed, message, List.of(keys)); }
+
 
   static ConfigError badValue(ConfigKey<?> key, String value, String allowed) {
     boolean hasLogin = key.name().endsWith(".endpoint") && value.matches("(?s).*[@?].*");

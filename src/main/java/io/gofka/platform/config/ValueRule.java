@@ -14,9 +14,6 @@ import java.util.function.Predicate;
 public record ValueRule(String text, Predicate<Object> test, ValueForm form) {
   public static final ValueRule ANY = new ValueRule("", value -> true);
 
-  /** Begins a text that lists all allowed values, so that the type needs no mention. */
-  private static final String ONLY = "only ";
-
   public ValueRule {
     Objects.requireNonNull(text, "text");
     Objects.requireNonNull(test, "test");
@@ -31,11 +28,8 @@ public record ValueRule(String text, Predicate<Object> test, ValueForm form) {
     if (text.isEmpty()) {
       return type.text();
     }
-    if (text.startsWith(ONLY)) {
-      return text.substring(ONLY.length());
-    }
     // In "text, earliest or latest", the type would look like one of the values.
-    boolean saysAll = type == ConfigType.STRING && !text.startsWith("of ");
+    boolean saysAll = type == ConfigType.STRING || form == ValueForm.Simple.FEW_NUMBERS;
     return saysAll ? text : type.text() + ", " + text;
   }
 

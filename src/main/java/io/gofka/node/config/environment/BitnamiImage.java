@@ -1,5 +1,6 @@
 package io.gofka.node.config.environment;
 
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.GivenSettings;
 import io.gofka.node.config.KafkaQuorum;
 import io.gofka.node.config.LoginKeys;
@@ -21,7 +22,7 @@ final class BitnamiImage {
   /** Of the variables for settings of Kafka. */
   static final String PREFIX = "KAFKA_CFG_";
 
-  static final String DEFAULT = "default of Bitnami's image";
+  static final Origin DEFAULT = new Origin.Other("default of Bitnami's image");
 
   private static final String JAAS_FILE = LoginKeys.JAAS_FILE.name();
   private static final String PASSWORD = "KAFKA_CERTIFICATE_PASSWORD";
@@ -193,4 +194,7 @@ final class BitnamiImage {
     given.putIfAbsent(
         new Setting(NodeConfigReader.KAFKA + name, value, DEFAULT, Setting.Form.YAML));
   }
+
+/** Whether a variable with Bitnami's prefix has made the setting. */
+static boolean hasSet(Setting setting) { return setting.where().variable().filter(name -> name.startsWith(PREFIX)).isPresent(); }
 }

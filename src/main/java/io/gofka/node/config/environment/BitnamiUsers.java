@@ -1,5 +1,6 @@
 package io.gofka.node.config.environment;
 
+import io.gofka.node.config.Origin;
 import static io.gofka.node.config.LoginSettings.DEFAULT_PASSWORD;
 
 import io.gofka.node.config.GivenSettings;
@@ -34,7 +35,7 @@ final class BitnamiUsers {
   private static final String DEFAULT_CONTROLLER = "controller_user";
 
   /** A user, with the place that names it. */
-  private record User(String name, String password, String where, Setting.Form form) {
+  private record User(String name, String password, Origin where, Setting.Form form) {
     Setting sets(String key, String value) {
       return new Setting(key, value, where, form);
     }
@@ -191,7 +192,7 @@ final class BitnamiUsers {
     Optional<String> other =
         given
             .find(key)
-            .map(Setting::where)
+            .map(setting -> setting.where().toString())
             .or(() -> Optional.of("its JAAS file").filter(it -> plainByFile));
     if (other.isPresent()) {
       given.note(

@@ -1,5 +1,6 @@
 package io.gofka.node.config.environment;
 
+import io.gofka.node.config.Origin;
 import static io.gofka.node.config.GivenSettings.ADVERTISED;
 import static io.gofka.node.config.GivenSettings.CONTROLLER_NAMES;
 import static io.gofka.node.config.GivenSettings.LISTENERS;
@@ -60,7 +61,7 @@ final class ContainerDefaults {
     String place = environment.place("/etc/gofka/cluster-file.yaml");
     if (inContainer() && Environment.exists(place)) {
       given.putIfAbsent(
-          new Setting(NodeKeys.CLUSTER_FILE.name(), place, "default", Setting.Form.YAML));
+          new Setting(NodeKeys.CLUSTER_FILE.name(), place, Origin.DEFAULT, Setting.Form.YAML));
     }
   }
 
@@ -116,6 +117,6 @@ final class ContainerDefaults {
 
   private void putDefault(String name, String value) {
     given.putIfAbsent(
-        new Setting(NodeConfigReader.KAFKA + name, value, "default", Setting.Form.YAML));
+        new Setting(NodeConfigReader.KAFKA + name, value, Origin.DEFAULT, Setting.Form.YAML));
   }
 }

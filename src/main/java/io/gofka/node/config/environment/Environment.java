@@ -1,5 +1,6 @@
 package io.gofka.node.config.environment;
 
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.GivenSettings;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.Setting;
@@ -92,7 +93,7 @@ final class Environment {
    *
    * @param where the place that names the file
    */
-  Optional<String> text(String where, String path) {
+  Optional<String> text(Origin where, String path) {
     try {
       return Optional.of(FileSettings.text(Path.of(path)).replaceFirst("[\r\n]++\\z", ""));
     } catch (IllegalArgumentException unreadable) {

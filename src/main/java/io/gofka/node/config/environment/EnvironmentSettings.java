@@ -34,8 +34,6 @@ import java.util.stream.Collectors;
 public final class EnvironmentSettings {
   static final String PREFIX = "GOFKA_";
 
-  public static final String WHERE = "environment variable ";
-
   private static final String KAFKA = "KAFKA_";
   private static final String CLUSTER_ID = "CLUSTER_ID";
 
@@ -127,7 +125,7 @@ public final class EnvironmentSettings {
     Setting setting = variable.sets(key, value);
     given
         .find(key)
-        .filter(it -> it.where().startsWith(WHERE + BitnamiImage.PREFIX))
+        .filter(BitnamiImage::hasSet)
         .filter(it -> !it.value().equals(setting.value()))
         .ifPresent(it -> given.note(it.where() + ": " + variable + " takes precedence."));
     given.put(setting);
@@ -170,7 +168,7 @@ public final class EnvironmentSettings {
   private void readClusterId() {
     String key = NodeKeys.CLUSTER_ID.name();
     if (given.kafka(KafkaQuorum.ROLES).isPresent()
-        && given.find(key).filter(it -> it.where().endsWith("SERVER_CLUSTER_ID")).isEmpty()) {
+        && given.find(key).flatMap(it -> it.where().variable()).filter(name -> name.endsWith("SERVER_CLUSTER_ID")).isEmpty()) {
       environment.get(CLUSTER_ID).ifPresent(id -> given.put(id.sets(key, id.value())));
     }
   }
@@ -179,8 +177,7 @@ public final class EnvironmentSettings {
   public static Optional<String> interpretations(Collection<Setting> settings) {
     List<String> variables =
         settings.stream()
-            .filter(setting -> setting.form() == Setting.Form.ENVIRONMENT)
-            .map(setting -> setting.where().substring(WHERE.length()))
+            .flatMap(setting -> setting.where().variable().stream())
             .distinct()
             .sorted()
             .toList();

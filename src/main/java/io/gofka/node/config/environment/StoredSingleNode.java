@@ -26,7 +26,7 @@ final class StoredSingleNode {
             .find(NodeKeys.VOLUMES.name())
             .filter(volumes -> NodeKeys.VOLUMES.allows(volumes.value()))
             .map(volumes -> NodeKeys.VOLUMES.parser().apply(volumes.value()).get(0));
-    if (roles.filter(StoredSingleNode::isBitnamis).isEmpty()
+    if (roles.filter(BitnamiImage::hasSet).isEmpty()
         || given.list(KafkaQuorum.ROLES).size() != 2
         || given.list(KafkaQuorum.VOTERS).size() > 1
         || given.find(NodeKeys.DATA_DIR.name()).isPresent()
@@ -52,7 +52,7 @@ final class StoredSingleNode {
     Optional<Setting> other =
         given
             .find(KAFKA + name)
-            .filter(StoredSingleNode::isBitnamis)
+            .filter(BitnamiImage::hasSet)
             .filter(setting -> !List.of(setting.value().split(",", -1)).contains(stored));
     other.ifPresent(
         setting -> {
@@ -60,9 +60,5 @@ final class StoredSingleNode {
           given.note(setting.where() + " is ignored: " + reason + ".");
         });
     return other.isPresent();
-  }
-
-  private static boolean isBitnamis(Setting setting) {
-    return setting.where().startsWith(EnvironmentSettings.WHERE + BitnamiImage.PREFIX);
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.node.config.environment;
 
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.Setting;
 
@@ -9,8 +10,8 @@ import io.gofka.node.config.Setting;
  * @param name as the user wrote it, which may be another name for the same variable
  */
 record Variable(String name, String value) {
-  String where() {
-    return EnvironmentSettings.WHERE + name;
+  Origin where() {
+    return new Origin.EnvironmentVariable(name);
   }
 
   /** A setting that this variable causes. */

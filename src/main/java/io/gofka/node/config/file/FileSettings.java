@@ -1,5 +1,6 @@
 package io.gofka.node.config.file;
 
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Mistake;
 import io.gofka.node.config.Setting;
 import java.io.IOException;
@@ -115,6 +116,6 @@ public final class FileSettings {
   }
 
   private void report(String problem) {
-    mistakes.add(Mistake.inFile(file.toString(), problem));
+    mistakes.add(Mistake.inFile(new Origin.Other(file.toString()), problem));
   }
 }

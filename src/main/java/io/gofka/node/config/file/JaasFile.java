@@ -1,5 +1,6 @@
 package io.gofka.node.config.file;
 
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.HomeDirectory;
 import io.gofka.node.config.LoginKeys;
 import io.gofka.node.config.Mistake;
@@ -55,7 +56,7 @@ public final class JaasFile {
         .filter(path -> !path.isBlank())
         .map(
             path ->
-                new Setting(LoginKeys.JAAS_FILE.name(), path, "-D" + PROPERTY, Setting.Form.YAML));
+                new Setting(LoginKeys.JAAS_FILE.name(), path, new Origin.Other("-D" + PROPERTY), Setting.Form.YAML));
   }
 
   /** Adds the settings of the file that one of these names. */
@@ -88,13 +89,13 @@ public final class JaasFile {
 
   private Map<String, Setting> read(Setting named) {
     Map<String, Setting> read = new LinkedHashMap<>();
-    String where = named.value() + " (" + named.where() + ")";
+    Origin where = new Origin.Other(named.value() + " (" + named.where() + ")");
     try {
       Path file = path(named.value());
       List<String> others = new ArrayList<>();
       for (JaasText.Section section : JaasText.sections(FileSettings.text(file))) {
         if (section.name().toLowerCase(Locale.ROOT).endsWith("kafkaserver")) {
-          add(section, file + ":" + section.line(), read);
+          add(section, new Origin.Line(file.toString(), section.line()), read);
         } else {
           others.add(section.name());
         }
@@ -121,7 +122,7 @@ public final class JaasFile {
         : Path.of(HomeDirectory.expand(name.replaceFirst("^file:", "")));
   }
 
-  private void add(JaasText.Section section, String where, Map<String, Setting> read) {
+  private void add(JaasText.Section section, Origin where, Map<String, Setting> read) {
     String name = section.name();
     String prefix = name.substring(0, name.length() - SERVER.length()).toLowerCase(Locale.ROOT);
     if (!name.equals(prefix + SERVER) || !(prefix.isEmpty() || prefix.endsWith("."))) {
@@ -143,7 +144,7 @@ public final class JaasFile {
     }
   }
 
-  private JaasModule expanded(JaasModule module, String where) {
+  private JaasModule expanded(JaasModule module, Origin where) {
     Map<String, String> options = new LinkedHashMap<>();
     Pattern reference = Pattern.compile("\\$\\{([^{}]+)}");
     module
@@ -161,7 +162,7 @@ public final class JaasFile {
     return new JaasModule(module.className(), options);
   }
 
-  private String property(String name, String option, String where) {
+  private String property(String name, String option, Origin where) {
     Optional<String> value = properties.apply(name.equals("/") ? "file.separator" : name);
     if (value.isEmpty()) {
       mistakes.add(

@@ -1,5 +1,6 @@
 package io.gofka.node.config.file;
 
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Mistake;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.NodeKeys;
@@ -55,10 +56,10 @@ final class PropertiesSettings {
       if (settings.size() == MAX_SETTINGS) {
         String bound =
             "there are more than " + MAX_SETTINGS + " settings, too many for a configuration";
-        mistakes.add(Mistake.inFile(file + ":" + (first + 1), bound));
+        mistakes.add(Mistake.inFile(new Origin.Line(file, first + 1), bound));
         return;
       }
-      add(whole.toString(), file + ":" + (first + 1));
+      add(whole.toString(), new Origin.Line(file, first + 1));
     }
   }
 
@@ -71,7 +72,7 @@ final class PropertiesSettings {
     return backslashes % 2 == 1;
   }
 
-  private void add(String line, String where) {
+  private void add(String line, Origin where) {
     int nameEnd = 0;
     while (nameEnd < line.length() && " \t\f=:".indexOf(line.charAt(nameEnd)) < 0) {
       nameEnd += line.charAt(nameEnd) == '\\' ? 2 : 1;

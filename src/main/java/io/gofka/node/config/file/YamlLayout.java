@@ -1,5 +1,6 @@
 package io.gofka.node.config.file;
 
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Mistake;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.NodeKeys;
@@ -159,7 +160,7 @@ final class YamlLayout {
   }
 
   private Mistake wrong(int index, String name, String problem) {
-    String where = file + ":" + (index + 1);
-    return new Mistake(where, name, "", problem, name + " " + problem);
+    Origin where = new Origin.Line(file, index + 1);
+    return new Mistake(where, name, "", name + " " + problem);
   }
 }

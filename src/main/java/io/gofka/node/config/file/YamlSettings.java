@@ -1,5 +1,6 @@
 package io.gofka.node.config.file;
 
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.HomeDirectory;
 import io.gofka.node.config.Mistake;
 import io.gofka.node.config.NodeKeys;
@@ -58,10 +59,10 @@ final class YamlSettings {
               .orElseGet(
                   () ->
                       Mistake.inFile(
-                          file + ":" + line, "this is not YAML: " + noYaml.getProblem())));
+                          new Origin.Line(file, line), "this is not YAML: " + noYaml.getProblem())));
     } catch (YAMLException noYaml) {
       String problem = noYaml.getMessage().lines().findFirst().orElse("");
-      mistakes.add(Mistake.inFile(file, "this is not YAML: " + problem));
+      mistakes.add(Mistake.inFile(new Origin.Other(file), "this is not YAML: " + problem));
     }
     return List.copyOf(reader.settings.values());
   }
@@ -100,7 +101,7 @@ final class YamlSettings {
       if (value instanceof MappingNode map && !key.equals(NodeKeys.PEERS.name())) {
         collect(key + ".", map, depth + 1);
       } else if (!(isEmpty(value) && isSection(key))) {
-        String where = where(tuple.getKeyNode());
+        Origin where = where(tuple.getKeyNode());
         put(new Setting(key, text(key, value), where, Setting.Form.YAML), isMissing(key, value));
       }
     }
@@ -173,7 +174,7 @@ final class YamlSettings {
     return node instanceof ScalarNode && node.getTag().equals(Tag.NULL);
   }
 
-  private String where(Node node) {
-    return file + ":" + (node.getStartMark().getLine() + 1);
+  private Origin where(Node node) {
+    return new Origin.Line(file, node.getStartMark().getLine() + 1);
   }
 }

@@ -27,8 +27,11 @@ export const sendButton = (name, { internal, mirror }, kind = '') => (internal |
 /** How far a mirrored topic is behind its source: 1.2 M records, 48 s behind. Empty when that isn't known. */
 export const mirrorLag = ({ records, seconds }) => [records === undefined ? '' : records < 10_000 ? plural(records, 'record') : `${short(records)}${NB}records`, seconds === undefined ? '' : ago(seconds)].filter(Boolean).join(', ').replace(/.$/, '$& behind');
 
+/** The state of a mirrored topic, without the reason of a stop. */
+export const mirrorState = ({ level, state }) => (level === 'bad' ? 'stopped' : state);
+
 /** What is wrong with a topic, in two parts like the sentence of a page; `undefined` when it is well. */
-export function trouble(name, { level, words }) {
-  if (level === 'bad') return [`${name} has partitions without a leader.`, `Nobody can read or write ${words === 'no leader' ? 'it' : 'them'}. The page Doctor names the cause.`];
-  return level === 'warn' ? [name, `${words.replace(/^(\d+)/, (all, n) => plural(n, 'partition'))}.`] : undefined;
+export function trouble(name, { level, partitions, leaderless, underReplicated }) {
+  if (level === 'bad') return [`${name} has partitions without a leader.`, `Nobody can read or write ${leaderless === partitions ? 'it' : 'them'}. The page Doctor names the cause.`];
+  return level === 'warn' ? [name, `${plural(underReplicated, 'partition')} under-replicated.`] : undefined;
 }

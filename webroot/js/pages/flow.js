@@ -120,7 +120,7 @@ export function open(main, place) {
     const { topic, rate, readers, partitions, order } = scene;
     if (order.every(p => scene.lanes[p].leader >= 0 && scene.lanes[p].end === undefined)) return health(undefined, `${topic} has ${plural(partitions, 'partition')}.`, 'Their leaders have not reported yet.');
     const known = readers.order.map(name => [name, readers.of[name]]).filter(([, group]) => group.members || group.level === 'warn');
-    const slow = known.filter(([, group]) => group.level === 'warn' || group.words === 'catching up' || group.words === 'rebalancing');
+    const slow = known.filter(([, group]) => group.level !== 'ok');
     const good = known.length - slow.length;
     const level = order.some(p => scene.lanes[p].leader < 0) ? 'bad' : undefined;
     const rest = level ? 'A partition has no leader: nobody can write to it or read it.' : !known.length ? 'Nobody reads it now.'

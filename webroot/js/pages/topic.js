@@ -6,7 +6,7 @@ import { Moves, planning } from '../moves.js';
 import { css, empty, health, manual, note, partition, sentences, state as stateWord, toast } from '../parts.js';
 import { Settings } from '../settings.js';
 import { bootstrap } from '../shell.js';
-import { addressOf, kept, mirrorLag, sendButton, tabs, trouble, withQuery } from '../topic.js';
+import { addressOf, kept, mirrorLag, mirrorState, sendButton, tabs, trouble, withQuery } from '../topic.js';
 
 export const title = 'Topic';
 
@@ -64,7 +64,7 @@ export function open(main, place) {
     const wrong = trouble(name, state);
     if (wrong) return health(state.level, ...wrong);
     if (state.tiered?.fails) return health('warn', name, html`Its tiered storage fails. ${manual('tiered#when-something-fails', 'What to do')}`);
-    if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${state.mirror.state.split(':')[0]}.`);
+    if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${mirrorState(state.mirror)}.`);
     const rest = state.records === 0 ? 'It is empty.' : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
       : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : plural(state.records, 'record')}, kept for ${kept(state)}. Nobody writes now.`;
     return health(undefined, name, rest);

@@ -8,7 +8,7 @@ import { Moves } from '../moves.js';
 import { css, empty, health, manual, state as stateWord } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
-import { addressOf, kept, mirrorLag, withQuery } from '../topic.js';
+import { addressOf, kept, mirrorLag, mirrorState, withQuery } from '../topic.js';
 
 export const title = 'Topics';
 
@@ -78,7 +78,7 @@ export function open(main, { query: asked }) {
   /** Empty if the bucket is known to have nothing. */
   const inBucket = ({ tiered }) => (!tiered || tiered.bucketBytes === 0 ? '' : tiered.bucketBytes ? size(tiered.bucketBytes) : '?');
 
-  const mirrored = ({ level, words, mirror }) => html`<div class="mirrored">${level === 'bad' || level === 'warn' ? stateWord(level, words) : nothing}${stateWord(mirror.level, mirror.state === 'copying' ? 'mirrored' : `mirror ${mirror.state.split(':')[0]}`)}<span class="small quiet">${mirrorLag(mirror)}</span></div>`;
+  const mirrored = ({ level, words, mirror }) => html`<div class="mirrored">${level === 'bad' || level === 'warn' ? stateWord(level, words) : nothing}${stateWord(mirror.level, mirror.state === 'copying' ? 'mirrored' : `mirror ${mirrorState(mirror)}`)}<span class="small quiet">${mirrorLag(mirror)}</span></div>`;
 
   /** A sum lacks the partitions whose leader has not reported. */
   const sum = ({ partial }, value, text) => (value === undefined || (partial && !value) ? '–' : partial ? html`<span title="Some partitions have not reported">≥${NB}${text(value)}</span>` : text(value));

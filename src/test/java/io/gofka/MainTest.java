@@ -1,16 +1,16 @@
 package io.gofka;
 
-import io.gofka.chaos.demo.PortTakenException;
-import io.gofka.cli.InputWatch;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.chaos.demo.PortTakenException;
+import io.gofka.cli.InputWatch;
 import io.gofka.node.directory.FileDataDirectory;
 import io.gofka.support.InCi;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,18 +79,23 @@ class MainTest {
   }
 
   @Test
-void portInUseHasItsOwnExitCodeOnlyInADemo() throws Exception {
- try (var taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-  Path file = folder.resolve("node.yaml");
-  Files.writeString(file, "server.data_dir: %s\nkafka.listeners: PLAINTEXT://127.0.0.1:%s".formatted(folder.resolve("data"), taken.getLocalPort()));
-  assertEquals(1, run("server", "--config", file.toString()).exitCode);
+  void portInUseHasItsOwnExitCodeOnlyInADemo() throws Exception {
+    try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Path file = folder.resolve("node.yaml");
+      Files.writeString(
+          file,
+          "server.data_dir: %s\nkafka.listeners: PLAINTEXT://127.0.0.1:%s"
+              .formatted(folder.resolve("data"), taken.getLocalPort()));
+      assertEquals(1, run("server", "--config", file.toString()).exitCode);
 
-  jvmOptions.add(InputWatch.OPTION);
-  assertEquals(PortTakenException.EXIT_CODE, run("server", "--config", file.toString()).exitCode);
- }
-}
+      jvmOptions.add(InputWatch.OPTION);
+      assertEquals(
+          PortTakenException.EXIT_CODE, run("server", "--config", file.toString()).exitCode);
+    }
+  }
 
-@Test void warningsOfLibrariesStayOutOfWhatACommandPrints() throws Exception {
+  @Test
+  void warningsOfLibrariesStayOutOfWhatACommandPrints() throws Exception {
     jvmOptions.add("-Dio.netty.eventLoopThreads=few"); // Netty warns of it.
     Ended ended = run("cluster", "--json", "--bootstrap", "127.0.0.1:1", "--timeout", "1");
 

@@ -17,9 +17,11 @@ public final class InputWatch {
   private InputWatch() {}
 
   /** Whether this process is a node of a demo. */
-static boolean isAsked() { return Boolean.getBoolean(PROPERTY); }
+  static boolean isAsked() {
+    return Boolean.getBoolean(PROPERTY);
+  }
 
-/** Starts to watch if the system property is set. */
+  /** Starts to watch if the system property is set. */
   public static void beginIfAsked() {
     if (isAsked()) {
       Thread thread = new Thread(InputWatch::watch, "input-watch");

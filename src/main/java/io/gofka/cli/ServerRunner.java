@@ -42,8 +42,8 @@ public final class ServerRunner {
   /** In the line that a node prints when clients can connect; their addresses follow. */
   public static final String READY = " is ready for ";
 
-/** The line with which a node of a demo tells the demo that clients can connect. */
-public static final String READY_MARK = "READY=1";
+  /** The line with which a node of a demo tells the demo that clients can connect. */
+  public static final String READY_MARK = "READY=1";
 
   /** Recovering many logs after a crash takes time, but a start must not hang forever. */
   private static final long START_TIMEOUT_MINUTES = 60;
@@ -144,8 +144,10 @@ public static final String READY_MARK = "READY=1";
           Version.number(),
           clients(node),
           node.page().map(page -> ", dashboard " + page).orElse(""));
-      if (InputWatch.isAsked()) { errors.println(READY_MARK); }
-return OptionalInt.empty();
+      if (InputWatch.isAsked()) {
+        errors.println(READY_MARK);
+      }
+      return OptionalInt.empty();
     } catch (ExecutionException failed) {
       return refused(failed.getCause(), log);
     } catch (TimeoutException late) {
@@ -187,8 +189,11 @@ return OptionalInt.empty();
   }
 
   private OptionalInt refused(Throwable cause, Logger log) {
-    if (cause instanceof StartException refusal) { errors.println(cause.getMessage());
-if (refusal.isPortInUse() && InputWatch.isAsked()) { return OptionalInt.of(PortTakenException.EXIT_CODE); }
+    if (cause instanceof StartException refusal) {
+      errors.println(cause.getMessage());
+      if (refusal.isPortInUse() && InputWatch.isAsked()) {
+        return OptionalInt.of(PortTakenException.EXIT_CODE);
+      }
     } else {
       log.error("The node did not start because of a bug in Gofka", cause);
       // The log may be invisible: in another program, or without a logging library.

@@ -1,6 +1,5 @@
 package io.gofka.node;
 
-import io.gofka.platform.port.PortWait;
 import io.gofka.cluster.discovery.DiscoveryVerticle;
 import io.gofka.cluster.discovery.Places;
 import io.gofka.cluster.rpc.NodeTls;
@@ -21,6 +20,7 @@ import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.node.listener.BindFailure;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.port.PortWait;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -127,7 +127,8 @@ final class OtherNodes {
                         + "server.port: can't listen for other nodes at "
                         + config.server().bindAddress()
                         + ": "
-                        + reason, PortWait.isInUse(cause)))
+                        + reason,
+                    PortWait.isInUse(cause)))
         .orElse(cause);
   }
 

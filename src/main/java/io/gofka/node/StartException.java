@@ -6,10 +6,17 @@ public final class StartException extends RuntimeException {
 
   private final boolean isPortInUse;
 
-public StartException(String message) { this(message, false); }
+  public StartException(String message) {
+    this(message, false);
+  }
 
-public StartException(String message, boolean isPortInUse) { super(message, null, false, false); this.isPortInUse = isPortInUse; }
+  public StartException(String message, boolean isPortInUse) {
+    super(message, null, false, false);
+    this.isPortInUse = isPortInUse;
+  }
 
-/** Whether another process listens at a port that the node needs. */
-public boolean isPortInUse() { return isPortInUse; }
+  /** Whether another process listens at a port that the node needs. */
+  public boolean isPortInUse() {
+    return isPortInUse;
+  }
 }

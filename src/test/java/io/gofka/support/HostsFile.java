@@ -10,8 +10,8 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Writes the file that replaces the name server in the tests' JVM, with localhost and the machine's own name.
- * The POM names the file, because the JDK reads that property only once.
+ * Writes the file that replaces the name server in the tests' JVM, with localhost and the machine's
+ * own name. The POM names the file, because the JDK reads that property only once.
  */
 public final class HostsFile implements LauncherSessionListener {
   private static final String LOCALHOST = "127.0.0.1 localhost";
@@ -32,6 +32,10 @@ public final class HostsFile implements LauncherSessionListener {
   }
 
   private static void write(String file, String line) {
-    try { Files.writeString(Path.of(file), line + "\n"); } catch (IOException failure) { throw new UncheckedIOException(failure); }
+    try {
+      Files.writeString(Path.of(file), line + "\n");
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 }

@@ -112,11 +112,13 @@ final class NodeProcessShell {
   }
 
   private synchronized IllegalStateException notStarted() {
- String message = name + " did not start:\n" + lastLines();
- return !process.isAlive() && process.exitValue() == PortTakenException.EXIT_CODE ? new PortTakenException(message) : new IllegalStateException(message);
-}
+    String message = name + " did not start:\n" + lastLines();
+    return !process.isAlive() && process.exitValue() == PortTakenException.EXIT_CODE
+        ? new PortTakenException(message)
+        : new IllegalStateException(message);
+  }
 
-private String lastLines() {
+  private String lastLines() {
     List<String> lines = output().lines().toList();
     return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
   }

@@ -7,5 +7,7 @@ public final class PortTakenException extends IllegalStateException {
 
   private static final long serialVersionUID = 1L;
 
-  public PortTakenException(String message) { super(message); }
+  public PortTakenException(String message) {
+    super(message);
+  }
 }

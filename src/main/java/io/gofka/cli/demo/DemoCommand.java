@@ -1,12 +1,11 @@
 package io.gofka.cli.demo;
 
-import io.gofka.chaos.demo.PortTakenException;
 import io.gofka.chaos.demo.DemoPlan;
+import io.gofka.chaos.demo.PortTakenException;
 import io.gofka.cli.CtrlC;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.launch.ClassDataArchive;
 import io.gofka.node.GofkaNode;
-import io.gofka.node.listener.BindFailure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -96,14 +95,17 @@ public final class DemoCommand implements Callable<Integer> {
               current.get().close();
             });
     String problem = "";
-    for (int i = 0; i < ATTEMPTS &&  !ending.get(); i++) {
+    for (int i = 0; i < ATTEMPTS && !ending.get(); i++) {
       try (DemoShell demo = new DemoShell(data)) {
         current.set(demo);
         if (!ending.get()) {
           run(demo, ending::get);
         }
-      } catch (PortTakenException taken) { problem = taken.getMessage(); } catch (IOException | IllegalStateException failure) {
-        problem = String.valueOf(failure.getMessage());break;
+      } catch (PortTakenException taken) {
+        problem = taken.getMessage();
+      } catch (IOException | IllegalStateException failure) {
+        problem = String.valueOf(failure.getMessage());
+        break;
       }
     }
     if (!ending.get()) { // Otherwise the nodes didn't end by themselves.

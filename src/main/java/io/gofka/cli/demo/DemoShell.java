@@ -1,9 +1,9 @@
 package io.gofka.cli.demo;
 
-import io.gofka.chaos.demo.PortTakenException;
 import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.chaos.demo.FileDemoFolder;
 import io.gofka.chaos.demo.FreePorts;
+import io.gofka.chaos.demo.PortTakenException;
 import io.gofka.chaos.demo.ProcessesShell;
 import io.gofka.chaos.traffic.ShopShell;
 import io.gofka.cli.ServerRunner;
@@ -93,7 +93,9 @@ final class DemoShell implements AutoCloseable {
           .get(PAGE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof StartException refused) {
-        throw refused.isPortInUse() ? new PortTakenException(refused.getMessage()) : new IllegalStateException(refused.getMessage(), refused);
+        throw refused.isPortInUse()
+            ? new PortTakenException(refused.getMessage())
+            : new IllegalStateException(refused.getMessage(), refused);
       }
       throw new IllegalStateException("The dashboard did not start", failed.getCause());
     } catch (TimeoutException late) {

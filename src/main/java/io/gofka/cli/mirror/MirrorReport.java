@@ -141,8 +141,7 @@ final class MirrorReport {
         (note, names) -> {
           String more =
               names.size() > 1 ? " and " + Counts.of(names.size() - 1, "other topic") : "";
-          notes.add(
-              note.startsWith("Topic " + names.get(0)) ? note : names.get(0) + more + ": " + note);
+          notes.add(names.get(0) + more + ": " + note);
         });
     return notes;
   }

@@ -76,7 +76,9 @@ final class EpochCalls {
                     .subscribedTopicNames(List.copyOf(subscribed))
                     .topicPartitions(withIds(owned)));
     return coordinator
-        .sendWithin(settings.heartbeatTimeoutMs(), call(request)).compose(this::learnActualType).map(
+        .sendWithin(settings.heartbeatTimeoutMs(), call(request))
+        .compose(this::learnActualType)
+        .map(
             response -> {
               ErrorCode error = ErrorCode.of(response.errorCode());
               if (error == ErrorCode.NONE) {
@@ -87,11 +89,18 @@ final class EpochCalls {
             });
   }
 
-  private Future<ConsumerGroupHeartbeatResponse> learnActualType(ConsumerGroupHeartbeatResponse response) {
+  private Future<ConsumerGroupHeartbeatResponse> learnActualType(
+      ConsumerGroupHeartbeatResponse response) {
     actualType = Optional.empty();
-    if (response.errorCode() != ErrorCode.GROUP_ID_NOT_FOUND.code()) { return Future.succeededFuture(response); }
+    if (response.errorCode() != ErrorCode.GROUP_ID_NOT_FOUND.code()) {
+      return Future.succeededFuture(response);
+    }
     return WrongGroupType.actualType(coordinator, membership.group(), settings.heartbeatTimeoutMs())
-       .map(type -> { actualType = type; return response; });
+        .map(
+            type -> {
+              actualType = type;
+              return response;
+            });
   }
 
   /** The group's type, if the last heartbeat was refused because no consumer can join that type. */

@@ -1,10 +1,10 @@
 package io.gofka.client.group;
 
 import io.gofka.client.connection.Call;
-import io.vertx.core.Future;
-import io.gofka.protocol.message.ListGroupsResponse;
-import io.gofka.protocol.message.ListGroupsRequest;
 import io.gofka.common.GroupType;
+import io.gofka.protocol.message.ListGroupsRequest;
+import io.gofka.protocol.message.ListGroupsResponse;
+import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -12,16 +12,27 @@ import java.util.Optional;
 public final class WrongGroupType {
   private WrongGroupType() {}
 
-  /** Asks the coordinator for the group's type. Empty if the coordinator doesn't tell it in time. */
-  public static Future<Optional<GroupType>> actualType(CoordinatorLink coordinator, String group, int timeoutMs) {
-    if (coordinator.isClosed()) { return Future.succeededFuture(Optional.empty()); }
-    return coordinator.sendWithin(timeoutMs, Call.of(new ListGroupsRequest()))
-        .map(listing -> typeIn(listing, group)).otherwise(Optional.empty());
+  /**
+   * Asks the coordinator for the group's type. Empty if the coordinator doesn't tell it in time.
+   */
+  public static Future<Optional<GroupType>> actualType(
+      CoordinatorLink coordinator, String group, int timeoutMs) {
+    if (coordinator.isClosed()) {
+      return Future.succeededFuture(Optional.empty());
+    }
+    return coordinator
+        .sendWithin(timeoutMs, Call.of(new ListGroupsRequest()))
+        .map(listing -> typeIn(listing, group))
+        .otherwise(Optional.empty());
   }
 
   static Optional<GroupType> typeIn(ListGroupsResponse listing, String group) {
-    return listing.groups().stream().filter(listed -> listed.groupId().equals(group))
-        .flatMap(listed -> Arrays.stream(GroupType.values()).filter(type -> type.name().equalsIgnoreCase(listed.groupType())))
+    return listing.groups().stream()
+        .filter(listed -> listed.groupId().equals(group))
+        .flatMap(
+            listed ->
+                Arrays.stream(GroupType.values())
+                    .filter(type -> type.name().equalsIgnoreCase(listed.groupType())))
         .findFirst();
   }
 

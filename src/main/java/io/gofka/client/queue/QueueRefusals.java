@@ -1,11 +1,11 @@
 package io.gofka.client.queue;
 
-import io.gofka.common.GroupType;
-import java.util.Optional;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.group.WrongGroupType;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.GroupType;
+import java.util.Optional;
 
 /** Which failures end the consumer of a queue, and what its user can do about them. */
 final class QueueRefusals {
@@ -32,11 +32,17 @@ final class QueueRefusals {
   }
 
   static ApiException noShareGroup(Optional<GroupType> actual) {
- return new ApiException(ErrorCode.GROUP_ID_NOT_FOUND, actual.filter(type -> type != GroupType.SHARE).map(WrongGroupType::explain)
- .orElse("there is a group of this name that isn't a share group; use another name," + " or delete that group"));
-}
+    return new ApiException(
+        ErrorCode.GROUP_ID_NOT_FOUND,
+        actual
+            .filter(type -> type != GroupType.SHARE)
+            .map(WrongGroupType::explain)
+            .orElse(
+                "there is a group of this name that isn't a share group; use another name,"
+                    + " or delete that group"));
+  }
 
-static Throwable explain(String queue, Throwable cause) {
+  static Throwable explain(String queue, Throwable cause) {
     if (cause instanceof ClientException failure
         && failure.kind() == ClientException.Kind.UNSUPPORTED) {
       return explain(queue, new ApiException(ErrorCode.UNSUPPORTED_VERSION, cause.getMessage()));

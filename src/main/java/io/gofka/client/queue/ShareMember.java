@@ -1,7 +1,5 @@
 package io.gofka.client.queue;
 
-import io.gofka.client.group.WrongGroupType;
-import io.gofka.common.GroupType;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Cluster;
@@ -9,9 +7,11 @@ import io.gofka.client.connection.Remedy;
 import io.gofka.client.group.CoordinatorLink;
 import io.gofka.client.group.GroupSettings;
 import io.gofka.client.group.Membership;
+import io.gofka.client.group.WrongGroupType;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.GroupType;
 import io.gofka.common.PartitionId;
 import io.gofka.protocol.message.ShareGroupHeartbeatRequest;
 import io.gofka.protocol.message.ShareGroupHeartbeatResponse;
@@ -164,13 +164,20 @@ final class ShareMember {
     }
     if (isTemporary) {
       cluster.pause(retries.nextMs()).onSuccess(over -> heartbeat());
-    } else if (cause instanceof ApiException refused && refused.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND) {
- WrongGroupType.actualType(coordinator, group, settings.heartbeatTimeoutMs()).onSuccess(this::onWrongType);
-} else { onFailure.accept(cause); } }
+    } else if (cause instanceof ApiException refused
+        && refused.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND) {
+      WrongGroupType.actualType(coordinator, group, settings.heartbeatTimeoutMs())
+          .onSuccess(this::onWrongType);
+    } else {
+      onFailure.accept(cause);
+    }
+  }
 
-private void onWrongType(Optional<GroupType> actual) {
- if (!hasEnded) { onFailure.accept(QueueRefusals.noShareGroup(actual)); }
-}
+  private void onWrongType(Optional<GroupType> actual) {
+    if (!hasEnded) {
+      onFailure.accept(QueueRefusals.noShareGroup(actual));
+    }
+  }
 
   /** One attempt: a member that the coordinator still lists keeps no records from others. */
   Future<Void> leave() {

@@ -18,6 +18,7 @@ import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
 import io.gofka.schema.language.Normalization;
 import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.language.ParsedSchema.Sides;
 import io.gofka.schema.language.SchemaLimits;
 import io.gofka.schema.language.SchemaSource;
 import java.util.ArrayList;
@@ -417,22 +418,20 @@ final class Registrations {
     }
     List<String> reasons = new ArrayList<>();
     if (level().isBackward()) {
-      parsed().whyItCantRead(old).forEach(why -> reasons.add(inWords(why, "the new schema", name)));
+      reasons.addAll(reasons(parsed(), old, new Sides("the new schema", name)));
     }
     if (level().isForward()) {
-      old.whyItCantRead(parsed()).forEach(why -> reasons.add(inWords(why, name, "the new schema")));
+      reasons.addAll(reasons(old, parsed(), new Sides(name, "the new schema")));
     }
     return reasons;
   }
 
-  private static String inWords(String why, String reader, String writer) {
-    String text =
-        "%s can't read what %s writes: %s"
-            .formatted(
-                reader,
-                writer,
-                why.replaceAll("[Tt]he reader's schema", reader)
-                    .replaceAll("[Tt]he writer's schema", writer));
+  private static List<String> reasons(ParsedSchema reader, ParsedSchema writer, Sides sides) {
+    return reader.whyItCantRead(writer, sides).stream().map(why -> inWords(why, sides)).toList();
+  }
+
+  private static String inWords(String why, Sides sides) {
+    String text = "%s can't read what %s writes: %s".formatted(sides.reader(), sides.writer(), why);
     return Character.toUpperCase(text.charAt(0))
         + text.substring(1)
         + (text.endsWith(".") ? "" : ".");

@@ -52,7 +52,10 @@ final class ClusterRules {
     } else if (self != null && !self.equals(values.address())) {
       add(
           NodeKeys.PEERS,
-          "a list in which this node has the address of server.address and server.port, " + values.address(), NodeKeys.ADDRESS.name(), NodeKeys.PORT.name());
+          "a list in which this node has the address of server.address and server.port, "
+              + values.address(),
+          NodeKeys.ADDRESS.name(),
+          NodeKeys.PORT.name());
     }
   }
 
@@ -75,7 +78,10 @@ final class ClusterRules {
               ? NodeKeys.ROLES.name()
               : NodeConfigReader.KAFKA + KafkaQuorum.ROLES,
           "a list with controller, unless broker.controller_address or server.cluster.peers says"
-              + " where the controllers are, or server.cluster.discovery finds them", NodeKeys.CONTROLLER_ADDRESS.name(), NodeKeys.PEERS.name(), NodeKeys.DISCOVERY.name());
+              + " where the controllers are, or server.cluster.discovery finds them",
+          NodeKeys.CONTROLLER_ADDRESS.name(),
+          NodeKeys.PEERS.name(),
+          NodeKeys.DISCOVERY.name());
     }
   }
 
@@ -133,7 +139,9 @@ final class ClusterRules {
           heartbeatSet ? NodeKeys.HEARTBEAT_INTERVAL : NodeKeys.KRAFT_TIMEOUT,
           heartbeatSet
               ? "less than kraft.timeout, which is " + Durations.format(timeoutMs)
-              : "more than broker.heartbeat_interval, which is " + Durations.format(heartbeatMs), NodeKeys.HEARTBEAT_INTERVAL.name(), NodeKeys.KRAFT_TIMEOUT.name());
+              : "more than broker.heartbeat_interval, which is " + Durations.format(heartbeatMs),
+          NodeKeys.HEARTBEAT_INTERVAL.name(),
+          NodeKeys.KRAFT_TIMEOUT.name());
     }
   }
 
@@ -149,7 +157,10 @@ final class ClusterRules {
     if (port != 0
         && values.isSet(NodeKeys.PORT.name())
         && Listener.portsOf(listeners.orElse("PLAINTEXT://:9092")).contains(port)) {
-      add(NodeKeys.PORT, "another port than those of kafka.listeners, which are for Kafka clients", "kafka.listeners");
+      add(
+          NodeKeys.PORT,
+          "another port than those of kafka.listeners, which are for Kafka clients",
+          "kafka.listeners");
     }
   }
 

@@ -177,21 +177,19 @@ final class ClusterSecurityKeys {
     if (values.find(SECRET_REQUIRED).orElse(false) && !values.isSet(SECRET.name())) {
       mistakes.add(
           Mistake.badValue(
-              values.setting(SECRET_REQUIRED.name()), "left out without server.cluster.secret").against(SECRET.name()));
+                  values.setting(SECRET_REQUIRED.name()), "left out without server.cluster.secret")
+              .against(SECRET.name()));
     }
     if (values.find(TLS_REQUIRED).orElse(false) && tls(values).isEmpty()) {
-      mistakes.add(
-          Mistake.needs(values.setting(TLS_REQUIRED.name()), KEYSTORE));
+      mistakes.add(Mistake.needs(values.setting(TLS_REQUIRED.name()), KEYSTORE));
     }
     if (values.isSet(KEYSTORE.name()) && !values.isSet(TRUSTSTORE.name())) {
       // Otherwise every certificate of a public CA would be that of a node.
-      mistakes.add(
-          Mistake.needs(values.setting(KEYSTORE.name()), TRUSTSTORE));
+      mistakes.add(Mistake.needs(values.setting(KEYSTORE.name()), TRUSTSTORE));
     }
     for (ConfigKey<?> key : List.of(TRUSTSTORE, PASSWORD)) {
       if (values.isSet(key.name()) && !values.isSet(KEYSTORE.name())) {
-        mistakes.add(
-            Mistake.needs(values.setting(key.name()), KEYSTORE));
+        mistakes.add(Mistake.needs(values.setting(key.name()), KEYSTORE));
       }
     }
     return mistakes;
@@ -226,11 +224,12 @@ final class ClusterSecurityKeys {
 
   private static Mistake bypassed(Setting rights) {
     return Mistake.unsupported(
-        rights,
-        ("every machine that reaches server.port could act as any user. Set %s, the same on all nodes."
-                + " While other nodes run without the secret, or if a firewall protects the port, set %s")
-            .formatted(
-                rights.form().assignment(SECRET.name(), "<16 characters or more>"),
-                rights.form().assignment(SECRET_REQUIRED.name(), "false"))).against(SECRET.name(), SECRET_REQUIRED.name(), NodeKeys.PORT.name());
+            rights,
+            ("every machine that reaches server.port could act as any user. Set %s, the same on all nodes."
+                    + " While other nodes run without the secret, or if a firewall protects the port, set %s")
+                .formatted(
+                    rights.form().assignment(SECRET.name(), "<16 characters or more>"),
+                    rights.form().assignment(SECRET_REQUIRED.name(), "false")))
+        .against(SECRET.name(), SECRET_REQUIRED.name(), NodeKeys.PORT.name());
   }
 }

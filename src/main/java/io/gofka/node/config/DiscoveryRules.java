@@ -35,10 +35,11 @@ final class DiscoveryRules {
     if (values.isController() && values.controllers() == 0) {
       mistakes.add(
           Mistake.unsupported(
-              values.setting(NodeKeys.DISCOVERY.name()),
-              "a controller also needs server.cluster.controllers, the number of controllers that a"
-                  + " new cluster begins with, such as 3. Otherwise controllers that haven't found"
-                  + " each other yet would form several clusters").against(NodeKeys.CONTROLLERS.name()));
+                  values.setting(NodeKeys.DISCOVERY.name()),
+                  "a controller also needs server.cluster.controllers, the number of controllers that a"
+                      + " new cluster begins with, such as 3. Otherwise controllers that haven't found"
+                      + " each other yet would form several clusters")
+              .against(NodeKeys.CONTROLLERS.name()));
     } else if (peers.isPresent() && values.controllers() != peers.get().size()) {
       add(
           NodeKeys.CONTROLLERS,
@@ -58,7 +59,11 @@ final class DiscoveryRules {
     int port = values.get(HazelcastKeys.PORT);
     String listeners = values.kafka("listeners").orElse("PLAINTEXT://:9092");
     if (port == values.address().port() || Listener.portsOf(listeners).contains(port)) {
-      add(HazelcastKeys.PORT, "another port than those of server.port and kafka.listeners", NodeKeys.PORT.name(), "kafka.listeners");
+      add(
+          HazelcastKeys.PORT,
+          "another port than those of server.port and kafka.listeners",
+          NodeKeys.PORT.name(),
+          "kafka.listeners");
     }
   }
 
@@ -71,7 +76,12 @@ final class DiscoveryRules {
     }
     needy.stream()
         .filter(key -> values.isSet(key.name()))
-        .forEach(key -> add(key, "set only with server.cluster.discovery: hazelcast", NodeKeys.DISCOVERY.name()));
+        .forEach(
+            key ->
+                add(
+                    key,
+                    "set only with server.cluster.discovery: hazelcast",
+                    NodeKeys.DISCOVERY.name()));
   }
 
   private void add(ConfigKey<?> key, String allowed, String... otherKeys) {

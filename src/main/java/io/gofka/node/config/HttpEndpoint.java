@@ -1,8 +1,8 @@
 package io.gofka.node.config;
 
-import io.gofka.platform.port.PortWait;
 import io.gofka.node.StartException;
 import io.gofka.node.listener.BindFailure;
+import io.gofka.platform.port.PortWait;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -54,6 +54,7 @@ public record HttpEndpoint(String address, OptionalInt port, Optional<Boolean> c
   public StartException asStartException(String setting, int tried, Throwable cause) {
     String reason = BindFailure.reason(cause).orElse(String.valueOf(cause.getMessage()));
     return new StartException(
-        setting + ": the HTTP server can't listen at " + address + ":" + tried + ": " + reason, PortWait.isInUse(cause));
+        setting + ": the HTTP server can't listen at " + address + ":" + tried + ": " + reason,
+        PortWait.isInUse(cause));
   }
 }

@@ -156,9 +156,10 @@ public final class LoginKeys {
     if (values.isSet(TRUSTSTORE_PASSWORD.name()) && !values.isSet(TRUSTSTORE.name())) {
       conflicts.add(
           Mistake.badValue(
-              values.setting(TRUSTSTORE_PASSWORD.name()),
-              "[hidden]",
-              "set together with " + TRUSTSTORE.name()).against(TRUSTSTORE.name()));
+                  values.setting(TRUSTSTORE_PASSWORD.name()),
+                  "[hidden]",
+                  "set together with " + TRUSTSTORE.name())
+              .against(TRUSTSTORE.name()));
     }
     return conflicts;
   }

@@ -1,7 +1,7 @@
 package io.gofka.node.config;
 
-import java.util.List;
 import io.gofka.platform.config.ConfigKey;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * @param problem the mistake in one line, without the place
  * @param otherKeys the settings that it conflicts with
  */
-public record Mistake(Origin where, String key, String value, String problem, List<String> otherKeys) {
+public record Mistake(
+    Origin where, String key, String value, String problem, List<String> otherKeys) {
   /** Longer values are cut. */
   private static final int MAX_SHOWN = 200;
 
@@ -25,9 +26,11 @@ public record Mistake(Origin where, String key, String value, String problem, Li
       Pattern.compile(
           "(?is).*(secre?t(?!_required)|password|jaas|login\\.user|registry\\.(url|token)).*");
 
-  public Mistake(Origin where, String key, String value, String problem) { this(where, key, value, problem, List.of()); }
+  public Mistake(Origin where, String key, String value, String problem) {
+    this(where, key, value, problem, List.of());
+  }
 
-public static Mistake inFile(Origin where, String problem) {
+  public static Mistake inFile(Origin where, String problem) {
     return new Mistake(where, "", "", problem);
   }
 
@@ -43,8 +46,7 @@ public static Mistake inFile(Origin where, String problem) {
       return refused(setting, "", "it must be " + allowed);
     }
     String start = oneLine(setting.name()) + " is \"" + oneLine(shown) + "\"";
-    return new Mistake(
-        setting.where(), setting.key(), shown, start + ", but must be " + allowed);
+    return new Mistake(setting.where(), setting.key(), shown, start + ", but must be " + allowed);
   }
 
   /** The value is valid, but not for this node or this release. */
@@ -69,12 +71,16 @@ public static Mistake inFile(Origin where, String problem) {
   }
 
   /** The setting has no use without another setting, which is missing. */
-static Mistake needs(Setting setting, ConfigKey<?> missing) { return refused(setting, "", "it needs " + missing.name()).against(missing.name()); }
+  static Mistake needs(Setting setting, ConfigKey<?> missing) {
+    return refused(setting, "", "it needs " + missing.name()).against(missing.name());
+  }
 
-/** This mistake as a conflict, which is not reported while one of these settings is invalid. */
-Mistake against(String... keys) { return new Mistake(where, key, value, problem, List.of(keys)); }
+  /** This mistake as a conflict, which is not reported while one of these settings is invalid. */
+  Mistake against(String... keys) {
+    return new Mistake(where, key, value, problem, List.of(keys));
+  }
 
-public String message() {
+  public String message() {
     return where + ": " + problem;
   }
 

@@ -1,6 +1,5 @@
 package io.gofka.node.config;
 
-import java.util.Collections;
 import io.gofka.node.config.environment.EnvironmentSettings;
 import io.gofka.node.config.environment.StraySettings;
 import io.gofka.node.config.file.DottedPeers;
@@ -17,6 +16,7 @@ import io.gofka.platform.config.JaasConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,7 +36,6 @@ import java.util.stream.Collectors;
  */
 public final class NodeConfigReader {
   public static final String KAFKA = "kafka.";
-
 
   private final List<Mistake> mistakes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
@@ -89,7 +88,10 @@ public final class NodeConfigReader {
     List<Setting> all = new ArrayList<>();
     new TreeMap<>(settings)
         .forEach(
-            (key, value) -> all.add(new Setting(key, value, new Origin.Other("given settings"), Setting.Form.YAML)));
+            (key, value) ->
+                all.add(
+                    new Setting(
+                        key, value, new Origin.Other("given settings"), Setting.Form.YAML)));
     DottedPeers.joined(all).forEach(reader.given::put);
     return reader.checked(Map.of());
   }
@@ -134,12 +136,14 @@ public final class NodeConfigReader {
     NodeValues values = withDerived(new NodeValues(understood));
     for (Mistake conflict : conflicts(values)) {
       // The rules have seen the default in place of an invalid value.
-if (Collections.disjoint(conflict.otherKeys(), notUnderstood)) {
+      if (Collections.disjoint(conflict.otherKeys(), notUnderstood)) {
         mistakes.add(conflict);
       }
     }
     if (!mistakes.isEmpty()) {
-      mistakes.sort(Comparator.comparingInt(NodeConfigReader::line).thenComparing(mistake -> mistake.where().toString()));
+      mistakes.sort(
+          Comparator.comparingInt(NodeConfigReader::line)
+              .thenComparing(mistake -> mistake.where().toString()));
       noteAboutNoEffect(values, understood.values()).ifPresent(notes::add);
       throw new ConfigMistakesException(mistakes, notes);
     }
@@ -177,8 +181,10 @@ if (Collections.disjoint(conflict.otherKeys(), notUnderstood)) {
 
   /** The line in the file; mistakes in environment variables come last. */
   private static int line(Mistake mistake) {
-    if (mistake.where() instanceof Origin.Line line) { return line.number(); }
-return mistake.where().variable().isPresent() ? Integer.MAX_VALUE : 0;
+    if (mistake.where() instanceof Origin.Line line) {
+      return line.number();
+    }
+    return mistake.where().variable().isPresent() ? Integer.MAX_VALUE : 0;
   }
 
   /** Sentences about settings that could be meant otherwise. */
@@ -207,11 +213,12 @@ return mistake.where().variable().isPresent() ? Integer.MAX_VALUE : 0;
               ? AdvertisedOnly.remedy(values).map(setting -> "; set " + setting).orElse("")
               : "";
       conflicts.add(
-          Mistake.badValue(values.origin(error.key()), error.value(), error.allowed() + remedy).against(error.otherKeys().stream().flatMap(NodeValues::namesOf).toArray(String[]::new)));
+          Mistake.badValue(values.origin(error.key()), error.value(), error.allowed() + remedy)
+              .against(
+                  error.otherKeys().stream().flatMap(NodeValues::namesOf).toArray(String[]::new)));
     }
     return conflicts;
   }
-
 
   /** One line for all of them: a complete configuration of Kafka has many. */
   private static Optional<String> noteAboutNoEffect(NodeValues values, Collection<Setting> valid) {

@@ -75,7 +75,9 @@ final class NodePortProtection {
     if (!ownTls && tls().filter(tls -> !tls.hasKey() || !tls.hasTrust()).isPresent()) {
       return refused(
           "nodes show each other the certificate of this listener, so it needs"
-              + " ssl.keystore.location and ssl.truststore.location on every node", "kafka.ssl.keystore.location", "kafka.ssl.truststore.location");
+              + " ssl.keystore.location and ssl.truststore.location on every node",
+          "kafka.ssl.keystore.location",
+          "kafka.ssl.truststore.location");
     }
     if (ownSecret || ownTls) {
       return List.of();
@@ -93,7 +95,10 @@ final class NodePortProtection {
         names().form().assignment(ClusterSecurityKeys.SECRET.name(), "<16 characters or more>");
     return refused(
         "this listener %s. To keep others away from server.port, where Gofka's nodes connect, set %s, the same on all nodes"
-            .formatted(because, setting), ClusterSecurityKeys.SECRET.name(), "kafka.sasl.jaas.config", NodeConfigReader.KAFKA + MECHANISM);
+            .formatted(because, setting),
+        ClusterSecurityKeys.SECRET.name(),
+        "kafka.sasl.jaas.config",
+        NodeConfigReader.KAFKA + MECHANISM);
   }
 
   private List<Mistake> refused(String reason, String... otherKeys) {

@@ -1,6 +1,5 @@
 package io.gofka.node.config;
 
-import java.util.stream.Stream;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.node.config.file.MirrorReferences;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The valid settings of a node, and the values derived from them and the defaults. Some settings
@@ -85,7 +85,7 @@ public final class NodeValues implements ConfigValues {
   /** The setting with this name; for messages about a missing one, an empty setting. */
   Setting setting(String key) {
     Setting setting = settings.get(key);
-    return setting == null ? new Setting(key, "", Origin.DEFAULT, Setting.Form.YAML) : setting;
+    return setting == null ? new Setting(key, "", Origin.byDefault(), Setting.Form.YAML) : setting;
   }
 
   /** The setting that the user wrote for a value that is stored under Kafka's name. */
@@ -96,13 +96,17 @@ public final class NodeValues implements ConfigValues {
   }
 
   /** The full names under which a user can write a setting of Kafka. */
-static Stream<String> namesOf(String kafkaName) {
- return Stream.concat(Stream.of(NodeConfigReader.KAFKA + kafkaName), Stream.ofNullable(aliasOrNull(kafkaName)).map(ConfigKey::name));
-}
+  static Stream<String> namesOf(String kafkaName) {
+    return Stream.concat(
+        Stream.of(NodeConfigReader.KAFKA + kafkaName),
+        Stream.ofNullable(aliasOrNull(kafkaName)).map(ConfigKey::name));
+  }
 
-private static ConfigKey<?> aliasOrNull(String kafkaName) { return ALIASES.getOrDefault(kafkaName, LoginKeys.BY_KAFKA_NAME.get(kafkaName)); }
+  private static ConfigKey<?> aliasOrNull(String kafkaName) {
+    return ALIASES.getOrDefault(kafkaName, LoginKeys.BY_KAFKA_NAME.get(kafkaName));
+  }
 
-/** With their secrets. */
+  /** With their secrets. */
   public Collection<Setting> all() {
     return settings.values();
   }

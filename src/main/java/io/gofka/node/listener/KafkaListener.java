@@ -1,6 +1,5 @@
 package io.gofka.node.listener;
 
-import io.gofka.platform.port.PortWait;
 import static io.gofka.platform.config.BrokerNetworkKeys.CONNECTIONS_MAX_IDLE_MS;
 import static io.gofka.platform.config.BrokerNetworkKeys.QUEUED_MAX_REQUEST_BYTES;
 import static io.gofka.platform.config.BrokerNetworkKeys.SOCKET_LISTEN_BACKLOG_SIZE;
@@ -20,6 +19,7 @@ import io.gofka.node.StartException;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.SecurityProtocol;
+import io.gofka.platform.port.PortWait;
 import io.gofka.platform.quota.RequestQuota;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -148,7 +148,8 @@ final class KafkaListener {
         .<Throwable>map(
             reason ->
                 new StartException(
-                    "The Kafka listener " + listener + " can't be opened: " + reason, PortWait.isInUse(cause)))
+                    "The Kafka listener " + listener + " can't be opened: " + reason,
+                    PortWait.isInUse(cause)))
         .orElse(cause);
   }
 }

@@ -86,10 +86,11 @@ public final class BrokerAclKeys {
     String key = hasSuperUsers ? SUPER_USERS.name() : ALLOW_EVERYONE_IF_NO_ACL_FOUND.name();
     return List.of(
         ConfigError.of(
-            key,
-            config.setText(key).orElseThrow(),
-            "set together with "
-                + AUTHORIZER_CLASS_NAME.name()
-                + ", without which everybody may do everything").against(AUTHORIZER_CLASS_NAME.name()));
+                key,
+                config.setText(key).orElseThrow(),
+                "set together with "
+                    + AUTHORIZER_CLASS_NAME.name()
+                    + ", without which everybody may do everything")
+            .against(AUTHORIZER_CLASS_NAME.name()));
   }
 }

@@ -60,7 +60,8 @@ public final class BrokerNetworkKeys {
           ofText(
                   "listener.security.protocol.map",
                   "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
-                  readableBy("text, of NAME:PROTOCOL", value -> !Pairs.parse((String) value).isEmpty()))
+                  readableBy(
+                      "text, of NAME:PROTOCOL", value -> !Pairs.parse((String) value).isEmpty()))
               .perBroker(),
           "Security protocol of each listener name, as NAME:PROTOCOL: PLAINTEXT, SSL,"
               + " SASL_PLAINTEXT or SASL_SSL. That of an open listener can't be altered.");

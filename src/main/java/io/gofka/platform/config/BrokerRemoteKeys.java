@@ -131,9 +131,14 @@ final class BrokerRemoteKeys {
   /** For {@link KeysWithoutEffect}: the values of {@code remote.copy.lag.*} that delay nothing. */
   static final Map<String, ValueRule> COPY_LAG_RULES =
       Map.of(
-          "no lag in time", new ValueRule("0, " + NO_LAG, value -> value.equals(0L), ValueForm.Simple.FEW_NUMBERS),
+          "no lag in time",
+              new ValueRule(
+                  "0, " + NO_LAG, value -> value.equals(0L), ValueForm.Simple.FEW_NUMBERS),
           "no lag in bytes",
-              new ValueRule("-1 or 0, " + NO_LAG, ValueRule.between(-1, 0).test(), ValueForm.Simple.FEW_NUMBERS));
+              new ValueRule(
+                  "-1 or 0, " + NO_LAG,
+                  ValueRule.between(-1, 0).test(),
+                  ValueForm.Simple.FEW_NUMBERS));
 
   private BrokerRemoteKeys() {}
 

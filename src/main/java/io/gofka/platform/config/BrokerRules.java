@@ -92,9 +92,11 @@ final class BrokerRules {
           && !config.controllerListenerNames().contains(advertised.name())) {
         errors.add(
             ConfigError.of(
-                "advertised.listeners",
-                advertised.toString(),
-                "an address whose name is one of those in listeners: " + String.join(", ", names)).against(LISTENERS.name()));
+                    "advertised.listeners",
+                    advertised.toString(),
+                    "an address whose name is one of those in listeners: "
+                        + String.join(", ", names))
+                .against(LISTENERS.name()));
       }
     }
   }
@@ -103,10 +105,11 @@ final class BrokerRules {
     if (protocol.tls() && !hasKey(config.listener(listener.name()))) {
       errors.add(
           ConfigError.of(
-              "listeners",
-              listener.toString(),
-              "without TLS as long as the listener has no key: set ssl.keystore.location (gofka"
-                  + " certs demo makes one to start with)").against(SSL_KEYSTORE_LOCATION.name()));
+                  "listeners",
+                  listener.toString(),
+                  "without TLS as long as the listener has no key: set ssl.keystore.location (gofka"
+                      + " certs demo makes one to start with)")
+              .against(SSL_KEYSTORE_LOCATION.name()));
     }
 
     if (protocol.sasl()) {
@@ -125,14 +128,15 @@ final class BrokerRules {
   private void refuseProtocol(Listener listener, String allowed, String standsFor) {
     errors.add(
         ConfigError.of(
-            "listeners",
-            listener.toString(),
-            "a name that listener.security.protocol.map maps to "
-                + allowed
-                + "; "
-                + listener.name()
-                + " stands for "
-                + standsFor).against("listener.security.protocol.map"));
+                "listeners",
+                listener.toString(),
+                "a name that listener.security.protocol.map maps to "
+                    + allowed
+                    + "; "
+                    + listener.name()
+                    + " stands for "
+                    + standsFor)
+            .against("listener.security.protocol.map"));
   }
 
   /** A misspelled name of a listener would leave the listener without the setting. */
@@ -150,7 +154,8 @@ final class BrokerRules {
   private static ConfigError noSuchListener(String name, String listener) {
     String reason = "for a listener in listener.security.protocol.map, which has no " + listener;
     return ConfigError.badName(
-        name, "[hidden]", reason, "Configuration " + name + " must be " + reason).against("listener.security.protocol.map");
+            name, "[hidden]", reason, "Configuration " + name + " must be " + reason)
+        .against("listener.security.protocol.map");
   }
 
   private void checkIdentity() {
@@ -179,9 +184,11 @@ final class BrokerRules {
     errors.add(
         blameLarger
             ? ConfigError.of(
-                larger, Long.toString(most), "at least " + smaller + ", which is " + least).against(smaller)
+                    larger, Long.toString(most), "at least " + smaller + ", which is " + least)
+                .against(smaller)
             : ConfigError.of(
-                smaller, Long.toString(least), "at most " + larger + ", which is " + most).against(larger));
+                    smaller, Long.toString(least), "at most " + larger + ", which is " + most)
+                .against(larger));
   }
 
   private long number(String name) {

@@ -11,11 +11,15 @@ import java.util.List;
  * @param message all of this as one sentence, for the client
  * @param otherKeys the settings that it conflicts with
  */
-public record ConfigError(String key, String value, String allowed, String message, List<String> otherKeys) {
-ConfigError(String key, String value, String allowed, String message) { this(key, value, allowed, message, List.of()); }
+public record ConfigError(
+    String key, String value, String allowed, String message, List<String> otherKeys) {
+  ConfigError(String key, String value, String allowed, String message) {
+    this(key, value, allowed, message, List.of());
+  }
 
-ConfigError against(String... keys) { return new ConfigError(key, value, allowed, message, List.of(keys)); }
-
+  ConfigError against(String... keys) {
+    return new ConfigError(key, value, allowed, message, List.of(keys));
+  }
 
   static ConfigError badValue(ConfigKey<?> key, String value, String allowed) {
     boolean hasLogin = key.name().endsWith(".endpoint") && value.matches("(?s).*[@?].*");

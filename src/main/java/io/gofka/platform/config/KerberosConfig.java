@@ -48,14 +48,14 @@ public record KerberosConfig(
     ListenerConfig gssapi = listener.ofMechanism(KerberosOptions.MECHANISM);
     Optional<KerberosOptions> options = options(gssapi);
     if (options.isEmpty()) {
-      String name = BrokerSaslKeys.SASL_ENABLED_MECHANISMS.name();String jaas = ListenerKey.nameOf(listener.name(), "gssapi", SASL_JAAS_CONFIG.name());
+      String name = BrokerSaslKeys.SASL_ENABLED_MECHANISMS.name();
+      String jaas = ListenerKey.nameOf(listener.name(), "gssapi", SASL_JAAS_CONFIG.name());
       return Optional.of(
           ConfigError.of(
-              listener.source(name),
-              listener.text(name).orElse(""),
-              "without GSSAPI, unless the JAAS file or %s has %s"
-                  .formatted(
-                      jaas, EXAMPLE)).against(jaas, SASL_JAAS_CONFIG.name()));
+                  listener.source(name),
+                  listener.text(name).orElse(""),
+                  "without GSSAPI, unless the JAAS file or %s has %s".formatted(jaas, EXAMPLE))
+              .against(jaas, SASL_JAAS_CONFIG.name()));
     }
     return options
         .filter(it -> it.keytab().isEmpty() || it.principal().isEmpty())

@@ -111,7 +111,8 @@ public record RemoteConfig(
     if (config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
       if (bucket.isEmpty()) {
         errors.add(
-            ConfigError.of(enable, "true", "set together with " + GOFKA_REMOTE_BUCKET.name()).against(GOFKA_REMOTE_BUCKET.name()));
+            ConfigError.of(enable, "true", "set together with " + GOFKA_REMOTE_BUCKET.name())
+                .against(GOFKA_REMOTE_BUCKET.name()));
       }
       RemoteConfig remote = of(config).orElseThrow();
       errors.addAll(remote.requests.mistakes(remote));
@@ -135,7 +136,9 @@ public record RemoteConfig(
         }
       }
     } else if (!bucket.isEmpty() && !config.isSet(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
-      errors.add(ConfigError.of(GOFKA_REMOTE_BUCKET.name(), bucket, "set together with " + enable).against(enable));
+      errors.add(
+          ConfigError.of(GOFKA_REMOTE_BUCKET.name(), bucket, "set together with " + enable)
+              .against(enable));
     }
     return errors;
   }

@@ -235,7 +235,9 @@ public final class SaslConfig {
           SASL_ENABLED_MECHANISMS,
           "without OAUTHBEARER, unless login.oauth.issuer or "
               + SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name()
-              + " says whose tokens count; unsigned tokens are never accepted", SASL_OAUTHBEARER_EXPECTED_ISSUER.name(), SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name());
+              + " says whose tokens count; unsigned tokens are never accepted",
+          SASL_OAUTHBEARER_EXPECTED_ISSUER.name(),
+          SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name());
     }
     if (!isUrl(text(SASL_OAUTHBEARER_EXPECTED_ISSUER).orElseThrow())) {
       return mistake(
@@ -243,13 +245,15 @@ public final class SaslConfig {
           SASL_OAUTHBEARER_EXPECTED_ISSUER,
           "a URL with https or http at which its keys are found, unless "
               + SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name()
-              + " is set", SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name());
+              + " is set",
+          SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name());
     }
     return lacksAudience()
         ? mistake(
             oauth,
             SASL_OAUTHBEARER_EXPECTED_ISSUER,
-            "set together with login.oauth.audience, the audience of the tokens for this cluster", SASL_OAUTHBEARER_EXPECTED_AUDIENCE.name())
+            "set together with login.oauth.audience, the audience of the tokens for this cluster",
+            SASL_OAUTHBEARER_EXPECTED_AUDIENCE.name())
         : Optional.empty();
   }
 
@@ -259,7 +263,8 @@ public final class SaslConfig {
         ? mistake(
             oauth,
             BrokerSaslKeys.GROUPS_CLAIM_REQUIRED,
-            "set together with login.oauth.groups_claim, the claim that tokens must have", BrokerSaslKeys.GROUPS_CLAIM_NAME.name())
+            "set together with login.oauth.groups_claim, the claim that tokens must have",
+            BrokerSaslKeys.GROUPS_CLAIM_NAME.name())
         : Optional.empty();
   }
 
@@ -274,6 +279,7 @@ public final class SaslConfig {
   private static Optional<ConfigError> mistake(
       ListenerConfig config, ConfigKey<?> key, String allowed, String... otherKeys) {
     return Optional.of(
-        ConfigError.of(config.source(key.name()), config.text(key.name()).orElse(""), allowed).against(otherKeys));
+        ConfigError.of(config.source(key.name()), config.text(key.name()).orElse(""), allowed)
+            .against(otherKeys));
   }
 }

@@ -9,8 +9,8 @@ public sealed interface ValueForm {
     DURATION,
     /** The setting belongs to a feature that Gofka lacks. */
     ONLY_DEFAULT,
-/** The rule's text lists all allowed numbers. */
-FEW_NUMBERS,
+    /** The rule's text lists all allowed numbers. */
+    FEW_NUMBERS,
     OTHER
   }
 

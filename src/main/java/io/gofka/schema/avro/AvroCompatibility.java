@@ -1,6 +1,7 @@
 package io.gofka.schema.avro;
 
 import io.gofka.schema.language.JsonText;
+import io.gofka.schema.language.ParsedSchema.Sides;
 import io.gofka.schema.language.SchemaLimits;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -21,22 +22,27 @@ final class AvroCompatibility {
   private final Set<String> reasons = new LinkedHashSet<>();
   private final Set<Schema> explained = Collections.newSetFromMap(new IdentityHashMap<>());
   private final String defaultName;
+  private final Sides sides;
   private long steps;
 
-  private AvroCompatibility(String defaultName) {
+  private AvroCompatibility(Sides sides, String defaultName) {
     this.defaultName = defaultName;
+    this.sides = sides;
   }
 
   /**
    * @param defaultName what the reasons call a default that the reader's field lacks
    */
-  static List<String> reasons(Schema reader, Schema writer, String defaultName) {
-    AvroCompatibility check = new AvroCompatibility(defaultName);
+  static List<String> reasons(Schema reader, Schema writer, Sides sides, String defaultName) {
+    AvroCompatibility check = new AvroCompatibility(sides, defaultName);
     try {
       check.compare(reader, writer, "");
     } catch (AvroRuntimeException e) {
       check.reasons.add(
-          "The reader's schema can't be compared with the writer's schema: "
+          sides.reader()
+              + " can't be compared with "
+              + sides.writer()
+              + ": "
               + e.getMessage().replaceFirst("(?s) in writer record schema .*", "")
               + ".");
     }
@@ -140,35 +146,53 @@ final class AvroCompatibility {
               path,
               "has no "
                   + defaultName
-                  + " in the reader's schema, and is missing in the writer's schema");
+                  + " in "
+                  + sides.reader()
+                  + ", and is missing in "
+                  + sides.writer());
       case MISSING_ENUM_SYMBOLS ->
           add(
               path,
               "can be "
                   + found.getMessage().replaceAll("[\\[\\]]", "")
-                  + " in the writer's schema, but the enum in the reader's schema has no such symbol and no default");
+                  + " in "
+                  + sides.writer()
+                  + ", but the enum in "
+                  + sides.reader()
+                  + " has no such symbol and no default");
       case FIXED_SIZE_MISMATCH ->
           add(
               path,
               "has "
                   + writer.getFixedSize()
-                  + " bytes in the writer's schema, but "
+                  + " bytes in "
+                  + sides.writer()
+                  + ", but "
                   + reader.getFixedSize()
-                  + " in the reader's schema");
+                  + " in "
+                  + sides.reader());
       case NAME_MISMATCH ->
           add(
               path,
               "has the type name "
                   + writer.getFullName()
-                  + " in the writer's schema, but "
+                  + " in "
+                  + sides.writer()
+                  + ", but "
                   + reader.getFullName()
-                  + " in the reader's schema, without an alias");
+                  + " in "
+                  + sides.reader()
+                  + ", without an alias");
       case TYPE_MISMATCH ->
           add(
               path,
               "can be "
                   + Unions.describe(writer)
-                  + " in the writer's schema, which the reader's schema can't read as "
+                  + " in "
+                  + sides.writer()
+                  + ", which "
+                  + sides.reader()
+                  + " can't read as "
                   + Unions.describe(reader));
       case MISSING_UNION_BRANCH -> {
         String at = found.getLocation();
@@ -190,9 +214,12 @@ final class AvroCompatibility {
           path,
           "can be "
               + Unions.describe(written)
-              + " in the writer's schema, but only "
+              + " in "
+              + sides.writer()
+              + ", but only "
               + Unions.describe(union)
-              + " in the reader's schema");
+              + " in "
+              + sides.reader());
       return;
     }
     Schema branch = union.getTypes().get(same);
@@ -204,7 +231,10 @@ final class AvroCompatibility {
           path,
           "is "
               + Unions.describe(written)
-              + " in the writer's schema, which differs from that in the reader's schema");
+              + " in "
+              + sides.writer()
+              + ", which differs from that in "
+              + sides.reader());
     }
   }
 

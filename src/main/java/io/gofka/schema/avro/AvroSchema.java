@@ -97,11 +97,11 @@ public final class AvroSchema implements ParsedSchema {
   }
 
   @Override
-  public List<String> whyItCantRead(ParsedSchema writer) {
+  public List<String> whyItCantRead(ParsedSchema writer, Sides sides) {
     AvroSchema other = (AvroSchema) writer;
     return canonical.equals(other.canonical) && referenced.equals(other.referenced)
         ? List.of()
-        : new Flaws(schema).whyItCantRead(other.schema);
+        : new Flaws(schema).whyItCantRead(other.schema, sides);
   }
 
   @Override

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gofka.common.ClientName;
 import io.gofka.schema.language.JsonText;
+import io.gofka.schema.language.ParsedSchema.Sides;
 import io.gofka.schema.language.SchemaLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,9 +50,9 @@ final class Flaws {
   }
 
   /** A reader fails when it needs an invalid default, so such a default counts as missing. */
-  List<String> whyItCantRead(Schema writer) {
+  List<String> whyItCantRead(Schema writer, Sides sides) {
     if (!validDefaults.containsValue(false)) {
-      return AvroCompatibility.reasons(root, writer, "default");
+      return AvroCompatibility.reasons(root, writer, sides, "default");
     }
     JsonNode tree = JsonText.schema(root.toString().getBytes(UTF_8));
     removeInvalidDefaults(root, tree);
@@ -59,7 +60,7 @@ final class Flaws {
         new Schema.Parser(NameValidator.NO_VALIDATION)
             .setValidateDefaults(false)
             .parse(tree.toString());
-    return AvroCompatibility.reasons(reader, writer, "valid default");
+    return AvroCompatibility.reasons(reader, writer, sides, "valid default");
   }
 
   private static List<Schema> parts(Schema type) {

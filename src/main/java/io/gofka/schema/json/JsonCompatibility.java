@@ -2,6 +2,7 @@ package io.gofka.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gofka.schema.language.JsonText;
+import io.gofka.schema.language.ParsedSchema.Sides;
 import io.gofka.schema.language.SchemaLimits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,8 +25,6 @@ import java.util.stream.Stream;
 final class JsonCompatibility {
   private static final List<String> TYPES =
       List.of("object", "array", "string", "number", "integer", "boolean", "null");
-  private static final String READER = " in the reader's schema";
-  private static final String WRITER = " in the writer's schema";
 
   /** Each pair is remembered, so this bounds the memory too. */
   private static final int STEPS_PER_PAIR = 400;
@@ -46,10 +45,18 @@ final class JsonCompatibility {
 
   private final Sameness sameness = new Sameness();
 
-  private JsonCompatibility() {}
+  private final Sides sides;
+  private final String inReader;
+  private final String inWriter;
 
-  static List<String> reasons(Rules reader, Rules writer) {
-    return new JsonCompatibility()
+  private JsonCompatibility(Sides sides) {
+    this.sides = sides;
+    inReader = " in " + sides.reader();
+    inWriter = " in " + sides.writer();
+  }
+
+  static List<String> reasons(Rules reader, Rules writer, Sides sides) {
+    return new JsonCompatibility(sides)
         .compare(reader, List.of(writer)).stream()
             .map(reason -> JsonText.place(reason.path()) + " " + reason.text() + ".")
             .toList();
@@ -92,7 +99,7 @@ final class JsonCompatibility {
       return reasons;
     }
     if (reader.allowsNothing()) {
-      return List.of(new Reason("", "is allowed" + WRITER + ", but not" + READER));
+      return List.of(new Reason("", "is allowed" + inWriter + ", but not" + inReader));
     }
     for (Rules rules : writer) {
       if (rules.values() != null) {
@@ -103,7 +110,7 @@ final class JsonCompatibility {
             .map(
                 value ->
                     new Reason(
-                        "", "can be " + JsonText.quoted(value) + WRITER + ", but not" + READER))
+                        "", "can be " + JsonText.quoted(value) + inWriter + ", but not" + inReader))
             .limit(SchemaLimits.MAX_REASONS)
             .toList();
       }
@@ -128,7 +135,7 @@ final class JsonCompatibility {
           written.size() == TYPES.size()
               ? "any type"
               : "the type " + String.join(" or ", lost).replace("number or integer", "number");
-      reasons.add(new Reason("", "can have " + kinds + WRITER + ", but not" + READER));
+      reasons.add(new Reason("", "can have " + kinds + inWriter + ", but not" + inReader));
     }
     written.stream()
         .filter(type -> !lost.contains(type))
@@ -155,7 +162,8 @@ final class JsonCompatibility {
     }
     reader.parts().forEach(part -> ofType(part, writer, type, reasons));
     if (reader.values() != null && !listsAll(reader.values(), type)) {
-      reasons.add(new Reason("", "is limited to a list of values" + READER + ", but not" + WRITER));
+      reasons.add(
+          new Reason("", "is limited to a list of values" + inReader + ", but not" + inWriter));
     }
     List<String> unproven = new ArrayList<>(Limits.unproven(reader, writer, type));
     if (type.equals("object")) {
@@ -198,8 +206,10 @@ final class JsonCompatibility {
                   + (value.isValueNode()
                       ? keyword + " " + JsonText.quoted(value)
                       : "a rule \"" + keyword + "\"")
-                  + READER
-                  + ", which the writer's schema doesn't guarantee"));
+                  + inReader
+                  + ", which "
+                  + sides.writer()
+                  + " doesn't guarantee"));
     }
   }
 
@@ -226,7 +236,7 @@ final class JsonCompatibility {
       }
     }
     if (failures.size() != 1) {
-      reasons.add(new Reason("", "has an alternative" + WRITER + " that fits none" + READER));
+      reasons.add(new Reason("", "has an alternative" + inWriter + " that fits none" + inReader));
     }
     failures.stream().min(Comparator.comparingInt(List::size)).ifPresent(reasons::addAll);
   }
@@ -258,9 +268,9 @@ final class JsonCompatibility {
                   new Reason(
                       "",
                       "is declared only"
-                          + READER
+                          + inReader
                           + ", and can be anything"
-                          + WRITER
+                          + inWriter
                           + ", which lacks \"additionalProperties\": false"));
         }
         found.forEach(reason -> reasons.add(reason.in(name)));
@@ -282,9 +292,9 @@ final class JsonCompatibility {
                 "",
                 "is stricter about properties that match "
                     + pattern.getKey()
-                    + READER
+                    + inReader
                     + " than"
-                    + WRITER));
+                    + inWriter));
       }
     }
     Rules others =
@@ -292,7 +302,8 @@ final class JsonCompatibility {
             reader.has("additionalProperties") ? "additionalProperties" : "unevaluatedProperties");
     if (!coversOthers(others, writer, pattern -> !patterns.has(pattern))) {
       reasons.add(
-          new Reason("", "is stricter about additional properties" + READER + " than" + WRITER));
+          new Reason(
+              "", "is stricter about additional properties" + inReader + " than" + inWriter));
     }
   }
 
@@ -333,7 +344,7 @@ final class JsonCompatibility {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  private static void required(Rules reader, Set<Rules> writer, List<Reason> reasons) {
+  private void required(Rules reader, Set<Rules> writer, List<Reason> reasons) {
     Set<String> always = required(writer);
     for (String name : Rules.texts(reader.get("required"))) {
       Effort.current().spend(20);
@@ -343,7 +354,8 @@ final class JsonCompatibility {
               rules -> rules.node.has("default"))) {
         reasons.add(
             new Reason(
-                name, "is required without a default" + READER + ", but can be missing" + WRITER));
+                name,
+                "is required without a default" + inReader + ", but can be missing" + inWriter));
       }
     }
   }

@@ -61,17 +61,20 @@ public final class JsonSchema implements ParsedSchema {
   }
 
   @Override
-  public List<String> whyItCantRead(ParsedSchema writer) {
+  public List<String> whyItCantRead(ParsedSchema writer, Sides sides) {
     JsonSchema other = (JsonSchema) writer;
     if (tree.equals(other.tree) && referenced.equals(other.referenced)) {
       return List.of();
     }
     return Effort.bounded(
         bytes + other.bytes,
-        () -> JsonCompatibility.reasons(Rules.of(documents), Rules.of(other.documents)),
+        () -> JsonCompatibility.reasons(Rules.of(documents), Rules.of(other.documents), sides),
         () ->
             List.of(
-                "The reader's schema can't be compared with the writer's schema: they are too complex."));
+                sides.reader()
+                    + " can't be compared with "
+                    + sides.writer()
+                    + ": they are too complex."));
   }
 
   @Override

@@ -64,10 +64,16 @@ public interface ParsedSchema {
 
   /**
    * Why a reader with this schema can't read all that is written with another of the same language;
-   * empty when it can. Each reason names its place, and says "the reader's schema" and "the
-   * writer's schema". A change that can't be judged is a reason.
+   * empty when it can. Each reason names its place. A change that can't be judged is a reason.
    */
-  List<String> whyItCantRead(ParsedSchema writer);
+  List<String> whyItCantRead(ParsedSchema writer, Sides sides);
+
+  default List<String> whyItCantRead(ParsedSchema writer) {
+    return whyItCantRead(writer, new Sides("the reader's schema", "the writer's schema"));
+  }
+
+  /** What the reasons call the two compared schemas, such as "version 3". */
+  record Sides(String reader, String writer) {}
 
   /**
    * @throws IllegalArgumentException when the payload doesn't fit, or its JSON would be too large

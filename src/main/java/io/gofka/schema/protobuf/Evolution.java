@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.gofka.schema.language.ParsedSchema.Sides;
 import io.gofka.schema.language.SchemaLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,20 +27,22 @@ final class Evolution {
 
   private final Symbols ofReader;
   private final Symbols ofWriter;
+  private final Sides sides;
   private final List<String> reasons = new ArrayList<>();
   private final Set<Pair> seen = new HashSet<>();
   private final Deque<Pair> pending = new ArrayDeque<>();
 
-  Evolution(Symbols ofReader, Symbols ofWriter) {
+  Evolution(Symbols ofReader, Symbols ofWriter, Sides sides) {
     this.ofReader = ofReader;
     this.ofWriter = ofWriter;
+    this.sides = sides;
   }
 
   List<String> reasons(FileDescriptor reader, FileDescriptor writer) {
     if (!reader.getPackage().equals(writer.getPackage())) {
       return List.of(
-          "The package is \"%s\" in the reader's schema, and \"%s\" in the writer's schema."
-              .formatted(reader.getPackage(), writer.getPackage()));
+          "The package is \"%s\" in %s, and \"%s\" in %s."
+              .formatted(reader.getPackage(), sides.reader(), writer.getPackage(), sides.writer()));
     }
     for (Descriptor written : Symbols.messages(writer)) {
       if (Symbols.isDeclared(written)) {
@@ -50,14 +53,14 @@ final class Evolution {
                 () ->
                     add(
                         written,
-                        "the writer's schema has this message, and the reader's schema doesn't"));
+                        sides.writer() + " has this message, and " + sides.reader() + " doesn't"));
       }
     }
     for (int compared = 0; !pending.isEmpty(); ) {
       Pair next = pending.remove();
       compared += 1 + next.reader().getFields().size() + next.writer().getFields().size();
       if (compared > MAX_COMPARED_FIELDS) {
-        add(next.reader(), "the reader's schema and the writer's schema are too large to compare");
+        add(next.reader(), sides.reader() + " and " + sides.writer() + " are too large to compare");
         break;
       }
       compare(next.reader(), next.writer());
@@ -78,7 +81,7 @@ final class Evolution {
     for (FieldDescriptor field : read.values()) {
       FieldDescriptor other = written.get(field.getNumber());
       if (field.isRequired() && (other == null || !other.isRequired())) {
-        add(field, "the reader's schema requires it, and the writer's schema doesn't");
+        add(field, sides.reader() + " requires it, and " + sides.writer() + " doesn't");
       }
       if (other != null) {
         compare(field, other);
@@ -100,9 +103,12 @@ final class Evolution {
       if (origins.size() > 1) {
         add(
             oneof,
-            "the reader's schema keeps only one of "
+            sides.reader()
+                + " keeps only one of "
                 + Symbols.some(members, FieldDescriptor::getName)
-                + ", and the writer's schema allows several at once");
+                + ", and "
+                + sides.writer()
+                + " allows several at once");
       }
     }
     for (FieldDescriptor field : writer.getFields()) {
@@ -112,9 +118,12 @@ final class Evolution {
           && !read.containsKey(field.getNumber())) {
         add(
             field,
-            "the writer's schema has it in the oneof "
+            sides.writer()
+                + " has it in the oneof "
                 + oneof.getName()
-                + ", and the reader's schema doesn't, so the oneof would seem not to be set");
+                + ", and "
+                + sides.reader()
+                + " doesn't, so the oneof would seem not to be set");
       }
     }
   }
@@ -139,7 +148,7 @@ final class Evolution {
       if (writer.isPackable() && !reader.isRepeated()) {
         add(
             reader,
-            "it is repeated in the writer's schema, and a single value in the reader's schema");
+            "it is repeated in " + sides.writer() + ", and a single value in " + sides.reader());
       }
       return;
     }
@@ -147,9 +156,12 @@ final class Evolution {
         reader,
         "its type is "
             + type(reader)
-            + " in the reader's schema, and "
+            + " in "
+            + sides.reader()
+            + ", and "
             + type(writer)
-            + " in the writer's schema");
+            + " in "
+            + sides.writer());
   }
 
   /** One type for all that can be read as each other. */

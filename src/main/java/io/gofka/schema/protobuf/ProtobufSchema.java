@@ -203,10 +203,10 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   @Override
-  public List<String> whyItCantRead(ParsedSchema writer) {
+  public List<String> whyItCantRead(ParsedSchema writer, Sides sides) {
     return writer instanceof ProtobufSchema other
-        ? new Evolution(symbols, other.symbols).reasons(file, other.file)
-        : List.of("The reader's schema is Protobuf, and the writer's schema is not.");
+        ? new Evolution(symbols, other.symbols, sides).reasons(file, other.file)
+        : List.of(sides.reader() + " is Protobuf, and " + sides.writer() + " is not.");
   }
 
   @Override

@@ -97,12 +97,13 @@ class NodeProcessShellTest {
   }
 
   @Test
-void exitCodeTellsThatAPortIsTaken() throws Exception {
- start("exit " + PortTakenException.EXIT_CODE);
- assertThrows(PortTakenException.class, node::awaitReady);
-}
+  void exitCodeTellsThatAPortIsTaken() throws Exception {
+    start("exit " + PortTakenException.EXIT_CODE);
+    assertThrows(PortTakenException.class, node::awaitReady);
+  }
 
-@Test void withoutSignalsAPauseIsRefusedByNameAndAKillWorks() throws Exception {
+  @Test
+  void withoutSignalsAPauseIsRefusedByNameAndAKillWorks() throws Exception {
     start("echo ready; read -r end", false);
     assertEquals(
         "broker-1 was not paused: that takes SIGSTOP, which Windows doesn't have. Cut its links instead, or kill it.",

@@ -1,17 +1,21 @@
 package io.gofka.client.group;
 
-import java.util.List;
-import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
-import io.gofka.protocol.message.ListGroupsResponse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.GroupType;
+import io.gofka.protocol.message.ListGroupsResponse;
+import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WrongGroupTypeTest {
-  private final ListGroupsResponse listing = new ListGroupsResponse().groups(List.of(
-     new ListedGroup().groupId("of-old-broker"), new ListedGroup().groupId("g").groupType("streams")));
+  private final ListGroupsResponse listing =
+      new ListGroupsResponse()
+          .groups(
+              List.of(
+                  new ListedGroup().groupId("of-old-broker"),
+                  new ListedGroup().groupId("g").groupType("streams")));
 
   @Test
   void listingTellsTheType() {

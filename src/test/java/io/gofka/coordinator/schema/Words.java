@@ -37,10 +37,10 @@ public record Words(List<String> fields) implements ParsedSchema {
   }
 
   @Override
-  public List<String> whyItCantRead(ParsedSchema writer) {
+  public List<String> whyItCantRead(ParsedSchema writer, Sides sides) {
     return fields.stream()
         .filter(field -> !field.endsWith("?") && !((Words) writer).fields.contains(field))
-        .map(field -> "the writer's schema lacks " + field)
+        .map(field -> sides.writer() + " lacks " + field)
         .toList();
   }
 

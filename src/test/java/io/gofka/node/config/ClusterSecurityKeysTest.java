@@ -84,8 +84,10 @@ class ClusterSecurityKeysTest {
     String node = "server.address: node-1\n";
     String secret = node + "server.cluster.secret: " + NEW;
     String open = "is accepted as a node";
-    Setting tls = new Setting("kafka.ssl.keystore.location", "a.pem", Origin.DEFAULT, Setting.Form.YAML);
-    Setting address = new Setting("server.address", "node-1", Origin.DEFAULT, Setting.Form.YAML);
+    Setting tls =
+        new Setting("kafka.ssl.keystore.location", "a.pem", Origin.byDefault(), Setting.Form.YAML);
+    Setting address =
+        new Setting("server.address", "node-1", Origin.byDefault(), Setting.Form.YAML);
 
     assertFalse(read(node).notes().toString().contains(open));
     assertFalse(read(secret).notes().toString().contains(open));

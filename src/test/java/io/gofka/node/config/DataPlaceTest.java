@@ -36,7 +36,8 @@ class DataPlaceTest {
   }
 
   private void set(String key, Object value) {
-    settings.put(key, new Setting(key, value.toString(), new Origin.Other("test"), Setting.Form.YAML));
+    settings.put(
+        key, new Setting(key, value.toString(), new Origin.Other("test"), Setting.Form.YAML));
   }
 
   private Path dataDirWith(Path... mounts) {

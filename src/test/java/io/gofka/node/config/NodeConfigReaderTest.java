@@ -210,24 +210,27 @@ class NodeConfigReaderTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {
-"{kraft.timeout: x, broker.heartbeat_interval: 1h}",
-"{server.cluster.discovery: x, server.cluster.controllers: 3}",
-"{server.cluster.secret: short, server.cluster.secret_required: true}",
-"kafka: {group.max.session.timeout.ms: x, group.min.session.timeout.ms: 9000000}",
-"kafka: {authorizer.class.name: x, super.users: 'User:a'}"})
-void invalidValueCausesNoConflictWithItsDefault(String yaml) {
- List<String> told = mistakes(write(yaml), Map.of());
- assertEquals(1, told.size(), told::toString);
-}
+  @ValueSource(
+      strings = {
+        "{kraft.timeout: x, broker.heartbeat_interval: 1h}",
+        "{server.cluster.discovery: x, server.cluster.controllers: 3}",
+        "{server.cluster.secret: short, server.cluster.secret_required: true}",
+        "kafka: {group.max.session.timeout.ms: x, group.min.session.timeout.ms: 9000000}",
+        "kafka: {authorizer.class.name: x, super.users: 'User:a'}"
+      })
+  void invalidValueCausesNoConflictWithItsDefault(String yaml) {
+    List<String> told = mistakes(write(yaml), Map.of());
+    assertEquals(1, told.size(), told::toString);
+  }
 
-@Test
-void unknownNameHidesNoConflictWhoseMessageHasThatWord() {
- List<String> told = mistakes(write("kafka: {id: 1, node.id: 5, broker.id: 6}"), Map.of());
- assertEquals(2, told.size(), told::toString);
-}
+  @Test
+  void unknownNameHidesNoConflictWhoseMessageHasThatWord() {
+    List<String> told = mistakes(write("kafka: {id: 1, node.id: 5, broker.id: 6}"), Map.of());
+    assertEquals(2, told.size(), told::toString);
+  }
 
-@Test void allMistakesAreToldTogetherEachWithItsPlace() {
+  @Test
+  void allMistakesAreToldTogetherEachWithItsPlace() {
     Path file =
         write(
             """

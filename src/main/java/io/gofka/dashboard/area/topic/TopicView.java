@@ -26,13 +26,13 @@ import java.util.TreeSet;
 /**
  * One topic with a page of its partitions.
  *
- * <p>{@code {name, internal, level, words, partitions, replicas, page, pages, records, size, rate,
- * busiest: {partition, times}, keptMs, byKey, minInSync, brokers: [id], order: [partition], rows:
- * {partition: {leader, replicas, inSync, moving, start, end, size, rate, localStart, lastUploaded,
- * bucketBytes}}, writers: {client: rate}, readers: {group: {records, seconds}}, mirror, tiered,
- * restore, validation}}. Figures that no leader has reported yet are missing. {@code nodes} has the
- * names of the brokers by id, if the caller may open their pages. Of a topic that doesn't exist
- * there is only its {@code name}.
+ * <p>{@code {name, internal, level, words, leaderless, underReplicated, partitions, replicas, page,
+ * pages, records, size, rate, busiest: {partition, times}, keptMs, byKey, minInSync, brokers: [id],
+ * order: [partition], rows: {partition: {leader, replicas, inSync, moving, start, end, size, rate,
+ * localStart, lastUploaded, bucketBytes}}, writers: {client: rate}, readers: {group: {records,
+ * seconds}}, mirror, tiered, restore, validation}}. Figures that no leader has reported yet are
+ * missing. {@code nodes} has the names of the brokers by id, if the caller may open their pages. Of
+ * a topic that doesn't exist there is only its {@code name}.
  */
 final class TopicView implements View {
   private static final int MAX_BROKER_COLUMNS = 6;
@@ -79,6 +79,8 @@ final class TopicView implements View {
         .put("internal", topic.internal())
         .put("level", sums.health().level())
         .put("words", sums.health().words())
+        .put("leaderless", sums.health().leaderless())
+        .put("underReplicated", sums.health().behind())
         .put("partitions", topic.partitions().size())
         .put("replicas", sums.replicas().getMin())
         .put("page", Math.min(order.page(), PartitionOrder.pages(topic)))

@@ -1,10 +1,10 @@
 package io.gofka.node.config.environment;
 
-import io.gofka.node.config.Origin;
 import io.gofka.node.config.GivenSettings;
 import io.gofka.node.config.KafkaQuorum;
 import io.gofka.node.config.LoginKeys;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 import io.gofka.platform.config.SecurityProtocol;
 import java.util.List;
@@ -195,6 +195,8 @@ final class BitnamiImage {
         new Setting(NodeConfigReader.KAFKA + name, value, DEFAULT, Setting.Form.YAML));
   }
 
-/** Whether a variable with Bitnami's prefix has made the setting. */
-static boolean hasSet(Setting setting) { return setting.where().variable().filter(name -> name.startsWith(PREFIX)).isPresent(); }
+  /** Whether a variable with Bitnami's prefix has made the setting. */
+  static boolean hasSet(Setting setting) {
+    return setting.where().variable().filter(name -> name.startsWith(PREFIX)).isPresent();
+  }
 }

@@ -1,11 +1,11 @@
 package io.gofka.node.config.environment;
 
-import io.gofka.node.config.Origin;
 import static io.gofka.node.config.LoginSettings.DEFAULT_PASSWORD;
 
 import io.gofka.node.config.GivenSettings;
 import io.gofka.node.config.LoginKeys;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 import io.gofka.platform.config.JaasModule;
 import io.gofka.platform.config.SecurityProtocol;

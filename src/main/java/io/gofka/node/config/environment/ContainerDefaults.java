@@ -1,6 +1,5 @@
 package io.gofka.node.config.environment;
 
-import io.gofka.node.config.Origin;
 import static io.gofka.node.config.GivenSettings.ADVERTISED;
 import static io.gofka.node.config.GivenSettings.CONTROLLER_NAMES;
 import static io.gofka.node.config.GivenSettings.LISTENERS;
@@ -12,6 +11,7 @@ import io.gofka.node.config.ImageListener;
 import io.gofka.node.config.KafkaQuorum;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +61,7 @@ final class ContainerDefaults {
     String place = environment.place("/etc/gofka/cluster-file.yaml");
     if (inContainer() && Environment.exists(place)) {
       given.putIfAbsent(
-          new Setting(NodeKeys.CLUSTER_FILE.name(), place, Origin.DEFAULT, Setting.Form.YAML));
+          new Setting(NodeKeys.CLUSTER_FILE.name(), place, Origin.byDefault(), Setting.Form.YAML));
     }
   }
 
@@ -117,6 +117,6 @@ final class ContainerDefaults {
 
   private void putDefault(String name, String value) {
     given.putIfAbsent(
-        new Setting(NodeConfigReader.KAFKA + name, value, Origin.DEFAULT, Setting.Form.YAML));
+        new Setting(NodeConfigReader.KAFKA + name, value, Origin.byDefault(), Setting.Form.YAML));
   }
 }

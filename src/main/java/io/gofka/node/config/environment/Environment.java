@@ -1,8 +1,8 @@
 package io.gofka.node.config.environment;
 
-import io.gofka.node.config.Origin;
 import io.gofka.node.config.GivenSettings;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 import io.gofka.node.config.file.FileSettings;
 import java.nio.file.Files;

@@ -168,7 +168,11 @@ public final class EnvironmentSettings {
   private void readClusterId() {
     String key = NodeKeys.CLUSTER_ID.name();
     if (given.kafka(KafkaQuorum.ROLES).isPresent()
-        && given.find(key).flatMap(it -> it.where().variable()).filter(name -> name.endsWith("SERVER_CLUSTER_ID")).isEmpty()) {
+        && given
+            .find(key)
+            .flatMap(it -> it.where().variable())
+            .filter(name -> name.endsWith("SERVER_CLUSTER_ID"))
+            .isEmpty()) {
       environment.get(CLUSTER_ID).ifPresent(id -> given.put(id.sets(key, id.value())));
     }
   }

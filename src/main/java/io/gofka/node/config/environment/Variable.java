@@ -1,7 +1,7 @@
 package io.gofka.node.config.environment;
 
-import io.gofka.node.config.Origin;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 
 /**

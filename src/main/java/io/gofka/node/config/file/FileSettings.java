@@ -1,7 +1,7 @@
 package io.gofka.node.config.file;
 
-import io.gofka.node.config.Origin;
 import io.gofka.node.config.Mistake;
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 import java.io.IOException;
 import java.io.InputStream;

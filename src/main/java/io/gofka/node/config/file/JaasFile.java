@@ -1,10 +1,10 @@
 package io.gofka.node.config.file;
 
-import io.gofka.node.config.Origin;
 import io.gofka.node.config.HomeDirectory;
 import io.gofka.node.config.LoginKeys;
 import io.gofka.node.config.Mistake;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 import io.gofka.platform.config.JaasModule;
 import io.gofka.platform.config.JaasText;
@@ -56,7 +56,11 @@ public final class JaasFile {
         .filter(path -> !path.isBlank())
         .map(
             path ->
-                new Setting(LoginKeys.JAAS_FILE.name(), path, new Origin.Other("-D" + PROPERTY), Setting.Form.YAML));
+                new Setting(
+                    LoginKeys.JAAS_FILE.name(),
+                    path,
+                    new Origin.Other("-D" + PROPERTY),
+                    Setting.Form.YAML));
   }
 
   /** Adds the settings of the file that one of these names. */

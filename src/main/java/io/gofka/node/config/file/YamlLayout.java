@@ -1,9 +1,9 @@
 package io.gofka.node.config.file;
 
-import io.gofka.node.config.Origin;
 import io.gofka.node.config.Mistake;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.Origin;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigKey;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.gofka.node.config.file;
 
-import io.gofka.node.config.Origin;
 import io.gofka.node.config.HomeDirectory;
 import io.gofka.node.config.Mistake;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 import io.gofka.node.config.SettingCheck;
 import java.io.StringReader;
@@ -59,7 +59,8 @@ final class YamlSettings {
               .orElseGet(
                   () ->
                       Mistake.inFile(
-                          new Origin.Line(file, line), "this is not YAML: " + noYaml.getProblem())));
+                          new Origin.Line(file, line),
+                          "this is not YAML: " + noYaml.getProblem())));
     } catch (YAMLException noYaml) {
       String problem = noYaml.getMessage().lines().findFirst().orElse("");
       mistakes.add(Mistake.inFile(new Origin.Other(file), "this is not YAML: " + problem));

@@ -72,6 +72,9 @@ class NodeThreadsTest {
     System.gc();
 
     Contexts.runAs(verticle, () -> pool.executeBlocking(begun::tryComplete));
+    Contexts.runAs(
+        verticle,
+        () -> vertx.createSharedWorkerExecutor("late").executeBlocking(begun::tryComplete));
 
     await(vertx.close());
     assertFalse(begun.future().isComplete());

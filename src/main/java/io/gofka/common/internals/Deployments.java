@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.impl.ContextBuilderImpl;
 import io.vertx.core.impl.ResourceHook;
 import io.vertx.core.internal.CloseFuture;
@@ -34,8 +35,8 @@ public final class Deployments {
   }
 
   /**
-   * Keeps closed resources as long as their context. A {@code WorkerExecutor} refers to its pool
-   * weakly, and would throw in a late callback once the garbage collector has run.
+   * Lets a late callback find a closed resource, instead of none. A {@code WorkerExecutor} throws
+   * if its pool was refused here, or if the garbage collector has taken the closed pool.
    */
   private static final class Resources extends CloseFuture {
     @SuppressWarnings("ModifiedButNotUsed")
@@ -43,10 +44,14 @@ public final class Deployments {
 
     @Override
     public synchronized boolean add(Closeable hook) {
-      if (hook instanceof ResourceHook) {
-        kept.add(hook);
+      if (!(hook instanceof ResourceHook)) {
+        return super.add(hook);
       }
-      return super.add(hook);
+      kept.add(hook);
+      if (!super.add(hook)) {
+        hook.close(Promise.promise());
+      }
+      return true;
     }
 
     @Override

@@ -22,7 +22,10 @@ final class FaultSequence {
           new Steps("two quick elections", FaultSequence::twoQuickElections),
           new Steps("late and early batches", FaultSequence::lateAndEarlyBatches),
           new Steps("election during a confirmation", FaultSequence::electionDuringAConfirmation),
-          new Steps("restart of the successor", FaultSequence::restartOfTheSuccessor));
+          new Steps("restart of the successor", FaultSequence::restartOfTheSuccessor),
+          new Steps("return of a coordinator", FaultSequence::returnOfACoordinator),
+          new Steps("jump of a coordinator's clock", FaultSequence::jumpOfACoordinatorsClock),
+          new Steps("torn batches", FaultSequence::tornBatches));
 
   private final SequenceWorkload cluster;
 
@@ -167,6 +170,43 @@ final class FaultSequence {
     for (int i = 0; i < 5; i++) {
       cluster.passSessions(1);
       cluster.requireUnconfirmed(first);
+    }
+  }
+
+  /** The first coordinator must not tell its old offset, before or after it leads again. */
+  private void returnOfACoordinator() {
+    var group = new SequenceGroup(cluster);
+    SimulatedBroker former = group.coordinator();
+    group.commit();
+    cluster.disconnectFromController(former);
+    cluster.await("another coordinator", () -> group.coordinator() != former);
+    group.commit();
+    group.tryFetch(former);
+
+    cluster.reconnectAll();
+    group.awaitFullIsr();
+    cluster.disconnectFromController(group.coordinator());
+    cluster.await("the return", () -> group.coordinator() == former);
+    group.fetch();
+  }
+
+  /** The jump is longer than the offsets' retention of an hour. */
+  private void jumpOfACoordinatorsClock() {
+    var group = new SequenceGroup(cluster);
+    group.coordinator().setWallClockError(-ReplicationWorkload.MAX_WALL_CLOCK_ERROR_MS);
+    group.commit();
+    group.coordinator().setWallClockError(ReplicationWorkload.MAX_WALL_CLOCK_ERROR_MS);
+    cluster.passSessions(20);
+    group.fetch();
+  }
+
+  /** A power failure may keep the header of a large batch, and lose some of its records. */
+  private void tornBatches() {
+    for (int i = 0; i < 5; i++) {
+      cluster.writeLarge(first);
+      cluster.losePower(second);
+      cluster.await("the restart", second::isActive);
+      cluster.awaitIsrSize(3);
     }
   }
 }

@@ -158,6 +158,11 @@ final class Invariants {
 
   /** What is committed stays where it is, unless a snapshot stands for it. */
   private void checkTruncation(SimulatedNode node, ReplicaLog log, long from, long covered) {
+    // §5.2: a log that agrees with a snapshot stays, since its later entries may be acknowledged.
+    if (from <= covered && log.has(covered) && log.chain(covered) == history.chain(covered)) {
+      throw new Violation(
+          "a log that agrees with the snapshot stays", node.name() + " truncates from " + from);
+    }
     long first = Math.max(Math.max(from, covered + 1), log.first());
     if (log.has(first) && first < history.end() && log.chain(first) == history.chain(first)) {
       throw new Violation(

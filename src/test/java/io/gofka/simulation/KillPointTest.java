@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A crash before and after every effect of twelve scenarios: see {@link KillPoints}. */
+/** A crash before and after every effect of each scenario: see {@link KillPoints}. */
 @InCi
 @ExtendWith(QuietLogs.class)
 class KillPointTest {
@@ -21,7 +21,7 @@ class KillPointTest {
   @Test
   void quorumSurvivesACrashAtEveryEffectOfEveryScenario() {
     List<Scenario> scenarios = Scenario.all();
-    assertEquals(12, scenarios.size());
+    assertEquals(14, scenarios.size());
     AtomicLong runs = new AtomicLong();
     for (Scenario scenario : scenarios) {
       KillPoints.Run whole = KillPoints.run(scenario, -1, SimulatedStorage.Kept.ALL);

@@ -69,27 +69,20 @@ final class KillPoints {
     liveness.requireConvergence("at the end");
   }
 
-  /**
-   * What the first of all these runs finds that finds something, of one scenario after the other;
-   * empty when none does.
-   */
-  static String firstFailure() {
-    for (Scenario scenario : Scenario.all()) {
-      Run whole = run(scenario, -1, SimulatedStorage.Kept.ALL);
-      if (whole.violation().isPresent()) {
-        return scenario.name() + ": " + whole.violation().get().getMessage();
-      }
-      for (long killAt = 0; killAt < whole.effects(); killAt++) {
-        for (SimulatedStorage.Kept kept : SimulatedStorage.Kept.values()) {
-          Run run = run(scenario, killAt, kept);
-          if (run.violation().isPresent()) {
-            return "%s, killed at %d: %s"
-                .formatted(scenario.name(), killAt, run.violation().get().getMessage());
-          }
+  /** Runs a scenario with each kill point, and throws the first violation. */
+  static void check(Scenario scenario) {
+    long effects = run(scenario, -1, SimulatedStorage.Kept.ALL).effects();
+    for (long killAt = -1; killAt < effects; killAt++) {
+      for (SimulatedStorage.Kept kept : SimulatedStorage.Kept.values()) {
+        Run run = run(scenario, killAt, kept);
+        if (run.violation().isPresent()) {
+          throw run.violation().get();
+        }
+        if (!run.hadUnsynced()) {
+          break;
         }
       }
     }
-    return "";
   }
 
   private static void restart(Cluster cluster) {

@@ -61,7 +61,7 @@ final class MetadataMutants {
               "a snapshot without the producer ids that were given out",
               "metadata/record/MetadataSnapshot.java",
               "if (image.nextProducerId() > 0) {",
-              "if (image.nextProducerId() > 100_000_000) {"));
+              "if (false) {"));
 
   static final List<Mutant> BROKERS =
       List.of(

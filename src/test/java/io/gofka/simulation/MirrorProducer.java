@@ -1,6 +1,7 @@
 package io.gofka.simulation;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProducerIds;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.Batches;
@@ -106,6 +107,10 @@ final class MirrorProducer {
 
   private void onAnswer(AppendResult result, String key, int blackouts) {
     if (result.error() == ErrorCode.NONE || result.error() == ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
+      if (id < ProducerIds.FIRST_HIGH_ID) {
+        throw new Violation(
+            "no producer writes with an id that the source may have used", toString());
+      }
       workload.invariants().onAcknowledged(result.partition(), key, blackouts);
       acknowledged++;
       sequence++;

@@ -158,9 +158,9 @@ final class ReplicationMutants {
               "state.partitionEpoch(),"),
           new Mutant(
               "a broker that may have lost the end of its logs stays eligible",
-              "metadata/decision/BrokerRegistration.java",
-              "return state.isr().contains(id) || state.elr().contains(id)\n",
-              "return state.isr().contains(-id)\n"),
+              "metadata/decision/PartitionChange.java",
+              "uncleanlyRestarted.test(id) || ",
+              ""),
           new Mutant(
               "any live replica may lead",
               "metadata/decision/PartitionChange.java",

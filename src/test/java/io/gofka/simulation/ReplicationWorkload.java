@@ -33,7 +33,7 @@ class ReplicationWorkload extends MetadataWorkload {
   static final int PARTITIONS = 2;
 
   /** By so much a wall clock may be wrong. */
-  private static final long MAX_WALL_CLOCK_ERROR_MS = 3_600_000;
+  static final long MAX_WALL_CLOCK_ERROR_MS = 3_600_000;
 
   private final World world;
   private final Map<SimulatedBroker, SimulatedReplicas> replicas = new HashMap<>();

@@ -107,7 +107,23 @@ record Scenario(String name, int nodes, int voters, List<Step> steps) {
                 Stage::pass,
                 Stage::askOneOtherFollower,
                 Stage::heal,
-                Stage::commands)));
+                Stage::commands)),
+        new Scenario(
+            "a change of voters by a leader that was cut off is replaced",
+            3,
+            3,
+            List.of(
+                Stage::commands,
+                Stage::isolateLeaderAndRemoveIt,
+                Stage::pass,
+                Stage::heal,
+                Stage::commands,
+                Stage::commands)),
+        new Scenario(
+            "the leadership is offered to a follower that was cut off",
+            5,
+            5,
+            List.of(Stage::oneCommand, Stage::handOverInVain, Stage::requireProgress)));
   }
 
   /** A quorum in which it happens. */
@@ -229,6 +245,21 @@ record Scenario(String name, int nodes, int voters, List<Step> steps) {
 
     private void handOver() {
       cluster.leader().ifPresent(leader -> leader.transferLeadership(Optional.empty()));
+    }
+
+    private void handOverInVain() {
+      Optional<String> successor = follower().map(SimulatedNode::name);
+      isolateFollower();
+      cluster.leader().ifPresent(leader -> leader.transferLeadership(successor));
+    }
+
+    private void requireProgress() {
+      new Liveness(cluster).requireProgress("before the healing");
+    }
+
+    private void isolateLeaderAndRemoveIt() {
+      cluster.leader().ifPresent(this::isolate);
+      removeLeader();
     }
 
     private void addVoter() {

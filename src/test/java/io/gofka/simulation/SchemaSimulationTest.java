@@ -42,6 +42,6 @@ class SchemaSimulationTest {
   void changeThatIsAppendedAtAnyOffsetIsFound() {
     String finding = new MutantHunt(Hunter.SCHEMAS).find(SchemaMutants.all().get(0));
 
-    assertTrue(finding.startsWith("seed"), finding);
+    assertTrue(finding.startsWith("an id never means two schemas"), finding);
   }
 }

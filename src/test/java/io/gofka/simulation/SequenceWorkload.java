@@ -130,6 +130,11 @@ final class SequenceWorkload extends ReplicationWorkload {
     require(ErrorCode.NONE, write(leader, -1, batch()));
   }
 
+  /** A committed batch that just fits into the smallest segments. */
+  void writeLarge(SimulatedBroker leader) {
+    require(ErrorCode.NONE, write(leader, -1, batch("v".repeat(2_500))));
+  }
+
   /** With {@code acks=1}. */
   void writeLocally(SimulatedBroker leader) {
     require(ErrorCode.NONE, write(leader, 1, batch()));
@@ -151,11 +156,15 @@ final class SequenceWorkload extends ReplicationWorkload {
   }
 
   private RecordBatchBuilder batch() {
+    return batch("v");
+  }
+
+  private RecordBatchBuilder batch(String prefix) {
     return new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT)
         .add(
             dataClients().machine().timestampMs(),
             Optional.empty(),
-            Optional.of(Batches.utf8("v" + nextValue++)));
+            Optional.of(Batches.utf8(prefix + nextValue++)));
   }
 
   private AppendResult write(SimulatedBroker leader, int acks, RecordBatchBuilder batch) {

@@ -18,11 +18,6 @@ final class TransactionMutants {
               "firstSafeProducerId = nextProducerId;",
               ""),
           new Mutant(
-              "an unclean restart without ELR counts as losing no epochs",
-              "metadata/record/ImageUpdate.java",
-              "(after.hasLeader() && !isFailover)",
-              "false"),
-          new Mutant(
               "the end of a transaction gives an epoch that may have been lost",
               COORDINATOR,
               "hasNoEpochToGive(metadata) && newId.isEmpty()",

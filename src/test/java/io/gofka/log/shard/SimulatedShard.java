@@ -65,7 +65,7 @@ public final class SimulatedShard {
   /**
    * A batch in a log.
    *
-   * @param crc over all but offset and epoch
+   * @param crc computed over all but offset and epoch, so that damaged records show
    */
   public record Batch(
       long baseOffset,
@@ -80,7 +80,7 @@ public final class SimulatedShard {
           batch.baseOffset(),
           batch.nextOffset(),
           batch.partitionLeaderEpoch(),
-          batch.crc(),
+          batch.computedCrc(),
           batch.producerId(),
           batch.producerEpoch(),
           batch.baseSequence());

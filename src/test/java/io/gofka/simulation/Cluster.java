@@ -38,6 +38,7 @@ final class Cluster {
   private FaultMix.DiskPace pace;
   private Optional<SimulatedNode> failingDisk = Optional.empty();
   private long lastSent;
+  private long stalledUntilMicros;
 
   /**
    * @param workload what it agrees about
@@ -198,7 +199,15 @@ final class Cluster {
     pace = FaultMix.DiskPace.quick();
   }
 
+  /** Syncs that begin before this time end at it. */
+  void stallDisksUntil(long micros) {
+    stalledUntilMicros = micros;
+  }
+
   long syncMicros(SimulatedNode node) {
+    if (world.nowMicros() < stalledUntilMicros) {
+      return stalledUntilMicros - world.nowMicros();
+    }
     boolean slow = world.nowMicros() < slowUntil[node.index()] || world.chance(pace.stall());
     return world.about(slow ? pace.stallMicros() : pace.syncMicros());
   }

@@ -25,7 +25,9 @@ final class FaultSequence {
           new Steps("restart of the successor", FaultSequence::restartOfTheSuccessor),
           new Steps("return of a coordinator", FaultSequence::returnOfACoordinator),
           new Steps("jump of a coordinator's clock", FaultSequence::jumpOfACoordinatorsClock),
-          new Steps("torn batches", FaultSequence::tornBatches));
+          new Steps("torn batches", FaultSequence::tornBatches),
+          new Steps("heartbeat during a fencing", FaultSequence::heartbeatDuringAFencing),
+          new Steps("power failure beside a kill", FaultSequence::powerFailureBesideAKill));
 
   private final SequenceWorkload cluster;
 
@@ -203,10 +205,34 @@ final class FaultSequence {
   /** A power failure may keep the header of a large batch, and lose some of its records. */
   private void tornBatches() {
     for (int i = 0; i < 5; i++) {
-      cluster.writeLarge(first);
+      for (int batches = 0; batches < 4; batches++) {
+        cluster.writeLarge(first);
+      }
       cluster.losePower(second);
       cluster.await("the restart", second::isActive);
       cluster.awaitIsrSize(3);
     }
+  }
+
+  /** The broker returns while its fencing waits for the controller's disk. */
+  private void heartbeatDuringAFencing() {
+    cluster.stallControllerDisk(8);
+    cluster.disconnectFromController(first);
+    cluster.passSessions(5);
+    cluster.reconnectAll();
+    cluster.passSessions(4);
+  }
+
+  /** Only the killed broker surely has all records, so the partition must wait for it. */
+  private void powerFailureBesideAKill() {
+    for (int i = 0; i < 5; i++) {
+      cluster.writeCommitted(first);
+    }
+    third.keepOff();
+    cluster.crash(third);
+    cluster.losePower(first);
+    cluster.losePower(second);
+    cluster.passSessions(10);
+    third.switchOn();
   }
 }

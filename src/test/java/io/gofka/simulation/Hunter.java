@@ -15,6 +15,8 @@ import java.util.function.LongConsumer;
 public enum Hunter implements LongConsumer {
   STREAMS,
   RAFT,
+  /** Its seeds take the scenarios in turn. */
+  KILL_POINTS,
   METADATA,
   FORMATION,
   REPLICATION,
@@ -33,7 +35,8 @@ public enum Hunter implements LongConsumer {
   List<Mutant> mutants() {
     return switch (this) {
       case STREAMS -> StreamsMutants.all();
-      case RAFT -> RaftMutants.all();
+      case RAFT -> RaftMutants.amongRandomFaults();
+      case KILL_POINTS -> RaftMutants.AT_KILL_POINTS;
       case METADATA -> MetadataMutants.all();
       case FORMATION -> FormationMutants.all();
       case REPLICATION -> ReplicationMutants.all();
@@ -65,6 +68,7 @@ public enum Hunter implements LongConsumer {
           RaftSimulation.run(seed, false).check();
         }
       }
+      case KILL_POINTS -> KillPoints.check(Scenario.all().get(Math.floorMod(seed, maxSeeds())));
       case FORMATION -> FormationSimulation.run(seed, false).check();
       case REPLICATION, GROUPS -> {
         FaultSequence.run(seed, false).check();
@@ -92,14 +96,18 @@ public enum Hunter implements LongConsumer {
 
   /** Seeds of a formation are cheap, and few of them have three competing attempts. */
   int maxSeeds() {
-    return this == FORMATION ? 20_000 : 500;
+    return switch (this) {
+      case FORMATION -> 20_000;
+      case KILL_POINTS -> Scenario.all().size();
+      default -> 500;
+    };
   }
 
   /** The packages below {@code io.gofka} that could hold on to a mutated class. */
   Set<String> packages() {
     return switch (this) {
       case STREAMS -> Set.of("simulation", "streams");
-      case RAFT, METADATA, FORMATION -> Set.of("simulation", "metadata");
+      case RAFT, KILL_POINTS, METADATA, FORMATION -> Set.of("simulation", "metadata");
       case BALANCING -> Set.of("simulation", "metadata", "tools.balance", "balancing");
       case BUCKET_OWNERS -> Set.of("simulation", "metadata", "log", "node.recovery");
       default -> Set.of("simulation", "metadata", "log", "coordinator", "broker", "mirror");

@@ -1,10 +1,11 @@
 package io.gofka.simulation;
 
+import io.gofka.metadata.raft.core.RaftEffect;
 import java.util.Optional;
 
 /**
- * Kills a node before each effect that any node of a scenario carries out (which is also after each
- * one), one run for each; the killed node keeps all, nothing or a part of what it had not synced.
+ * Kills a node before each effect that any node of a scenario carries out, and after each write,
+ * one run for each; the killed node keeps all, nothing or a part of what it had not synced.
  * Whatever the point, no invariant breaks, and the quorum goes on.
  */
 final class KillPoints {
@@ -34,7 +35,8 @@ final class KillPoints {
     boolean[] hadUnsynced = {false};
     cluster.killer(
         (node, effect, before) -> {
-          if (!before || effects[0]++ != killAt) {
+          boolean isKillPoint = before || effect instanceof RaftEffect.Persist;
+          if (!isKillPoint || effects[0]++ != killAt) {
             return false;
           }
           hadUnsynced[0] = node.disk().hasUnsynced();

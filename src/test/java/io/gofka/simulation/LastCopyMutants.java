@@ -28,11 +28,6 @@ final class LastCopyMutants {
             "log -> !best.isPrefixOf(log)",
             "log -> !best.equals(log)"),
         new Mutant(
-            "last copy: a power failure counts as a kill",
-            CHECK,
-            "file.bootId().equals(bootId)",
-            "file.bootId().isPresent()"),
-        new Mutant(
             "last copy: a short log counts as whole",
             CHECK,
             "return isShort && (",

@@ -66,11 +66,6 @@ final class MetadataMutants {
   static final List<Mutant> BROKERS =
       List.of(
           new Mutant(
-              "a broker is told to serve although its fencing is decided",
-              "metadata/controller/BrokerLiveness.java",
-              "fenced || fencing,",
-              "fenced,"),
-          new Mutant(
               "a broker is told to serve before it is unfenced",
               "metadata/controller/BrokerLiveness.java",
               "fenced || fencing,",

@@ -169,12 +169,7 @@ final class RaftMutants {
               "a lost append is not noticed",
               "metadata/raft/core/Progress.java",
               "return mode == Mode.REPLICATE || rejected.prevIndex() == next - 1;",
-              "return mode == Mode.PROBE && rejected.prevIndex() == next - 1;"),
-          new Mutant(
-              "an acknowledgement is owed for ever",
-              "metadata/raft/core/LogReceiver.java",
-              "acknowledgementOwed = true;",
-              "acknowledgementOwed = false;"));
+              "return mode == Mode.PROBE && rejected.prevIndex() == next - 1;"));
 
   static final List<Mutant> SNAPSHOTS =
       List.of(
@@ -232,11 +227,6 @@ final class RaftMutants {
               "state.active() && !resigning && state.log.votersIndex() <= state.commitIndex();",
               "!resigning && state.log.votersIndex() <= state.commitIndex();"),
           new Mutant(
-              "a configuration stays although its entry is truncated",
-              "metadata/raft/core/RaftLog.java",
-              "configurations.tailMap(index, true).clear();",
-              ""),
-          new Mutant(
               "a read before the leader has committed in its term",
               "metadata/raft/core/Leader.java",
               "if (!state.active()) {\n      state.out.add(new RaftEffect.ReadFailed(id));",
@@ -252,17 +242,31 @@ final class RaftMutants {
               "return round;",
               "return round - 1;"),
           new Mutant(
-              "a handover without success never ends",
-              "metadata/raft/core/LeadershipTransfer.java",
-              "if (nowMs >= deadlineMs) {",
-              "if (nowMs < 0) {"),
-          new Mutant(
               "votes of strangers count",
               "metadata/raft/core/Election.java",
               "&& voter.isVotedBy(from, reply.formed())",
               ""));
 
-  static List<Mutant> all() {
+  /** These need a {@link Scenario}: random faults rarely show them. */
+  static final List<Mutant> AT_KILL_POINTS =
+      List.of(
+          new Mutant(
+              "a configuration stays although its entry is truncated",
+              "metadata/raft/core/RaftLog.java",
+              "configurations.tailMap(index, true).clear();",
+              ""),
+          new Mutant(
+              "a handover without success never ends",
+              "metadata/raft/core/LeadershipTransfer.java",
+              "if (nowMs >= deadlineMs) {",
+              "if (nowMs < 0) {"),
+          new Mutant(
+              "an acknowledgement is owed for ever",
+              "metadata/raft/core/LogReceiver.java",
+              "acknowledgementOwed = true;",
+              "acknowledgementOwed = false;"));
+
+  static List<Mutant> amongRandomFaults() {
     return List.of(DURABILITY, ELECTION, REPLICATION, SNAPSHOTS, MEMBERSHIP_AND_READS).stream()
         .flatMap(List::stream)
         .toList();

@@ -119,6 +119,11 @@ final class ReplicationMutants {
               "if (batch.partitionLeaderEpoch() == log.latestEpoch() && log.highWatermark() < 0) {\n"
                   + "log.producers().appended(batch, timestampMs).ifPresent(segment::onAborted);}"),
           new Mutant(
+              "a power failure counts as a kill",
+              "log/report/StartCheck.java",
+              "file.bootId().equals(bootId)",
+              "file.bootId().isPresent()"),
+          new Mutant(
               "what a crash has left behind is not checked",
               "log/segment/BatchScanner.java",
               "return crc.getValue() == expected;",
@@ -161,6 +166,11 @@ final class ReplicationMutants {
               "metadata/decision/PartitionChange.java",
               "uncleanlyRestarted.test(id) || ",
               ""),
+          new Mutant(
+              "a broker is told to serve although its fencing is decided",
+              "metadata/controller/BrokerLiveness.java",
+              "fenced || fencing,",
+              "fenced,"),
           new Mutant(
               "any live replica may lead",
               "metadata/decision/PartitionChange.java",

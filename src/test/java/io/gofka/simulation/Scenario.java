@@ -21,7 +21,10 @@ record Scenario(String name, int nodes, int voters, List<Step> steps) {
   static List<Scenario> all() {
     return List.of(
         new Scenario(
-            "a quorum forms and takes commands", 3, 3, List.of(Stage::commands, Stage::commands)),
+            "a quorum forms and takes commands",
+            3,
+            3,
+            List.of(Stage::commands, Stage::commands, Stage::requirePromptCommit)),
         new Scenario("a quorum of one", 1, 1, List.of(Stage::commands, Stage::commands)),
         new Scenario(
             "the leader dies and another takes over",
@@ -251,6 +254,19 @@ record Scenario(String name, int nodes, int voters, List<Step> steps) {
       Optional<String> successor = follower().map(SimulatedNode::name);
       isolateFollower();
       cluster.leader().ifPresent(leader -> leader.transferLeadership(successor));
+    }
+
+    /** In a quorum without faults, a commit doesn't wait for the next heartbeat. */
+    private void requirePromptCommit() {
+      long before = cluster.invariants().committedEnd();
+      boolean isLed = cluster.leader().isPresent();
+      oneCommand();
+      world.runUntil(world.nowMicros() + 30 * World.MILLIS);
+      if (isLed
+          && cluster.nodes().stream().allMatch(SimulatedNode::isUp)
+          && cluster.invariants().committedEnd() == before) {
+        throw new Violation("a command is committed at once", "entry " + before + " waits");
+      }
     }
 
     private void requireProgress() {

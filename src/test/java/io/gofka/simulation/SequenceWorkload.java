@@ -103,6 +103,10 @@ final class SequenceWorkload extends ReplicationWorkload {
     disconnect(broker, cluster().nodes().get(0));
   }
 
+  void stallControllerDisk(int sessions) {
+    cluster().stallDisksUntil(world.nowMicros() + sessions * sessionMicros());
+  }
+
   void reconnectAll() {
     cluster().network().heal();
   }

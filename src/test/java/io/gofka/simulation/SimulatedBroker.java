@@ -7,6 +7,7 @@ import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.metadata.command.RegisterBroker;
+import io.gofka.metadata.controller.BrokerLiveness;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.BrokerSecurity;
@@ -18,6 +19,7 @@ import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.Snapshot;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +60,9 @@ final class SimulatedBroker extends SimulatedProcess {
   private long lastFedOffset = Long.MAX_VALUE;
   private long beats;
   private long lastBeatHeard;
+
+  /** When it sent the last heartbeat that was answered as unfenced, or else its first heartbeat. */
+  private OptionalLong grantedMs = OptionalLong.empty();
 
   SimulatedBroker(MetadataWorkload workload, int index, String name, NodeClock clock) {
     super(workload.cluster().world(), index, name, clock);
@@ -140,12 +145,14 @@ final class SimulatedBroker extends SimulatedProcess {
     services = new MetadataServices(workload, this);
     services.start();
     lease = BrokerLease.NONE;
+    grantedMs = OptionalLong.empty();
     services
         .bus()
         .listen(
             ImageAddresses.BROKER_LEASE,
             announced -> {
               lease = announced;
+              checkLeaseEnd();
               workload.agreed().checkLease(this);
             });
     services.bus().serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status()));
@@ -249,6 +256,8 @@ final class SimulatedBroker extends SimulatedProcess {
   private Future<BrokerHeartbeat.Reply> sendHeartbeat(BrokerHeartbeat heartbeat) {
     trace("is %s, sends %s", lifecycle.state(), heartbeat);
     long number = ++beats;
+    long sentMs = nowMs();
+    grantedMs = OptionalLong.of(grantedMs.orElse(sentMs));
     Future<BrokerHeartbeat.Reply> answer =
         services.askLeader(
             there -> {
@@ -257,12 +266,49 @@ final class SimulatedBroker extends SimulatedProcess {
                     new ApiException(ErrorCode.NETWORK_EXCEPTION, "its stream has ended"));
               }
               lastBeatHeard = number;
-              return there.request(CommandAddresses.BROKER_HEARTBEAT, heartbeat);
+              return deliver(heartbeat, there);
             },
             workload.lifecycleSettings().sessionTimeoutMs());
     return answer
-        .onSuccess(reply -> trace("is %s, gets %s", lifecycle.state(), reply))
+        .onSuccess(
+            reply -> {
+              trace("is %s, gets %s", lifecycle.state(), reply);
+              if (!reply.fenced()) {
+                grantedMs = OptionalLong.of(Math.max(sentMs, grantedMs.orElse(sentMs)));
+              }
+            })
         .onFailure(cause -> trace("is %s, gets %s", lifecycle.state(), cause));
+  }
+
+  private Future<BrokerHeartbeat.Reply> deliver(BrokerHeartbeat heartbeat, Bus controller) {
+    List<SimulatedNode> nodes = workload.cluster().nodes();
+    long latestTerm = nodes.stream().mapToLong(SimulatedNode::ledTerm).max().orElseThrow();
+    SimulatedNode asked =
+        nodes.stream()
+            .filter(
+                node ->
+                    node.isUp() && SimulatedController.of(node).services().bus().equals(controller))
+            .findAny()
+            .orElseThrow();
+    return controller
+        .request(CommandAddresses.BROKER_HEARTBEAT, heartbeat)
+        .onSuccess(
+            reply -> {
+              if (asked.ledTerm() < latestTerm) {
+                throw new Violation(
+                    "a replaced controller answers no heartbeat",
+                    asked.name() + " answers during term " + latestTerm);
+              }
+            });
+  }
+
+  private void checkLeaseEnd() {
+    long endMs = grantedMs.orElse(nowMs()) + BrokerLiveness.leaseMs(workload.sessionTimeoutMs());
+    if (!lease.isOver(endMs)) {
+      throw new Violation(
+          "a lease counts from the sending of a heartbeat",
+          name() + " has " + lease + " beyond " + endMs);
+    }
   }
 
   // How it follows the metadata: it asks again and again for what comes next.

@@ -151,6 +151,17 @@ final class MirrorHistory {
   void onSynced(TopicIdPartition id, int epoch) {
     if (workload.agreed().image().topic(id.topicId()).isPresent()) {
       logs.get(id).syncedOn.putIfAbsent(epoch, state(id).isr());
+      if (state(id).leaderEpoch() == epoch && logs.get(id).endedAt < 0) {
+        for (int replica : state(id).isr()) {
+          requireSynced(workload.broker(replica).orElseThrow(), id, logs.get(id).committedEnd);
+        }
+      }
+    }
+  }
+
+  private void requireSynced(SimulatedBroker broker, TopicIdPartition id, long offset) {
+    if (workload.replicas(broker).filter(it -> it.shard().hasUnsyncedBelow(id, offset)).isPresent()) {
+      throw new Violation("a partition ends when its ISR has synced", "%s: %s hasn't synced up to %d".formatted(id, broker.name(), offset));
     }
   }
 

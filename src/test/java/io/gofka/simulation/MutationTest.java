@@ -1,5 +1,6 @@
 package io.gofka.simulation;
 
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -27,6 +28,14 @@ class MutationTest {
     assertTrue(mutants.size() >= 30, mutants.size() + " mutants");
     mutants.forEach(Mutant::source);
     assertEquals(mutants.size(), mutants.stream().map(Mutant::bug).distinct().count());
+  }
+
+  @Test
+  void everyMutantHasAStoredSeed() {
+    Set<String> stored = MutantSeeds.read().keySet();
+    if (!Boolean.getBoolean("gofka.rewrite")) {
+      assertEquals(List.of(), mutants.stream().map(Mutant::bug).filter(bug -> !stored.contains(bug)).toList(), "store their seeds: see \"Mutants\" in docs/testing.md");
+    }
   }
 
   @ParameterizedTest

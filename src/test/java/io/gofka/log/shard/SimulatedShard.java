@@ -247,6 +247,11 @@ public final class SimulatedShard {
     return log(partition).map(PartitionLog::logEndOffset).orElse(-1L);
   }
 
+  /** Whether the log has records below this offset that aren't synced. */
+  public boolean hasUnsyncedBelow(TopicIdPartition partition, long offset) {
+    return log(partition).filter(log -> log.flushedOffset() < Math.min(offset, log.logEndOffset())).isPresent();
+  }
+
   /** -1 when it has none. */
   public long lastStableOffset(TopicIdPartition partition) {
     return log(partition).map(PartitionLog::lastStableOffset).orElse(-1L);

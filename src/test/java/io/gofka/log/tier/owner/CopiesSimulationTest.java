@@ -263,7 +263,12 @@ public class CopiesSimulationTest {
       BucketCluster last = any(clusters.stream().filter(Run::isOriginal).toList());
       clusters.stream().filter(it -> it != last).toList().forEach(BucketCluster::abandon);
       last.claim();
-      pass(6 * DELAY_MICROS);
+      long claimedMicros = world.nowMicros();
+      pass(DELAY_MICROS / 10); // For deletions that are under way.
+      Set<String> uploads = bucket.uploads();
+      world.runUntil(claimedMicros + DELAY_MICROS);
+      assertTrue(bucket.uploads().containsAll(uploads), "after a claim, all objects wait again");
+      pass(5 * DELAY_MICROS);
       assertEquals("", last.owner(1).problem() + last.owner(2).problem());
       assertEquals(Map.of(), last.image.tiers().deletedFolders());
       assertTrue(bucket.keys().stream().filter(key -> key.startsWith(ID + "/marks/")).count() <= 2);

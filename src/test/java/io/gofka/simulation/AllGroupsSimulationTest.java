@@ -26,7 +26,7 @@ class AllGroupsSimulationTest {
   private static final Seeds SEEDS = Seeds.of(1, 2, 90).sharedBy(2).from(1);
   private static final int SEEDS_RUN_TWICE = 5;
 
-  /** These need not happen in fewer seeds than {@link #SEEDS_FOR_EVERYTHING}. */
+  /** These need not happen in CI's seeds. */
   private static final Set<Tally> RARE =
       EnumSet.of(
           Tally.MEMBER_FENCED,
@@ -36,8 +36,6 @@ class AllGroupsSimulationTest {
           Tally.OLD_COMMIT_REFUSED,
           Tally.DEAD_LETTER,
           Tally.SHARE_OFFSETS_CHANGED);
-
-  private static final int SEEDS_FOR_EVERYTHING = 30;
 
   @Test
   void groupsKeepTheirPromisesAmongFaults() {
@@ -50,7 +48,7 @@ class AllGroupsSimulationTest {
       List<Tally> missing =
           Stream.of(Tally.values())
               .filter(event -> !tallies.containsKey(event))
-              .filter(event -> SEEDS.count() >= SEEDS_FOR_EVERYTHING || !RARE.contains(event))
+              .filter(event -> !RARE.contains(event))
               .toList();
       assertEquals(List.of(), missing, "not all has happened");
       assertTrue(tallies.get(Tally.ACCEPTED) > 20L * SEEDS.count(), "hardly anything was accepted");
@@ -75,5 +73,12 @@ class AllGroupsSimulationTest {
           AllGroupsSimulation.run(seed, seed == 0).hash(),
           "seed " + seed);
     }
+  }
+
+  @Test
+  @InLongRuns
+  void rareSituationsAreReached() {
+    SeedResult.assertAllReached(
+        Tally.class, AllGroupsSimulation::run, result -> result.tallies().keySet(), 30);
   }
 }

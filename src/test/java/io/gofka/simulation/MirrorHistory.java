@@ -160,8 +160,13 @@ final class MirrorHistory {
   }
 
   private void requireSynced(SimulatedBroker broker, TopicIdPartition id, long offset) {
-    if (workload.replicas(broker).filter(it -> it.shard().hasUnsyncedBelow(id, offset)).isPresent()) {
-      throw new Violation("a partition ends when its ISR has synced", "%s: %s hasn't synced up to %d".formatted(id, broker.name(), offset));
+    if (workload
+        .replicas(broker)
+        .filter(it -> it.shard().hasUnsyncedBelow(id, offset))
+        .isPresent()) {
+      throw new Violation(
+          "a partition ends when its ISR has synced",
+          "%s: %s hasn't synced up to %d".formatted(id, broker.name(), offset));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.simulation.MirrorSimulation.Result;
 import io.gofka.simulation.MirrorWorkload.Situation;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -19,9 +20,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MirrorSimulationTest {
   private static final Seeds SEEDS = Seeds.of(1, 16, 90);
 
-  /** Within so many seeds, even the rarest situation is reached. */
-  private static final int SEEDS_FOR_ALL = 5_000;
-
   @Test
   void copyEqualsItsSourceAndPromotionLosesNothing() {
     List<Result> results = SeedResult.checkAll(SEEDS, MirrorSimulation::run);
@@ -33,13 +31,11 @@ class MirrorSimulationTest {
 
     if (SEEDS.isFullSample()) {
       Set<Situation> missed =
-          SEEDS.count() >= SEEDS_FOR_ALL
-              ? EnumSet.allOf(Situation.class)
-              : EnumSet.of(
-                  Situation.LOW_ID_REFUSED,
-                  Situation.FILLER,
-                  Situation.TRANSACTION_ABORTED,
-                  Situation.PLANNED_AND_COMPARED);
+          EnumSet.of(
+              Situation.LOW_ID_REFUSED,
+              Situation.FILLER,
+              Situation.TRANSACTION_ABORTED,
+              Situation.PLANNED_AND_COMPARED);
       missed.removeAll(reached.keySet());
       assertEquals(Set.of(), missed);
     }
@@ -49,5 +45,11 @@ class MirrorSimulationTest {
   @InCi
   void sameSeedIsTheSameRun() {
     assertEquals(MirrorSimulation.run(1, false).hash(), MirrorSimulation.run(1, true).hash());
+  }
+
+  @Test
+  @InLongRuns
+  void rareSituationsAreReached() {
+    SeedResult.assertAllReached(Situation.class, MirrorSimulation::run, Result::situations, 5_000);
   }
 }

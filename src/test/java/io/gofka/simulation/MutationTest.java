@@ -1,6 +1,5 @@
 package io.gofka.simulation;
 
-import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,10 @@ class MutationTest {
   void everyMutantHasAStoredSeed() {
     Set<String> stored = MutantSeeds.read().keySet();
     if (!Boolean.getBoolean("gofka.rewrite")) {
-      assertEquals(List.of(), mutants.stream().map(Mutant::bug).filter(bug -> !stored.contains(bug)).toList(), "store their seeds: see \"Mutants\" in docs/testing.md");
+      assertEquals(
+          List.of(),
+          mutants.stream().map(Mutant::bug).filter(bug -> !stored.contains(bug)).toList(),
+          "store their seeds: see \"Mutants\" in docs/testing.md");
     }
   }
 

@@ -19,9 +19,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class TierSimulationTest {
   private static final Seeds SEEDS = Seeds.of(1, 6, 150);
 
-  /** Within so many seeds, even the rarest situation is reached. */
-  private static final int SEEDS_FOR_ALL = 500;
-
   @Test
   void seedsThatFailedOnceDoSoNoMore() {
     SeedResult.checkAll(Seeds.kept("tier-seeds.txt"), TierSimulation::run);
@@ -38,12 +35,10 @@ class TierSimulationTest {
 
     if (SEEDS.isFullSample()) {
       Set<Situation> missed =
-          SEEDS.count() >= SEEDS_FOR_ALL
-              ? EnumSet.allOf(Situation.class)
-              : EnumSet.of(
-                  Situation.READ_FROM_THE_BUCKET,
-                  Situation.REPEATED_FROM_THE_BUCKET,
-                  Situation.FOLLOWER_ADOPTS);
+          EnumSet.of(
+              Situation.READ_FROM_THE_BUCKET,
+              Situation.REPEATED_FROM_THE_BUCKET,
+              Situation.FOLLOWER_ADOPTS);
       missed.removeAll(reached.keySet());
       assertEquals(Set.of(), missed);
     }
@@ -53,5 +48,11 @@ class TierSimulationTest {
   @InLongRuns
   void sameSeedIsTheSameRun() {
     assertEquals(TierSimulation.run(1, false).hash(), TierSimulation.run(1, true).hash());
+  }
+
+  @Test
+  @InLongRuns
+  void rareSituationsAreReached() {
+    SeedResult.assertAllReached(Situation.class, TierSimulation::run, Result::situations, 500);
   }
 }

@@ -249,7 +249,9 @@ public final class SimulatedShard {
 
   /** Whether the log has records below this offset that aren't synced. */
   public boolean hasUnsyncedBelow(TopicIdPartition partition, long offset) {
-    return log(partition).filter(log -> log.flushedOffset() < Math.min(offset, log.logEndOffset())).isPresent();
+    return log(partition)
+        .filter(log -> log.flushedOffset() < Math.min(offset, log.logEndOffset()))
+        .isPresent();
   }
 
   /** -1 when it has none. */

@@ -51,6 +51,7 @@
         <include>src/main/java/io/gofka/metadata/raft/core/RaftCore.java</include>
         <include>src/main/java/io/gofka/node/Machine.java</include>
         <include>src/main/java/io/gofka/node/MemoryLimit.java</include>
+        <include>src/main/java/io/gofka/node/NodeStop.java</include>
         <include>src/main/java/io/gofka/streams/*.java</include>
         <include>src/main/java/io/gofka/streams/operator/Envelope.java</include>
         <include>src/main/java/io/gofka/streams/state/TimedKey.java</include>

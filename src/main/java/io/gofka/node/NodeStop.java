@@ -89,7 +89,10 @@ final class NodeStop {
                 + LIMIT_SECONDS
                 + " s; a disk may hang. Its directories stay locked until its threads have ended,"
                 + " and its next start recovers the logs."));
-    stagesStoppedCleanly.tryComplete(false);
+    if (!stagesStoppedCleanly.future().isComplete()) {
+      stages.stopRemaining(); // Vert.x doesn't close their files, or the port for discovery.
+      stagesStoppedCleanly.tryComplete(false);
+    }
   }
 
   Future<Void> ended() {

@@ -71,6 +71,13 @@ public final class Stages {
     return stop(true);
   }
 
+  /** Tells the remaining stages to stop, without waiting for a stage that hangs. */
+  void stopRemaining() {
+    while (!stages.isEmpty()) {
+      stop(false);
+    }
+  }
+
   private Future<Boolean> stop(boolean cleanSoFar) {
     List<EventLoops.Deployed> stage = stages.poll();
     if (stage == null) {

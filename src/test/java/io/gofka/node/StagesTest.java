@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.platform.bus.Bus;
+import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -108,6 +109,24 @@ class StagesTest {
     await(start.otherwiseEmpty());
     assertTrue(start.failed());
     assertEquals(List.of("late"), stopped);
+  }
+
+  @Test
+  void stagesBehindAHungStageCanBeStopped() throws Exception {
+    await(stages.control(part("first", true)));
+    await(
+        stages.control(
+            new VerticleBase() {
+              @Override
+              public Future<?> stop() {
+                return Future.future(never -> {});
+              }
+            }));
+    stages.stop();
+
+    stages.stopRemaining();
+
+    Await.until("the first stage stops", () -> stopped.contains("first"));
   }
 
   @Test

@@ -35,6 +35,7 @@
         <include>docs/**</include>
         <!-- What the pages link to. Test: LinksTest. -->
         <include>.github/workflows/release.yml</include>
+        <include>.github/workflows/upgrades.yml</include>
         <include>CONTRIBUTING.md</include>
         <include>docker/*.yaml</include>
         <include>docker/java-modules</include>

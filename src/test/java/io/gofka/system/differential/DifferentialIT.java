@@ -3,13 +3,16 @@ package io.gofka.system.differential;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.Amount;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
+import java.util.stream.LongStream;
 import io.gofka.support.Shrinking;
 import io.gofka.system.process.Cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,18 +48,31 @@ class DifferentialIT {
   @Test
   void answersDifferOnlyAsTheProtocolPageSays() throws IOException {
     for (Shape shape : shapes) {
-      startAndCompare(shape);
+      startAndCompare(shape, seeds.iterator());
     }
     assertEquals(0, survey.kindsOfDifferences().size(), "kinds of differences in " + REPORT);
     if (seeds.isFullSample() && families.equals(Family.ALL) && chosenShapes.isEmpty()) {
       assertEquals(List.of(), survey.missingApis(), "APIs that no family has drawn");
     }
-    if (families.equals(Family.ALL) && seeds.count() >= SEEDS_FOR_ALL_VERSIONS) {
+  }
+
+  @Test
+  @InLongRuns
+  void everyVersionIsCompared() throws IOException {
+    LongStream untilComplete =
+        Seeds.exactly(LongStream.range(0, SEEDS_FOR_ALL_VERSIONS)).stream()
+            .takeWhile(seed -> !survey.missingVersions().isEmpty())
+            .peek(Seeds::begin);
+
+    startAndCompare(shapes.get(0), untilComplete.iterator());
+
+    assertEquals(0, survey.kindsOfDifferences().size(), "kinds of differences in " + REPORT);
+    if (families.equals(Family.ALL) && !Seeds.isReplay()) {
       assertEquals(List.of(), survey.missingVersions(), "versions that no family has drawn");
     }
   }
 
-  private void startAndCompare(Shape shape) throws IOException {
+  private void startAndCompare(Shape shape, Iterator<Long> remaining) throws IOException {
     try (Cluster kafkaNodes = shape.kafka();
         Cluster gofkaNodes = shape.gofka()) {
       if (runningKafka.isEmpty()) {
@@ -67,13 +83,14 @@ class DifferentialIT {
               new ComparedCluster(
                   runningKafka.map(it -> String.join(",", it)).orElseGet(kafkaNodes::bootstrap));
           var gofka = new ComparedCluster(gofkaNodes.bootstrap())) {
-        compare(shape, sequence -> SequenceRun.run(sequence, kafka, gofka));
+        compare(shape, remaining, sequence -> SequenceRun.run(sequence, kafka, gofka));
       }
     }
   }
 
-  private void compare(Shape shape, Function<Sequence, SequenceRun.Result> run) throws IOException {
-    for (long seed : seeds) {
+  private void compare(Shape shape, Iterator<Long> remaining, Function<Sequence, SequenceRun.Result> run) throws IOException {
+    while (remaining.hasNext()) {
+      long seed = remaining.next();
       for (Family family : families) {
         SequenceRun.Result result;
         try {

@@ -1,4 +1,4 @@
-# Every test, with new seeds. Part 1 has the unit tests and simulations, and part 2 the system tests.
+# Every test, with new seeds. Part 1 has the unit tests and simulations, and parts 2 and 3 the system tests.
 name: Long run
 
 on:
@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [1, 2]
+        part: [1, 2, 3]
     runs-on: ubuntu-24.04
     timeout-minutes: 200
     steps:

@@ -411,7 +411,7 @@ public final class GofkaNode implements RunningNode {
 
   /** For tests: as if the stop's time limit had passed. */
   void giveUpStop() {
-    ending.giveUp();
+    ending.giveUp(0);
   }
 
   /**

@@ -5,7 +5,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,6 +19,7 @@ import java.util.function.Supplier;
  */
 final class NodeStop {
   private static final long LIMIT_SECONDS = 60;
+  private static final long GRACE_MS = 5_000;
 
   private final Stages stages;
   private final Vertx vertx;
@@ -58,9 +58,7 @@ final class NodeStop {
    * @param epoch of a controlled shutdown, if there was one
    */
   void begin(OptionalLong epoch) {
-    CompletableFuture<Void> inTime = ended.future().toCompletionStage().toCompletableFuture();
-    var unused =
-        inTime.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).whenComplete((done, late) -> giveUp());
+    afterAtMost(TimeUnit.SECONDS.toMillis(LIMIT_SECONDS), ended.future(), () -> giveUp(GRACE_MS));
     stages
         .stop()
         .onComplete(clean -> stagesStoppedCleanly.tryComplete(clean.succeeded() && clean.result()));
@@ -81,18 +79,32 @@ final class NodeStop {
     }
   }
 
-  /** Does nothing if the stop has ended. */
-  void giveUp() {
-    ended.tryFail(
-        new TimeoutException(
-            "The node did not stop within "
-                + LIMIT_SECONDS
-                + " s; a disk may hang. Its directories stay locked until its threads have ended,"
-                + " and its next start recovers the logs."));
-    if (!stagesStoppedCleanly.future().isComplete()) {
-      stages.stopRemaining(); // Vert.x doesn't close their files, or the port for discovery.
-      stagesStoppedCleanly.tryComplete(false);
+  /**
+   * Does nothing if the stop has ended.
+   *
+   * @param graceMs for the remaining stages, which need workers to close their files and the port
+   *     for discovery
+   */
+  void giveUp(long graceMs) {
+    boolean wasUnderWay =
+        ended.tryFail(
+            new TimeoutException(
+                "The node did not stop within "
+                    + LIMIT_SECONDS
+                    + " s; a disk may hang. Its directories stay locked until its threads have ended,"
+                    + " and its next start recovers the logs."));
+    if (wasUnderWay) {
+      afterAtMost(graceMs, stages.stopRemaining(), () -> stagesStoppedCleanly.tryComplete(false));
     }
+  }
+
+  /** Runs {@code next} when the work or the time has ended. Needs no event loop. */
+  private static void afterAtMost(long limitMs, Future<?> work, Runnable next) {
+    var unused =
+        work.toCompletionStage()
+            .toCompletableFuture()
+            .orTimeout(limitMs, TimeUnit.MILLISECONDS)
+            .whenComplete((done, late) -> next.run());
   }
 
   Future<Void> ended() {

@@ -71,11 +71,13 @@ public final class Stages {
     return stop(true);
   }
 
-  /** Tells the remaining stages to stop, without waiting for a stage that hangs. */
-  void stopRemaining() {
+  /** Stops the remaining stages at once, without waiting for the stage that is stopping. */
+  Future<?> stopRemaining() {
+    List<Future<?>> stopped = new ArrayList<>();
     while (!stages.isEmpty()) {
-      stop(false);
+      stopped.add(stop(false));
     }
+    return Future.join(stopped);
   }
 
   private Future<Boolean> stop(boolean cleanSoFar) {

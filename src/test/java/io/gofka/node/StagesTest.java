@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.platform.bus.Bus;
-import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -112,8 +112,20 @@ class StagesTest {
   }
 
   @Test
-  void stagesBehindAHungStageCanBeStopped() throws Exception {
-    await(stages.control(part("first", true)));
+  void stagesBehindAHungStageKeepTheirWorkersWhenTheStopGivesUp() throws Exception {
+    Promise<Object> filesClosed = Promise.promise();
+    await(
+        stages.control(
+            new VerticleBase() {
+              @Override
+              public Future<?> stop() {
+                Future<Object> work = Future.succeededFuture();
+                for (int file = 0; file < 1_000; file++) {
+                  work = work.compose(closed -> vertx.executeBlocking(Object::new));
+                }
+                return work.onComplete(filesClosed);
+              }
+            }));
     await(
         stages.control(
             new VerticleBase() {
@@ -122,11 +134,13 @@ class StagesTest {
                 return Future.future(never -> {});
               }
             }));
-    stages.stop();
+    NodeStop stop = new NodeStop(stages, vertx, /* directories= */ null);
+    stop.begin(OptionalLong.empty());
 
-    stages.stopRemaining();
+    stop.giveUp(NEVER_MS);
 
-    Await.until("the first stage stops", () -> stopped.contains("first"));
+    assertTrue(stop.ended().failed());
+    await(filesClosed.future());
   }
 
   @Test

@@ -76,7 +76,7 @@ public final class Limits {
 
   /**
    * How long a server waits for TLS, and then for the greeting. {@link SlowHandshakes} waits as
-   * long for each step.
+   * long for each step. A connection on which nothing arrives ends earlier, at its idle timeout.
    */
   static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 

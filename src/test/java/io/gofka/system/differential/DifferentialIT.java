@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
-import java.util.stream.LongStream;
 import io.gofka.support.Shrinking;
 import io.gofka.system.process.Cluster;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Gofka answers as Apache Kafka does. The options are in docs/testing.md. */
@@ -88,7 +88,9 @@ class DifferentialIT {
     }
   }
 
-  private void compare(Shape shape, Iterator<Long> remaining, Function<Sequence, SequenceRun.Result> run) throws IOException {
+  private void compare(
+      Shape shape, Iterator<Long> remaining, Function<Sequence, SequenceRun.Result> run)
+      throws IOException {
     while (remaining.hasNext()) {
       long seed = remaining.next();
       for (Family family : families) {

@@ -27,8 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import io.gofka.support.Needs;
+import io.gofka.support.Need;
 
 class DiscoveryVerticleTest {
 
@@ -81,7 +81,7 @@ class DiscoveryVerticleTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @Needs(Need.LINUX)
   void outgoingConnectionLeavesItsPortFreeForAListener() throws Exception {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket listed = new ServerSocket(contact, 50, loopback)) {

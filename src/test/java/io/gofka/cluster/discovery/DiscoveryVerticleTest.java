@@ -14,6 +14,8 @@ import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Vertx;
@@ -27,8 +29,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.gofka.support.Needs;
-import io.gofka.support.Need;
 
 class DiscoveryVerticleTest {
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.HostPort;
 import io.gofka.support.Hang;
+import io.gofka.system.process.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,10 +16,7 @@ class ReachabilityTest {
 
   @Test
   void oneAddressThatAnswersIsEnough() throws IOException {
-    HostPort gone;
-    try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      gone = new HostPort("127.0.0.1", closed.getLocalPort());
-    }
+    HostPort gone = new HostPort("127.0.0.1", Ports.free());
     assertEquals(
         Optional.of(gone + ": connection refused"),
         Reachability.problem(List.of(gone), Hang.LIMIT));

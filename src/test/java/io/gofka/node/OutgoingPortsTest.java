@@ -121,12 +121,22 @@ class OutgoingPortsTest {
     var unused = node.withYaml(yaml).launch();
   }
 
+  /**
+   * Linux may give a connection the same port as another program's connection, which then blocks
+   * the port. The node's next connection gets another port.
+   */
   private static void listenAtThePortOfAConnectionTo(ServerSocket peer) throws IOException {
     peer.setSoTimeout(Hang.LIMIT_MS);
-    try (Socket accepted = peer.accept()) {
-      accepted.setSoTimeout(Hang.LIMIT_MS);
-      accepted.getInputStream().read(); // The node has set its socket up.
-      PortWait.probe("127.0.0.1", accepted.getPort());
-    }
+    Await.until(
+        "a server can listen at the port of a connection",
+        () -> {
+          try (Socket accepted = peer.accept()) {
+            accepted.setSoTimeout(Hang.LIMIT_MS);
+            // The node sets a socket's options before sending.
+            boolean hasSent = accepted.getInputStream().read() >= 0;
+            PortWait.probe("127.0.0.1", accepted.getPort());
+            return hasSent;
+          }
+        });
   }
 }

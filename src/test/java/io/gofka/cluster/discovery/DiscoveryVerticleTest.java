@@ -3,6 +3,7 @@ package io.gofka.cluster.discovery;
 import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
@@ -88,6 +89,10 @@ class DiscoveryVerticleTest {
       listed.setSoTimeout(Hang.LIMIT_MS);
       await(vertx.deployVerticle(verticle(vertx, "caller", ports.get(0))));
       try (Socket accepted = listed.accept()) {
+        accepted.setSoTimeout(Hang.LIMIT_MS);
+        // Hazelcast sets a socket's options after connecting, and before sending.
+        assertNotEquals(-1, accepted.getInputStream().read());
+
         assertDoesNotThrow(() -> new ServerSocket(accepted.getPort(), 1, loopback).close());
       }
     }

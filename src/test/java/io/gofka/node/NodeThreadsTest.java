@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.gofka.common.internals.Contexts;
 import io.gofka.common.internals.Deployments;
+import io.gofka.common.internals.VertxWarnings;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Context;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NodeThreadsTest {
@@ -26,6 +28,12 @@ class NodeThreadsTest {
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final Promise<Void> begun = Promise.promise();
   private final NodeWarnings warnings = new NodeWarnings();
+
+  /** Tests hold loops up, for longer on a busy machine. */
+  @BeforeEach
+  void allowLongEvents() {
+    VertxWarnings.onLongEvent(vertx, event -> {});
+  }
 
   @AfterEach
   void nothingIsLogged() {

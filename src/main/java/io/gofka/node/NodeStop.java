@@ -59,9 +59,7 @@ final class NodeStop {
    */
   void begin(OptionalLong epoch) {
     afterAtMost(TimeUnit.SECONDS.toMillis(LIMIT_SECONDS), ended.future(), () -> giveUp(GRACE_MS));
-    stages
-        .stop()
-        .onComplete(clean -> stagesStoppedCleanly.tryComplete(clean.succeeded() && clean.result()));
+    stages.stop().onComplete(clean -> onStagesStopped(clean.succeeded() && clean.result()));
     stagesStoppedCleanly
         .future()
         .andThen(stopped -> failOpenCalls())
@@ -69,6 +67,13 @@ final class NodeStop {
         .andThen(
             clean -> release(clean.succeeded() && clean.result() ? epoch : OptionalLong.empty()))
         .onComplete(clean -> ended.tryComplete(), ended::tryFail);
+  }
+
+  /** After {@link #giveUp}, the remaining stages may still be stopping. */
+  private void onStagesStopped(boolean cleanly) {
+    if (!ended.future().failed()) {
+      stagesStoppedCleanly.tryComplete(cleanly);
+    }
   }
 
   private void release(OptionalLong cleanEpoch) {

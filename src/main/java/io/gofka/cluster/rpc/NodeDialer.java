@@ -1,5 +1,6 @@
 package io.gofka.cluster.rpc;
 
+import io.gofka.cluster.internals.OpenHandshakes;
 import io.gofka.cluster.rpc.NodeConnection.Target;
 import io.gofka.common.Backoff;
 import io.gofka.common.ConnectionFailure;
@@ -14,9 +15,11 @@ import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Opens connections to other nodes. */
 public final class NodeDialer {
@@ -31,6 +34,7 @@ public final class NodeDialer {
   /** Without TLS; present while this node has TLS and doesn't require it. */
   private final Optional<HttpClientAgent> fallback;
 
+  private final List<OpenHandshakes> handshakes;
   private final HostNames names;
   private final LinkFaults faults;
   private final SlowHandshakes slow;
@@ -59,6 +63,8 @@ public final class NodeDialer {
             .tls()
             .filter(tls -> !tls.isRequired())
             .map(tls -> vertx.createHttpClient(options()));
+    this.handshakes =
+        Stream.concat(Stream.of(agent), fallback.stream()).map(OpenHandshakes::new).toList();
     this.names = new HostNames(vertx);
     this.slow = new SlowHandshakes(vertx);
     this.faults = new LinkFaults(vertx);
@@ -214,6 +220,7 @@ public final class NodeDialer {
 
   public Future<Void> close() {
     slow.close();
+    handshakes.forEach(OpenHandshakes::abort);
     return fallback.isEmpty() ? agent.close() : agent.close().eventually(fallback.get()::close);
   }
 }

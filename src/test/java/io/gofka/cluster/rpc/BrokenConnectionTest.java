@@ -75,6 +75,26 @@ class BrokenConnectionTest {
     }
   }
 
+  @Test
+  @SuppressWarnings("try") // The node stops before the socket closes.
+  void stopDuringAHandshakeLogsNoWarning() throws Exception {
+    try (TalkingNode node = new TalkingNode("node", "one");
+        ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Hello hello = new Hello(new HostPort("127.0.0.1", silent.getLocalPort()));
+      node.later(() -> node.bus.request(RaftAddresses.HELLO, hello));
+      try (Socket accepted = silent.accept()) {
+        assertEquals('P', accepted.getInputStream().read(), "the preface of HTTP/2");
+        node.close();
+      }
+    }
+
+    assertEquals(
+        List.of(),
+        heard.list.stream()
+            .filter(event -> event.getLoggerName().startsWith("io.vertx.core.http"))
+            .toList());
+  }
+
   /** Its stream of heartbeats has ended orderly, though one of them was not answered yet. */
   @Test
   void whatANodeThatIsGoneHadAskedIsAnsweredToNobody() {

@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * Sets aside the logs of removed and damaged replicas, as {@link SetAsideRules} decides, and learns
@@ -79,7 +80,16 @@ public final class ShardSetAside {
 
   /** On any thread. */
   static void log(LogDirectory directory, String name, SetAsideNote note) {
-    if (note.reason().kind() == Kind.KEPT) {
+    boolean isKept = note.reason().kind() == Kind.KEPT;
+    if (note.endOffset() <= note.startOffset()) {
+      LOG.atLevel(isKept ? Level.WARN : Level.INFO)
+          .log(
+              "{}: a folder without readable records is set aside as {} in {}. {} See `gofka set-aside`.",
+              note.partition(),
+              name,
+              directory.name(),
+              note.reason().sentence());
+    } else if (isKept) {
       LOG.warn(
           "{} may have the last copy of records from offset {} to {}, which are kept as {} in {}. {} See `gofka set-aside`.",
           note.partition(),

@@ -2,7 +2,12 @@ package io.gofka.log.shard.directory;
 
 import static io.gofka.log.shard.DivergingShards.setAside;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.gofka.common.Loggers;
 import io.gofka.log.aside.SetAsideFolder;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.metadata.image.Images;
@@ -68,6 +73,26 @@ class UnassignedFoldersTest extends TwoDirectories {
 
     assertEquals(1, memoryA.files("-stray/todo.log").size());
     assertEquals(1, memoryA.files(LogFiles.SEGMENT).size());
+  }
+
+  @Test
+  void warningNamesOffsetsOnlyForAFolderWithRecords() throws IOException {
+    appendMany(0, 3);
+    fixture.unseen(Images.without(fixture.image(), TOPIC));
+    memoryA.put(LogFiles.segment("torn-0", 181), new byte[5]);
+    Logger logger = (Logger) Loggers.of(ShardFolders.class);
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    logger.addAppender(logged);
+    try {
+      restartAndWait();
+    } finally {
+      logger.detachAppender(logged);
+    }
+
+    String lines = logged.list.toString();
+    assertTrue(lines.contains("from offset 0 to 2, which are kept as topic-0."), lines);
+    assertTrue(lines.contains("without readable records is set aside as torn-0."), lines);
   }
 
   @Test

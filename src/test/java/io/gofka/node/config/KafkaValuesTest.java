@@ -12,10 +12,14 @@ import io.gofka.platform.config.GroupConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.Java;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -253,11 +257,32 @@ class KafkaValuesTest {
 
   @Test
   void advertisedListenerWithoutAHostHasTheNameOfTheMachine() throws IOException {
-    String name = InetAddress.getLocalHost().getCanonicalHostName();
+    Path hosts =
+        Files.writeString(
+            folder.resolve("hosts"),
+            "127.0.0.1 broker.example localhost " + InetAddress.getLocalHost().getHostName());
+    String classPath =
+        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    List<String> command =
+        Java.onClassPath(classPath, "64m", Advertised.class.getName(), List.of(folder.toString()));
+    command.add(1, "-Djdk.net.hosts.file=" + hosts);
+
+    ForkedProcess.Result result = ForkedProcess.run(command, Hang.LIMIT);
 
     assertEquals(
-        Optional.of(List.of(new Listener("PLAINTEXT", name, 19092))),
-        ours("advertised.listeners=PLAINTEXT://:19092").kafka().find(ADVERTISED_LISTENERS));
+        List.of(new Listener("PLAINTEXT", "broker.example", 19092)).toString(),
+        result.out(),
+        result.all());
+  }
+
+  /** Needs its own JVM, because the machine's canonical name is localhost in the tests' JVM. */
+  static final class Advertised {
+    public static void main(String[] args) {
+      NodeConfig config =
+          new ConfigFiles(Path.of(args[0]))
+              .read("server.properties", file("advertised.listeners=PLAINTEXT://:19092"));
+      System.out.print(config.kafka().find(ADVERTISED_LISTENERS).orElseThrow());
+    }
   }
 
   @Test

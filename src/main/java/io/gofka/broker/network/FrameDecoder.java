@@ -372,13 +372,6 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
     return !closed && (partial != null || sizeBytesRead > 0);
   }
 
-  /**
-   * How many more bytes the unfinished frame needs; 0 without one, or while bytes are held back.
-   */
-  int missingBytes() {
-    return partial == null || !unread.isEmpty() ? 0 : frameBytes - partial.readableBytes();
-  }
-
   private void dropPartial() {
     failed = true;
     closed = true;

@@ -248,9 +248,6 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
       ChannelConfig config = channel.channel().config();
       config.setRecvByteBufAllocator(
           new FrameReadAllocator(connection.decoder(), config.getRecvByteBufAllocator()));
-    } else if (ReceiveLowWaterMark.isSupported(channel.channel())) {
-      pipeline.addAfter(
-          "frames", "low-water-mark", new ReceiveLowWaterMark(connection.decoder()::missingBytes));
     }
     Channels.read(socket, connection::onFrame);
     socket

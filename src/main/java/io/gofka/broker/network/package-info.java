@@ -6,7 +6,6 @@
  * limits how many connections there are, {@link RequestMemory} how much memory their requests take,
  * and {@link io.gofka.platform.quota.RequestQuota} may mute a connection after a request. {@link
  * RecordTransfer} is how fetched records get to the socket. On a listener with TLS, {@link
- * TlsHandshakes} comes first, and {@link TlsEngines} chooses BoringSSL or the JDK. {@link
- * ReceiveLowWaterMark} saves wake-ups while a large request arrives through TLS.
+ * TlsHandshakes} comes first, and {@link TlsEngines} chooses BoringSSL or the JDK.
  */
 package io.gofka.broker.network;

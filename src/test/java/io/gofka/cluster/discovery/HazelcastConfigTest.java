@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the configuration, and starts no member. */
 class HazelcastConfigTest {
@@ -27,6 +30,8 @@ class HazelcastConfigTest {
   void hazelcastNeitherReportsToItsMakerNorLooksForACloud() {
     // This value wins over system properties and the environment.
     assertEquals("false", config.getProperties().get(ClusterProperty.PHONE_HOME_ENABLED.getName()));
+    assertTrue(
+        config.getAdvancedNetworkConfig().isEnabled(), "Hazelcast ignores the join settings");
     JoinConfig join = config.getAdvancedNetworkConfig().getJoin();
     assertFalse(join.getAutoDetectionConfig().isEnabled());
     assertInstanceOf(
@@ -34,16 +39,20 @@ class HazelcastConfigTest {
         join.getDiscoveryConfig().getDiscoveryServiceProvider().newDiscoveryService(null));
   }
 
-  @Test
-  void classesOfTheLibrariesInsideHazelcastAreNotDeserialized() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "com.hazelcast.shaded.org.json.JSONException",
+        "io.gofka.common.ApiException",
+        "javax.naming.NamingException"
+      })
+  void classThatDiscoveryDoesNotNeedIsNotDeserialized(String name) {
     var filter =
         new SerializationClassNameFilter(
             config.getSerializationConfig().getJavaSerializationFilterConfig());
 
     filter.filter("com.hazelcast.core.HazelcastException");
-    assertThrows(
-        SecurityException.class,
-        () -> filter.filter("com.hazelcast.shaded.org.json.JSONException"));
+    assertThrows(SecurityException.class, () -> filter.filter(name));
   }
 
   private static Config config() {

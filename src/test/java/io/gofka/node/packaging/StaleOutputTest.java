@@ -1,6 +1,7 @@
 package io.gofka.node.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,11 +54,50 @@ class StaleOutputTest {
     assertEquals(removed, build(false));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "pom.xml, schemas/old/A.json",
+    "pom.xml, dependency-maven-plugin-markers/old/a.marker",
+    "pom.xml, protobuf-maven-plugin/old/a.json",
+    "src/main/java/A.java, jar-classes/old/A.class",
+    "src/main/resources/a.txt, jar-classes/old/a.txt",
+    "src/test/resources/t.txt, test-classes/old/t.txt"
+  })
+  void staleCopyOrMarkerIsRemovedWithItsFolder(String input, String output) throws IOException {
+    write("target/" + output, "");
+    write(input, "1");
+
+    build(false);
+
+    assertFalse(Files.exists(project.resolve("target/" + output).getParent()));
+  }
+
+  @Test
+  void renamedInputRemovesWhatDependsOnIt() throws IOException {
+    write("docs/a.md", "1");
+    build(false);
+
+    Files.move(project.resolve("docs/a.md"), project.resolve("docs/b.md"));
+
+    assertEquals("a.txt", build(false));
+  }
+
+  @Test
+  void outputOfAnotherJdkIsRemoved() throws IOException {
+    for (String step : List.of("generated", "main", "tests")) {
+      Path file = project.resolve("target/fingerprints/" + step);
+      Files.writeString(file, Files.readString(file).replace(Runtime.version().toString(), "11"));
+    }
+
+    assertEquals("G.java A.class T.class a.txt", build(false));
+  }
+
   @Test
   void linterSeesTheClassesOfAPlainBuildOnce() throws IOException {
     assertEquals("A.class T.class a.txt", build(true));
     assertEquals("", build(true));
     assertEquals("", build(false));
+    assertEquals("A.class T.class a.txt", build(true));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.support.TestRun;
 import io.gofka.system.process.LogAudit.Limits;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +31,10 @@ class LogAuditTest {
     assertThrows(AssertionError.class, () -> audit(210, 1, "sun.nio.ch.FileChannelImpl.force"));
     assertThrows(AssertionError.class, () -> audit(210, 1, PARK, "CompletableFuture.join"));
     assertThrows(AssertionError.class, () -> audit(210, 1, "Inet6AddressImpl.lookupAllHostAddr"));
+    assertThrows(AssertionError.class, () -> audit(210, 1, "java.lang.Object.wait"));
+    assertThrows(AssertionError.class, () -> audit(210, 1, "java.lang.Thread.sleep"));
+    assertThrows(AssertionError.class, () -> audit(210, 1, "java.lang.ProcessImpl.waitFor"));
+    assertThrows(AssertionError.class, () -> audit(210, 1, "sun.nio.ch.NioSocketImpl.read"));
   }
 
   @Test
@@ -37,6 +42,13 @@ class LogAuditTest {
     assertDoesNotThrow(() -> audit(20_000, 20_000, OWN_CODE));
     assertDoesNotThrow(() -> audit(620, 2, PARK, "java.util.concurrent.locks.ReentrantLock.lock"));
     assertDoesNotThrow(() -> audit(620, 2, PARK, "RunnerClassLoader.loadClass"));
+  }
+
+  @Test
+  void onlyTheLongRunJudgesByTime() {
+    assertEquals(
+        TestRun.CURRENT == TestRun.LONG ? Limits.BESIDE_OTHER_TESTS : Limits.NONE,
+        Limits.current());
   }
 
   @Test

@@ -1,13 +1,20 @@
 package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.internals.Contexts;
 import io.gofka.support.Amount;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
+import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
+import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @InCi
 class StopUnderLoadTest {
   private static final int MAX_HOLD_MS = 7;
+
+  /** How often Netty's own event loop cancels its timers while it ends. */
+  private static final int TIMER_CANCELLATIONS = 3;
 
   @RegisterExtension
   static final TestNode NODE =
@@ -50,26 +60,61 @@ class StopUnderLoadTest {
 
   @ParameterizedTest
   @MethodSource("rounds")
-  void nodeWithALoopHeldUpStopsWithoutAWarning(int round) {
+  void stopWaitsForALateWorkerAndLogsNoWarning(int round) throws Exception {
     load.awaitProgress();
-    holdUpALoop(round);
+    EventLoop loop = loopOf(round);
+    Future<Void> lateWork = beginLateWork(loop);
+    holdUp(loop, 1 + round % MAX_HOLD_MS);
     try (NodeWarnings warnings = new NodeWarnings()) {
       NODE.stop();
 
       assertEquals(List.of(), warnings.lines());
+      assertTrue(lateWork.isComplete(), "The stop did not wait for the worker");
+      assertNull(lateWork.cause());
     } finally {
       NODE.start();
     }
   }
 
-  /** The loop lags behind the other loops at each step of the stop. */
-  private static void holdUpALoop(int round) {
+  private static EventLoop loopOf(int round) {
     List<EventExecutor> loops = new ArrayList<>();
     Contexts.eventLoop(Contexts.create(NODE.running().vertx())).parent().forEach(loops::add);
-    long holdNanos = TimeUnit.MILLISECONDS.toNanos(1 + round % MAX_HOLD_MS);
-    loops
-        .get(round % loops.size())
-        .scheduleWithFixedDelay(
-            () -> LockSupport.parkNanos(holdNanos), 0, 200, TimeUnit.MICROSECONDS);
+    return (EventLoop) loops.get(round % loops.size());
+  }
+
+  /**
+   * Begins work that is still in flight when the loop would end by itself. The clients' requests
+   * rarely last that long, because a stop drains the connections first.
+   *
+   * @return completes when the loop has received the worker's result
+   */
+  private static Future<Void> beginLateWork(EventLoop loop) throws Exception {
+    Promise<Void> begun = Promise.promise();
+    Promise<Void> received = Promise.promise();
+    Contexts.createOn(NODE.running().vertx(), loop)
+        .<Void>executeBlocking(
+            () -> {
+              begun.complete();
+              for (int i = 0; i < TIMER_CANCELLATIONS; i++) {
+                awaitCancellationOfTimers(loop);
+              }
+              return null;
+            })
+        .onComplete(received);
+    Hang.await(begun.future());
+    return received.future();
+  }
+
+  /** Polls, because a worker that reacted at once would keep the loop alive with its next timer. */
+  private static void awaitCancellationOfTimers(EventLoop loop) {
+    var timer = loop.schedule(() -> {}, 1, TimeUnit.DAYS);
+    Await.until("the loop cancels its timers", timer::isCancelled);
+  }
+
+  /** The loop lags behind the other loops while the verticles stop. */
+  private static void holdUp(EventLoop loop, int holdMs) {
+    long holdNanos = TimeUnit.MILLISECONDS.toNanos(holdMs);
+    loop.scheduleWithFixedDelay(
+        () -> LockSupport.parkNanos(holdNanos), 0, 200, TimeUnit.MICROSECONDS);
   }
 }

@@ -42,6 +42,17 @@ final class LibraryInternalsRules {
               accessTo(
                   ".*ChannelPipeline\\.(addBefore|get|context|remove|replace)\\(java.lang.String.*"));
 
+  /** KafkaServerVerticle and TlsHandshake name only their own handlers. */
+  @ArchTest
+  static final ArchRule ONLY_ADAPTERS_ADD_A_HANDLER_AFTER_A_HANDLER_OF_VERTX =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(ADAPTERS)
+          .and()
+          .haveNameNotMatching(".*\\.(KafkaServerVerticle|TlsHandshake)")
+          .should()
+          .accessTargetWhere(accessTo(".*ChannelPipeline\\.addAfter\\(.*"));
+
   /** FileMappings opens a class of the JDK, and PlainValues opens the user's records. */
   @ArchTest
   static final ArchRule REFLECTION_OPENS_NO_LIBRARY =

@@ -1,7 +1,6 @@
 package io.gofka.system;
 
 import io.gofka.client.group.GroupProtocol;
-import io.gofka.client.group.GroupSettings;
 import io.gofka.support.InLongRuns;
 
 /**
@@ -11,7 +10,7 @@ import io.gofka.support.InLongRuns;
 @InLongRuns
 class ClientConsumerProtocolIT extends ClientGroupsIT {
   @Override
-  GroupSettings settings() {
-    return new GroupSettings(45_000, 500, 10_000, GroupProtocol.AUTO);
+  GroupProtocol protocol() {
+    return GroupProtocol.AUTO;
   }
 }

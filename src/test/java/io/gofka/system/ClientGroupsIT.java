@@ -15,6 +15,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Failures;
+import io.gofka.client.group.GroupProtocol;
 import io.gofka.client.group.GroupSettings;
 import io.gofka.client.group.Subscription;
 import io.gofka.common.TopicPartition;
@@ -34,7 +35,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,14 +51,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClientGroupsIT {
   private static final String ASSIGNORS = "org.apache.kafka.clients.consumer.";
   private static final int MANY = Amount.of(100, 1_000);
+  private static final int SHORT_SESSION_MS = 6_000;
 
   @RegisterExtension
   static final BrokerFixture FIXTURE =
       new BrokerFixture(
           BrokerSettings.named("client-groups")
               .with("group.max.session.timeout.ms", "" + Hang.NEVER_MS)
-              .with("group.consumer.min.session.timeout.ms", "6000")
-              .with("group.consumer.session.timeout.ms", "6000")
+              .with("group.consumer.min.session.timeout.ms", "" + SHORT_SESSION_MS)
+              .with("group.consumer.max.session.timeout.ms", "" + Hang.NEVER_MS)
+              .with("group.consumer.session.timeout.ms", "" + Hang.NEVER_MS)
               .with("group.consumer.min.heartbeat.interval.ms", "1000")
               .with("group.consumer.heartbeat.interval.ms", "1000"));
 
@@ -74,9 +81,8 @@ class ClientGroupsIT {
     admin.close();
   }
 
-  /** With a session timeout of their own, members use the classic protocol. */
-  GroupSettings settings() {
-    return new GroupSettings(6_000, 500, 10_000);
+  GroupProtocol protocol() {
+    return GroupProtocol.CLASSIC;
   }
 
   // ---- what a test says
@@ -85,16 +91,40 @@ class ClientGroupsIT {
     return member(Optional.empty(), new Subscription.ToTopic(topic), ifNoOffset);
   }
 
-  private ClientMember member(
-      Optional<String> instanceId, Subscription subscription, Position ifNoOffset) {
-    return new ClientMember(bootstrap, group, instanceId, subscription, ifNoOffset, settings());
+  private ClientMember staticMember(String instanceId) {
+    return member(Optional.of(instanceId), new Subscription.ToTopic(topic), earliest());
   }
 
-  /** A member whose session doesn't expire, as far as its protocol lets it choose. */
-  private ClientMember lastingMember(Optional<String> instanceId) {
-    var lasting = new GroupSettings(Hang.NEVER_MS, 500, LIMIT_MS, settings().protocol());
+  private ClientMember member(
+      Optional<String> instanceId, Subscription subscription, Position ifNoOffset) {
     return new ClientMember(
-        bootstrap, group, instanceId, new Subscription.ToTopic(topic), earliest(), lasting);
+        bootstrap, group, instanceId, subscription, ifNoOffset, settings(Hang.NEVER_MS));
+  }
+
+  /** On a busy machine, this member's session may expire while the member runs. */
+  private ClientMember expiringMember(Position ifNoOffset) {
+    var subscription = new Subscription.ToTopic(topic);
+    return new ClientMember(
+        bootstrap, group, Optional.empty(), subscription, ifNoOffset, settings(SHORT_SESSION_MS));
+  }
+
+  private GroupSettings settings(int sessionTimeoutMs) {
+    return new GroupSettings(sessionTimeoutMs, 500, LIMIT_MS, protocol());
+  }
+
+  /** In the consumer protocol, the session timeout is a setting of the group. */
+  private void shortenSessionsOfTheGroup() throws Exception {
+    var resource = new ConfigResource(ConfigResource.Type.GROUP, group);
+    var setting = new ConfigEntry("consumer.session.timeout.ms", "" + SHORT_SESSION_MS);
+    var change = new AlterConfigOp(setting, AlterConfigOp.OpType.SET);
+    get(admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all());
+  }
+
+  private void removeAllMembers() throws Exception {
+    get(
+        admin
+            .removeMembersFromConsumerGroup(group, new RemoveMembersFromConsumerGroupOptions())
+            .all());
   }
 
   private static void grow(String topic, int partitions) throws Exception {
@@ -153,7 +183,7 @@ class ClientGroupsIT {
   @Test
   void membersThatComeAndGoShareAllPartitions() throws Exception {
     createTopic(admin, topic, 7, Map.of());
-    try (var first = lastingMember(Optional.empty())) {
+    try (var first = member(earliest())) {
       balanced(7, first);
       try (var second = member(earliest());
           var third = member(earliest())) {
@@ -172,10 +202,11 @@ class ClientGroupsIT {
       awaitPositions(positions(0, 0, 0), first);
       TestLoop.await(first.commit(first.advance(4)));
       first.crash();
-      try (var second = lastingMember(Optional.empty())) {
+      removeAllMembers();
+      try (var second = member(earliest())) {
         awaitPositions(positions(4, 4, 4), second);
         second.advance(2);
-        try (var third = lastingMember(Optional.empty())) {
+        try (var third = member(earliest())) {
           balanced(3, second, third);
           awaitPositions(positions(6, 6, 6), second, third);
         }
@@ -186,13 +217,13 @@ class ClientGroupsIT {
   @Test
   void staticMemberThatIsBackInTimeFindsItsPartitionsWithoutARebalance() throws Exception {
     createTopic(admin, topic, 4, Map.of());
-    try (var other = lastingMember(Optional.empty())) {
-      var first = lastingMember(Optional.of("i1"));
+    try (var other = member(earliest())) {
+      var first = staticMember("i1");
       balanced(4, other, first);
       Set<TopicPartition> owned = first.owned();
       List<String> before = List.copyOf(other.events);
       first.close();
-      try (var back = lastingMember(Optional.of("i1"))) {
+      try (var back = staticMember("i1")) {
         balanced(4, other, back);
         assertEquals(owned, back.owned());
         assertEquals(before, other.events);
@@ -203,9 +234,9 @@ class ClientGroupsIT {
   @Test
   void secondProcessWithTheSameInstanceIdEndsTheFirst() throws Exception {
     createTopic(admin, topic, 1, Map.of());
-    try (var first = lastingMember(Optional.of("i1"))) {
+    try (var first = staticMember("i1")) {
       balanced(1, first);
-      try (var second = lastingMember(Optional.of("i1"))) {
+      try (var second = staticMember("i1")) {
         balanced(1, second);
         Await.until("the first has ended", () -> first.failure != null);
         assertTrue(Failures.toUser(first.failure) instanceof GofkaException.Fenced);
@@ -229,7 +260,7 @@ class ClientGroupsIT {
               Optional.empty(),
               subscription,
               earliest(),
-              new GroupSettings(45_000, 3_000, 60_000, settings().protocol()));
+              new GroupSettings(Hang.NEVER_MS, 3_000, LIMIT_MS, protocol()));
       threads = i == 0 ? Thread.activeCount() : threads;
     }
     balanced(MANY, members);
@@ -275,10 +306,11 @@ class ClientGroupsIT {
 
   @Test
   void latestSkipsOnlyWhatWasThereWhenTheGroupBegan() throws Exception {
+    shortenSessionsOfTheGroup();
     createTopic(admin, topic, 2, Map.of());
     fill(topic, 2, 5);
-    var first = member(latest());
-    var second = member(latest()); // At the same moment.
+    var first = expiringMember(latest());
+    var second = expiringMember(latest()); // At the same moment.
     balanced(2, first, second);
     awaitPositions(positions(5, 5), first, second);
     fill(topic, 2, 5);

@@ -49,6 +49,8 @@ class GroupIT {
   private static final String STICKY = "org.apache.kafka.clients.consumer.StickyAssignor";
   private static final String COOPERATIVE =
       "org.apache.kafka.clients.consumer.CooperativeStickyAssignor";
+
+  /** Only for a member that is meant to drop out. If it expires too early, it joins again. */
   private static final String SESSION_MS = "6000";
 
   @RegisterExtension

@@ -161,7 +161,16 @@ final class Kdc implements AutoCloseable {
 
   /** How many ticket-granting tickets a principal has got by AS_REQ or, as renewals, by TGS_REQ. */
   long issued(String request, String principal) {
-    String pattern = ".* %s .* ISSUE: .* %s@%s for krbtgt/.*".formatted(request, principal, REALM);
+    return issued(request, principal, "krbtgt/");
+  }
+
+  long serviceTickets(String principal, String service) {
+    return issued("TGS_REQ", principal, service);
+  }
+
+  private long issued(String request, String principal, String service) {
+    String pattern =
+        ".* %s .* ISSUE: .* %s@%s for %s.*".formatted(request, principal, REALM, service);
     return process.err().lines().filter(line -> line.matches(pattern)).count();
   }
 

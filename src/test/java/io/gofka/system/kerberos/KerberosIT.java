@@ -60,7 +60,10 @@ class KerberosIT {
 
   private static final int PORT = Ports.free();
 
-  /** Of a listener whose sessions are short, and which takes every principal of its keytab. */
+  /**
+   * Of a listener whose sessions are short, and which takes every principal of its keytab. On a
+   * busy machine, a session may expire before its renewal; the client then connects again.
+   */
   private static final int SHORT_PORT = Ports.free();
 
   private static Kdc kdc;
@@ -337,8 +340,9 @@ class KerberosIT {
 
   @Test
   void nodeTakesItsNewKeyWhileItRuns() throws IOException {
-    try (Gofka running = client(SHORT_PORT, ann())) {
+    try (Gofka running = client(SHORT_PORT, login(jaas("ida", kdc.add("ida"))))) {
       assertServed(running);
+      long oldTickets = kdc.serviceTickets("ida", SERVICE);
       int before = node.log().length();
       Path next = kdc.newKey(SERVICE, "next.keytab");
       assertDenied("the keytab must have that principal's current key", ann());
@@ -355,7 +359,14 @@ class KerberosIT {
             assertServed(running);
             return node.log().substring(before).contains("the ticket must be for kafka/HOST");
           });
-      assertServed(running);
+      // The node logs a refusal before the client learns of it.
+      Await.until(
+          "the client is served with a new ticket",
+          () -> {
+            boolean hasNewTicket = kdc.serviceTickets("ida", SERVICE) > oldTickets;
+            assertServed(running);
+            return hasNewTicket;
+          });
     } finally {
       kdc.kinit("Ann", annKeytab);
     }

@@ -21,6 +21,12 @@ class MirrorSimulationTest {
   private static final Seeds SEEDS = Seeds.of(1, 16, 90);
 
   @Test
+  @InCi
+  void seedsThatFailedOnceDoSoNoMore() {
+    SeedResult.checkAll(Seeds.kept("mirror-seeds.txt"), MirrorSimulation::run);
+  }
+
+  @Test
   void copyEqualsItsSourceAndPromotionLosesNothing() {
     List<Result> results = SeedResult.checkAll(SEEDS, MirrorSimulation::run);
     Map<Situation, Integer> reached = new EnumMap<>(Situation.class);

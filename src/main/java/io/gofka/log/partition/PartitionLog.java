@@ -178,6 +178,18 @@ public final class PartitionLog {
     return Math.max(logStartOffset(), lastWritten().map(Segment::endOffset).orElse(0L));
   }
 
+  /**
+   * The end offset by which an election compares this log: usually the log end offset. A gap after
+   * the {@linkplain #batchesEndOffset last batch} counts only as far as it is committed and has a
+   * leader epoch. Otherwise the gap would look like records that differ from the other replicas'.
+   */
+  public long comparableEndOffset(long knownHighWatermark) {
+    long committed = Math.min(knownHighWatermark, logEndOffset());
+    return epochAt(committed - 1) == LeaderEpochs.NONE
+        ? batchesEndOffset()
+        : Math.max(batchesEndOffset(), committed);
+  }
+
   public long highWatermark() {
     return highWatermark;
   }

@@ -32,6 +32,8 @@ import java.util.function.LongSupplier;
  *   <li>The log is truncated only by leader epochs, never to the high watermark (KIP-101, KIP-279),
  *       and only after an answer of the leader in the current session. It is given up as a whole
  *       when the leader finds that compaction has made the two logs incompatible.
+ *   <li>As an exception, a log that has only a gap and no leader epoch is truncated to its start
+ *       before a session. The leader can't compare such a log, and may have records in the gap.
  *   <li>The leader's high watermark is used only after the leader has confirmed that this log is a
  *       prefix of its own, and only up to this log's end (KAFKA-14704).
  *   <li>An offset is acknowledged only when the records below it are part of the log under this
@@ -47,7 +49,7 @@ import java.util.function.LongSupplier;
  * <ul>
  *   <li>DISCONNECTED → PREPARING when there is a stream to the leader.
  *   <li>PREPARING (earlier appends finish, records are synced) → JOINING when {@code Follow} is
- *       sent, → TRUNCATING when it adopts.
+ *       sent, → TRUNCATING when it adopts or removes a gap.
  *   <li>JOINING → FOLLOWING when the leader accepts, → TRUNCATING when the logs have diverged, →
  *       PAUSING when it refuses.
  *   <li>TRUNCATING → PREPARING.
@@ -342,6 +344,11 @@ public final class FollowerReplica {
       return;
     }
     long endOffset = log.logEndOffset();
+    if (endOffset > log.logStartOffset() && log.lastRecordEpoch() < 0) {
+      becomeTruncating();
+      effects.add(new TruncateTo(log.logStartOffset(), false));
+      return;
+    }
     // A log that has just adopted joins the leader, or it might chase the pointer forever.
     if (endOffset == log.logStartOffset()
         && endOffset != adoptedOffset

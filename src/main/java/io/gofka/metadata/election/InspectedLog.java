@@ -9,6 +9,7 @@ import java.util.List;
  * One replica's log, while nothing changes it.
  *
  * @param createdMs wall clock: when the folder was created
+ * @param endOffset equals {@code startOffset} if the log has no leader epoch
  * @param highWatermark as last stored, so it may be too low; at least {@code startOffset}
  * @param epochs the start of each leader epoch that has records
  */

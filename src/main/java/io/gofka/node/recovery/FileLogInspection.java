@@ -121,7 +121,7 @@ record FileLogInspection(
       file.sync();
       place.disk().syncFolder(folder.name());
       long start = log.logStartOffset();
-      long end = log.logEndOffset();
+      long end = log.comparableEndOffset(place.highWatermark());
       List<OffsetAndEpoch> epochs =
           log.epochStarts().stream().filter(epoch -> epoch.offset() < end).toList();
       for (long offset : firstOffsets(start, epochs)) {

@@ -128,7 +128,7 @@ public final class LogTruncations {
     PartitionLog log = partition.log();
     long first = Math.max(offset, log.logStartOffset());
     Optional<SetAsideReason> reason =
-        first < log.logEndOffset()
+        first < log.batchesEndOffset()
             ? SetAsideRules.forTail(
                 partition.image(), table.brokerId(), first, log.epochAt(first), log.highWatermark())
             : Optional.empty();

@@ -221,9 +221,10 @@ public final class ShardReports {
       return report;
     }
     PartitionLog log = partition.log();
+    long endOffset = log.comparableEndOffset(log.highWatermark());
     List<ReportedEpoch> epochs =
         log.epochStarts().stream()
-            .filter(start -> start.offset() < log.logEndOffset())
+            .filter(start -> start.offset() < endOffset)
             .map(
                 start ->
                     new ReportedEpoch()
@@ -235,8 +236,8 @@ public final class ShardReports {
         .readable(true)
         .continuesBucket(log.tier().continuesBucket())
         .startOffset(first == 0 ? log.logStartOffset() : epochs.get(first).startOffset())
-        .endOffset(log.logEndOffset())
-        .highWatermark(log.highWatermark())
+        .endOffset(endOffset)
+        .highWatermark(Math.min(log.highWatermark(), endOffset))
         .epochs(epochs.subList(first, epochs.size()));
   }
 

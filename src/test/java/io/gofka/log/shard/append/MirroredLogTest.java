@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.aside.SetAsideFolder;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.AppendRecords;
@@ -643,8 +644,16 @@ class MirroredLogTest {
   /** The leader's log ends at a new segment whose first batch is lost, and it alone is in sync. */
   private void loseTheBatchAfterALargeGap(long offset) throws IOException {
     copy(0, plain(0, "a"));
+    loseTheNextBatch(offset);
+    cluster.lead("t", 1, 2, 1);
+    cluster.connect(1, 2);
+    cluster.advance(5_000);
+    assertEquals(offset, findEnd().logEndOffset());
+  }
+
+  private void loseTheNextBatch(long offset) throws IOException {
     cluster.cut(1, 2);
-    send(1, 1, plain(offset, "lost"));
+    send(1, leader().log(partition).logEndOffset(), plain(offset, "lost"));
     cluster.work();
     String file = leader().log(partition).lastWritten().orElseThrow().path();
     DiskFile lost = leader().disk().open(file);
@@ -652,10 +661,36 @@ class MirroredLogTest {
     lost.sync();
     lost.release();
     leader().losePower(new Random(1));
-    cluster.lead("t", 1, 2, 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 7", "1, 7", "0, 5000000000", "1, 5000000000"})
+  void followerCopiesTheLeadersRecordsWithinItsTrailingGap(int records, long lastOffset)
+      throws IOException {
+    if (records > 0) {
+      copy(0, plain(0, "a"));
+    }
+    loseTheNextBatch(5_000_000_000L);
+    // Like any follower, broker 1 then knows only the leader epochs of its batches.
+    leader().disk().delete(LogFiles.in("t-0", LogFiles.LEADER_EPOCHS));
+    leader().disk().syncFolder("t-0");
+    cluster.lead("t", 2, 2, 2);
+    cluster.broker(1).losePower(new Random(1));
+    assertEquals(records, cluster.broker(1).log(partition).epochStarts().size());
+    cluster.configure("t", Map.of("cleanup.policy", "compact", "min.insync.replicas", "1"));
+    cluster.settle();
+    assertEquals(ErrorCode.NONE, copy(records, plain(5, "b"), plain(lastOffset, "c")).error());
+
     cluster.connect(1, 2);
     cluster.advance(5_000);
-    assertEquals(offset, findEnd().logEndOffset());
+
+    assertOnBoth(0, lastOffset + 1, lastOffset + 1);
+    assertTrue(
+        SetAsideFolder.list(cluster.broker(1).disk()).stream()
+            .noneMatch(folder -> folder.segments().isEmpty()),
+        "a gap is not set aside");
+    elect(1);
+    assertEquals(5, firstOffset(await(readCommitted(leader(), records, 0))));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.partition.LogWithTrailingGap;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.report.RunFile;
 import io.gofka.log.report.RunFile.State;
@@ -41,6 +42,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shard of broker 1, which is in the last known ELR of a partition without a leader. */
 class ShardRunFilesTest {
@@ -113,6 +116,23 @@ class ShardRunFilesTest {
     host.advance(2_000);
     host.runAll();
     assertTrue(sent.isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, 0", "2, 1, 2", "2, 5000000000, 5000000000", "0, 5000000000, 0"})
+  void trailingGapIsReportedOnlyIfItIsCommittedInALeaderEpoch(
+      int records, long highWatermark, long reportedEnd) throws IOException {
+    LogWithTrailingGap.write(disk, ORDERS, records);
+    start();
+    answer();
+    partition().log().onCommitted(highWatermark);
+
+    change(ToRecord.brokerChange(image.brokers().get(1), false, false));
+    host.runAll();
+
+    var report = answer().logs().get(0);
+    assertEquals(reportedEnd, report.endOffset());
+    assertEquals(Math.min(highWatermark, reportedEnd), report.highWatermark());
   }
 
   @Test

@@ -32,6 +32,17 @@ public final class SettingValues {
     return isSize(name) ? Units.sizeBytes(text).map(String::valueOf).orElse(text) : text;
   }
 
+  /** The end of a message that refuses a value; empty unless the value's unit can be the cause. */
+  public static String unitHint(String name, String refused) {
+    if (refused.chars().noneMatch(Character::isLetter)) {
+      return "";
+    }
+    if (isTime(name)) {
+      return "; a duration may have the units ms, s, m, h, d and w, as in 1h30m";
+    }
+    return isSize(name) ? "; a size may have a unit such as KiB, MiB, GiB, kB, MB or GB" : "";
+  }
+
   /** The value with the largest unit that {@link #parse} reads back exactly. */
   public static String withUnit(String name, String value) {
     if (!POSITIVE.matcher(value).matches() || !(isTime(name) || isSize(name))) {

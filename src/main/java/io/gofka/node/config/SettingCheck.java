@@ -180,7 +180,12 @@ public final class SettingCheck {
         .map(
             error ->
                 BrokerConfigs.KEYS.find(name).isPresent()
-                    ? Mistake.badValue(setting, error.value(), error.allowed() + addressHint(error))
+                    ? Mistake.badValue(
+                        setting,
+                        error.value(),
+                        error.allowed()
+                            + addressHint(error)
+                            + SettingValues.unitHint(name, setting.value()))
                     : Mistake.refused(setting, error.value(), error.allowed() + nodeHint(name)));
   }
 

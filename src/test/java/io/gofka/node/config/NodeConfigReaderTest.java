@@ -300,7 +300,7 @@ class NodeConfigReaderTest {
           kafka.advertised.listeners: PLAINTEXT://0.0.0.0:9092 | with a host and a port, not empty; clients can't connect to 0.0.0.0
           kafka.advertised.listeners: B://h:1  | an address whose name is one of those in listeners: PLAINTEXT
           kafka.log.cleanup.policy: shred      | of compact and delete
-          kafka.message.max.bytes: 1M          | a whole number (32 bits), at least 0
+          kafka.message.max.bytes: 1M          | a whole number (32 bits), at least 0; a size may have a unit such as KiB
           kafka.log.retention.ms: 0            | at least 1, or -1 for no limit
           kafka.queued.max.request.bytes: 9    | at least socket.request.max.bytes, which is
           kafka.group.max.session.timeout.ms: 5 | at least group.min.session.timeout.ms, which is 6000

@@ -167,7 +167,8 @@ class WrittenByPeopleTest {
     assertEquals(
         List.of(
             "a.yaml:1: kafka.log.retention.ms is \"7 parsecs\", but must be a whole number (64"
-                + " bits), at least 1, or -1 for no limit",
+                + " bits), at least 1, or -1 for no limit; a duration may have the units ms, s, m,"
+                + " h, d and w, as in 1h30m",
             "a.yaml:2: kafka.log.retention.hours is \"7d\", but must be a whole number (32 bits),"
                 + " at least 1, or -1 for no limit"),
         files()

@@ -68,7 +68,8 @@ public final class SettingChanges {
   }
 
   private static void refuse(String undone, ConfigKey<?> key, String value) {
+    String hint = SettingValues.unitHint(key.name(), value);
     throw new Refused(
-        undone + " " + key.name() + " must be " + key.allowed() + ", not “" + value + "”.");
+        "%s %s must be %s, not “%s”%s.".formatted(undone, key.name(), key.allowed(), value, hint));
   }
 }

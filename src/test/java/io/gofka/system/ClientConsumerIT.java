@@ -18,14 +18,18 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.Position;
 import io.gofka.client.RunningConsumer;
 import io.gofka.client.Topic;
-import io.gofka.common.Clock;
+import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.ConsumerProgram.Step;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.UniEmitter;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -54,8 +58,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ClientConsumerIT {
   private static final int PARTITIONS = 6;
   private static final int KEYS = 40;
-  private static final int SESSION_MS = 6_000;
-  private static final Duration SLOW = Duration.ofSeconds(1);
+  private static final int SLOW_RECORDS = 8;
 
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("client-consumer"));
@@ -288,32 +291,49 @@ class ClientConsumerIT {
   }
 
   @Test
+  @Needs(Need.GOFKA_AS_BROKER)
   void slowSubscriberStaysInItsGroupAndGetsEverything() throws Exception {
     Topic<String, String> topic = topicWith(2_000);
     String group = fresh("alerts");
     List<ConsumerEvent> events = new CopyOnWriteArrayList<>();
     Set<String> handled = ConcurrentHashMap.newKeySet();
-    long startMs = Clock.SYSTEM.nowMs();
+    var held = new ConcurrentLinkedQueue<UniEmitter<? super Void>>();
     try (var patient =
         Gofka.builder(FIXTURE.bootstrap())
-            .properties(Map.of("session.timeout.ms", SESSION_MS, "heartbeat.interval.ms", 500))
+            .properties(Map.of("session.timeout.ms", Hang.LIMIT_MS, "heartbeat.interval.ms", 500))
             .connect()) {
       patient.consume(topic).group(group, Position.earliest()).onEvent(events::add).stream()
           .onItem()
           .transformToUniAndConcatenate(
               delivery ->
-                  (handled.size() < 8
-                          ? Uni.createFrom().item(delivery).onItem().delayIt().by(SLOW)
-                          : Uni.createFrom().item(delivery))
+                  (handled.size() < SLOW_RECORDS
+                          ? Uni.createFrom().<Void>emitter(held::add)
+                          : Uni.createFrom().voidItem())
+                      .replaceWith(delivery)
                       .invoke(() -> handled.add(place(delivery.item())))
                       .invoke(Delivery::ack))
           .subscribe()
           .with(delivery -> {});
+      for (int i = 0; i < SLOW_RECORDS; i++) {
+        Await.until("the subscriber holds a record", () -> !held.isEmpty());
+        long before = answeredHeartbeats();
+        Await.slowlyUntil(() -> "heartbeats go on", () -> answeredHeartbeats() >= before + 2);
+        held.remove().complete(null);
+      }
       awaitAllCommitted(group, 2_000);
-      assertTrue(Clock.SYSTEM.nowMs() - startMs > SESSION_MS, "slower than a session is long");
       assertEquals(2_000, handled.size());
       assertEquals(1, events.size(), events::toString);
     }
+  }
+
+  /** Counts the heartbeats of all classic groups. */
+  private static long answeredHeartbeats() throws Exception {
+    String series = "gofka_requests_total{api=\"Heartbeat\"} ";
+    return Prometheus.get(URI.create(FIXTURE.broker().httpAddress()).getAuthority(), "/metrics")
+        .lines()
+        .filter(line -> line.startsWith(series))
+        .mapToLong(line -> Long.parseLong(line.substring(series.length())))
+        .sum();
   }
 
   @Test

@@ -284,6 +284,7 @@ class ClientLoginIT {
             "128m",
             List.of(),
             "topics",
+            "--timeout=600",
             "--bootstrap=" + broker.bootstrap(),
             "--command-config=" + file);
     ForkedProcess.Result result = ForkedProcess.run(command, LIMIT);

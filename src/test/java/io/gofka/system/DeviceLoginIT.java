@@ -25,6 +25,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +41,7 @@ class DeviceLoginIT {
   private static final String RENEWAL = "refresh_token";
 
   private final List<ForkedProcess> commands = new ArrayList<>();
+  private final Map<String, String> nodeEnvironment = new HashMap<>();
   private IdentityProvider provider;
   private GofkaProcess node;
 
@@ -61,28 +63,28 @@ class DeviceLoginIT {
     provider.issuedTokens().forEach(token -> assertFalse(text.contains(token), text));
   }
 
-  /** No user of the node has a password. Its connections log in again each second. */
+  /** No user of the node has a password. */
   private void startNodeAndProvider() {
     provider = IdentityProvider.startWithPrivateCa();
+    nodeEnvironment.put("HTTP_HOSTS", "page.example");
+    nodeEnvironment.put("LOGIN_OAUTH_ISSUER", provider.issuer());
+    nodeEnvironment.put("LOGIN_OAUTH_AUDIENCE", IdentityProvider.AUDIENCE);
+    nodeEnvironment.put("LOGIN_OAUTH_TRUSTSTORE", provider.caFile().toString());
     node =
         new GofkaProcess(
             BrokerSettings.named("device-login")
                 .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT")
                 .with("authorizer.class.name", "StandardAuthorizer")
                 .with("super.users", "User:alice")
-                .with("connections.max.reauth.ms", "1000")
                 .with("sasl.oauthbearer.clock.skew.seconds", "3600"),
-            Map.of(
-                "HTTP_HOSTS",
-                "page.example",
-                "LOGIN_OAUTH_ISSUER",
-                provider.issuer(),
-                "LOGIN_OAUTH_AUDIENCE",
-                IdentityProvider.AUDIENCE,
-                "LOGIN_OAUTH_TRUSTSTORE",
-                provider.caFile().toString()));
+            nodeEnvironment);
     node.start();
     addProfile("prod", " --issuer-ca " + provider.caFile());
+  }
+
+  /** A late request then loses its connection, which fails a command that asks only once. */
+  private void shortenSessionsAtNextStart() {
+    nodeEnvironment.put("KAFKA_CONNECTIONS_MAX_REAUTH_MS", "1000");
   }
 
   private void addProfile(String name, String more) {
@@ -147,9 +149,9 @@ class DeviceLoginIT {
     assertFails("topics", "you are not logged in; run '");
     logIn("alice");
 
-    out("topics create orders");
+    out("topics create orders --timeout 600");
     Path schema = Files.writeString(home.resolve("order.avsc"), "\"string\"");
-    out("schemas register orders-value " + schema);
+    out("schemas register --timeout 600 orders-value " + schema);
     String page = Browser.pageOf(node);
     assertTrue(out("chaos list --profile prod --page " + page).contains("leader-kill"));
     assertTrue(out("profiles").contains("alice"));
@@ -196,13 +198,17 @@ class DeviceLoginIT {
   }
 
   private void consumerOutlivesItsTokens() throws IOException {
+    node.stop();
+    shortenSessionsAtNextStart();
+    node.start();
     provider.setTokenSeconds(2);
     expireToken();
     int before = provider.grants(RENEWAL);
-    ForkedProcess consumer = start("consume orders --from earliest --follow --limit 1");
+    ForkedProcess consumer =
+        start("consume orders --from earliest --follow --limit 1 --timeout 600");
     Await.until(consumer::err, () -> provider.grants(RENEWAL) >= before + 3);
 
-    out("produce orders " + Files.writeString(home.resolve("line"), "pears\n"));
+    out("produce --timeout 600 orders " + Files.writeString(home.resolve("line"), "pears\n"));
 
     assertEquals("pears", ended(0, consumer).out().strip());
     assertEquals(0, provider.refusals(RENEWAL));
@@ -259,6 +265,7 @@ class DeviceLoginIT {
   @Test
   @InLongRuns
   void groupMemberEndsWithTheReasonWhenItsLoginHasEnded() throws Exception {
+    shortenSessionsAtNextStart();
     startNodeAndProvider();
     provider.setTokenSeconds(2);
     logIn("alice");

@@ -10,6 +10,9 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An issuer of bearer tokens on this machine. */
@@ -18,6 +21,9 @@ public final class TestIssuer implements AutoCloseable {
 
   /** The bodies of the requests at {@code /token}. */
   public final List<String> tokenRequests = new CopyOnWriteArrayList<>();
+
+  /** The lifetimes of the next tokens. Later tokens live for {@link #tokenSeconds}. */
+  public final Queue<Long> nextTokenSeconds = new ConcurrentLinkedQueue<>();
 
   public volatile long tokenSeconds = 3_600;
   public volatile boolean givesTokens = true;
@@ -59,7 +65,8 @@ public final class TestIssuer implements AutoCloseable {
     if (!givesTokens) {
       send(exchange, 503, "<html>");
     } else if (login[1].equals(SECRET)) {
-      String token = token(login[0], tokenSeconds);
+      String token =
+          token(login[0], Objects.requireNonNullElse(nextTokenSeconds.poll(), tokenSeconds));
       send(exchange, 200, JsonObject.of("access_token", token).encode());
     } else {
       var error = JsonObject.of("error", "invalid_client", "error_description", "not " + login[1]);

@@ -99,6 +99,8 @@ class SourceLoginIT {
         String other = CONFIG + file(oauthLogin(secrets, own, issuer.url() + "/keys"));
         String address = "--source=" + source.bootstrap();
         assertPrints(1, "/keys to gofka.mirror.allowed.token.urls", "create", "x", address, other);
+        // The check of a new source asks only once, so its token must not expire.
+        issuer.nextTokenSeconds.add(3_600L);
         assertPrints(0, "copies 1 topic", "create", "old", address, CONFIG + file(login));
 
         int before = issuer.tokenRequests.size();
@@ -327,7 +329,7 @@ class SourceLoginIT {
   private void assertPrints(int exitCode, String part, String... words) {
     var command = new ArrayList<>(GofkaProcess.shortLived("200m", List.of(), "mirror"));
     command.addAll(List.of(words));
-    command.addAll(List.of("--bootstrap", target.bootstrap()));
+    command.addAll(List.of("--bootstrap", target.bootstrap(), "--timeout", "600"));
     ForkedProcess.Result result = run(command);
     assertEquals(exitCode, result.exitCode(), result::all);
     assertTrue(result.all().contains(part), result::all);

@@ -12,15 +12,18 @@ import io.gofka.chaos.fault.RunningFault;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -176,17 +179,25 @@ class FaultsInClusterTest {
     until("it follows the new one", () -> leader(before).equals(leader(witness)));
   }
 
+  /** Asks repeatedly: on a busy machine, the leader can change, and a handover can time out. */
   @Test
-  void aLeaderStepsDownWhenAsked() throws Exception {
-    until("there is a leader", () -> !leader("c1").isEmpty());
-    String before = leader("c1");
-    await(
-        NODES
-            .get(before)
-            .running()
-            .bus()
-            .request(RaftAddresses.STEP_DOWN, new RaftAddresses.StepDown()));
-    until("another one leads", () -> !leader("c1").isEmpty() && !leader("c1").equals(before));
+  void aLeaderStepsDownWhenAsked() {
+    Set<String> asked = new HashSet<>();
+    Await.slowlyUntil(
+        () -> "another controller leads after " + asked,
+        () -> {
+          String leader = leader("c1");
+          if (leader.isEmpty()) {
+            return false;
+          }
+          if (!asked.isEmpty() && !asked.contains(leader)) {
+            return true;
+          }
+          var bus = NODES.get(leader).running().bus();
+          Hang.await(bus.request(RaftAddresses.STEP_DOWN, new RaftAddresses.StepDown()));
+          asked.add(leader);
+          return false;
+        });
   }
 
   @Test

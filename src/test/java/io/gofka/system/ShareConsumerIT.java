@@ -17,6 +17,7 @@ import static org.apache.kafka.clients.consumer.AcknowledgeType.RENEW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.gofka.support.Alone;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Kafka's share consumer gets from one broker. */
 @InLongRuns
+@Alone // A member must renew its lock within the lock duration.
 class ShareConsumerIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =

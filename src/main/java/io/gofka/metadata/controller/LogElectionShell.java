@@ -75,12 +75,14 @@ final class LogElectionShell {
             })
         .map(
             result -> {
-              if (!result.reply().isEmpty()) {
+              var elected = result.reply().elected();
+              if (!elected.isEmpty()) {
                 LOG.warn(
                     "The best available log leads {} without an in-sync replica, such as {}. Replicas set aside any records that this log lacks",
-                    Counts.of(result.reply().size(), "partition"),
-                    result.reply().get(0));
+                    Counts.of(elected.size(), "partition"),
+                    elected.get(0));
               }
+              result.reply().rethrowBug(); // The bus logs the bug.
               return new CommandResult<>(null, result.metadataOffset());
             });
   }

@@ -46,6 +46,21 @@ public final class LogElections {
    */
   public record Moment(long nowMs, IntPredicate heard, long briefWaitMs, long longWaitMs) {}
 
+  /**
+   * What a report has led to.
+   *
+   * @param elected the partitions that got a leader
+   * @param bug of the first election that failed
+   */
+  public record Results(List<TopicIdPartition> elected, Optional<RuntimeException> bug) {
+    /** To be called when the other partitions' changes are committed. */
+    public void rethrowBug() {
+      if (bug.isPresent()) {
+        throw bug.get();
+      }
+    }
+  }
+
   private final TopicRules topicRules;
   private final LogReports reports = new LogReports();
 
@@ -58,11 +73,11 @@ public final class LogElections {
   }
 
   /**
-   * The reply has the partitions that got a leader.
+   * A bug in one partition's election doesn't stop the other partitions' elections.
    *
    * @throws ApiException STALE_BROKER_EPOCH unless the registered process has sent the report
    */
-  public Decision<List<TopicIdPartition>> onReport(
+  public Decision<Results> onReport(
       ClusterImage image, ReportReplicasCommand command, Moment moment) {
     BrokerImage broker =
         image
@@ -81,13 +96,18 @@ public final class LogElections {
                   afterLoss(image, topic, broker, loss)
                       .ifPresent(next -> changed.put(topic.partition(loss.partition()), next)));
     }
+    List<RuntimeException> bugs = new ArrayList<>();
     for (ReplicaLogReport log : command.logs()) {
-      topicOf(image, log.topicId(), log.partition())
-          .ifPresent(
-              topic ->
-                  afterReport(image, topic, broker, log, moment)
-                      .ifPresent(
-                          next -> changed.putIfAbsent(topic.partition(log.partition()), next)));
+      Optional<TopicImage> topic = topicOf(image, log.topicId(), log.partition());
+      if (topic.isPresent()) {
+        TopicIdPartition id = topic.get().partition(log.partition());
+        try {
+          afterReport(image, topic.get(), broker, log, moment)
+              .ifPresent(next -> changed.putIfAbsent(id, next));
+        } catch (RuntimeException bug) {
+          bugs.add(new IllegalStateException("the leader election of " + id + " failed", bug));
+        }
+      }
     }
     List<MetadataRecord> records = new ArrayList<>();
     List<TopicIdPartition> elected = new ArrayList<>();
@@ -98,7 +118,7 @@ public final class LogElections {
             elected.add(id);
           }
         });
-    return new Decision<>(records, elected);
+    return new Decision<>(records, new Results(elected, bugs.stream().findFirst()));
   }
 
   private static Optional<TopicImage> topicOf(ClusterImage image, UUID topicId, int partition) {

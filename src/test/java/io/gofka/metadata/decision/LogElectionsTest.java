@@ -2,6 +2,7 @@ package io.gofka.metadata.decision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.common.Uuids;
 import io.gofka.common.WaitReason;
@@ -393,6 +394,29 @@ class LogElectionsTest {
   }
 
   @Test
+  void failedElectionLeavesOnlyItsOwnPartitionWithoutALeader() {
+    cluster(2);
+    apply(
+        List.of(
+            ToRecord.partition(
+                TOPIC, 1, new PartitionImage(List.of(1, 2, 3), List.of(1, 2, 3), 1, 7, 0))));
+    fence(1, 2, 3);
+    start(Found.WHOLE, 1, 2, 3);
+    ReplicaLogReport withoutEpochs = log().partition(1).endOffset(9);
+    var logs = List.of(withoutEpochs, log(5));
+    logs.forEach(log -> log.topicId(TOPIC).leaderEpoch(state().leaderEpoch()));
+    send(1, new ReportReplicasCommand().logs(logs));
+    send(2, new ReportReplicasCommand().logs(logs));
+
+    var bug =
+        assertThrows(
+            IllegalStateException.class, () -> send(3, new ReportReplicasCommand().logs(logs)));
+
+    assertEquals("the leader election of orders-1 failed", bug.getMessage());
+    assertLeads(1);
+  }
+
+  @Test
   void delayedLossOfTheStartIsIgnored() {
     cluster(2);
     send(1, new ReportReplicasCommand().losses(List.of(loss(Found.LOST))));
@@ -493,7 +517,9 @@ class LogElectionsTest {
 
   private void send(int id, ReportReplicasCommand command) {
     command.brokerId(id).incarnationId(image.brokers().get(id).incarnationId());
-    apply(decisions.logElections().onReport(image, command, moment()).records());
+    var decision = decisions.logElections().onReport(image, command, moment());
+    apply(decision.records());
+    decision.reply().rethrowBug();
   }
 
   private LogElections.Moment moment() {

@@ -313,7 +313,9 @@ final class ModelCluster {
             .incarnationId(image.brokers().get(brokerId).incarnationId())
             .logs(List.of(log));
     var moment = new LogElections.Moment(clock.nowMs(), id -> node(id).isUp, 30_000, 300_000);
-    commit(decisions.logElections().onReport(image, command, moment).records());
+    var decision = decisions.logElections().onReport(image, command, moment);
+    commit(decision.records());
+    decision.reply().rethrowBug();
   }
 
   private void append(Replica replica, List<Entry> more) {

@@ -179,9 +179,10 @@ public final class PartitionLog {
   }
 
   /**
-   * The end offset by which an election compares this log: usually the log end offset. A gap after
-   * the {@linkplain #batchesEndOffset last batch} counts only as far as it is committed and has a
-   * leader epoch. Otherwise the gap would look like records that differ from the other replicas'.
+   * The end offset by which elections and leaders compare this log: usually the log end offset. A
+   * gap after the {@linkplain #batchesEndOffset last batch} counts only as far as it is committed
+   * and has a leader epoch. Otherwise the gap would look like records that differ from the other
+   * replicas'.
    */
   public long comparableEndOffset(long knownHighWatermark) {
     long committed = Math.min(knownHighWatermark, logEndOffset());
@@ -243,6 +244,14 @@ public final class PartitionLog {
 
   public int latestEpoch() {
     return epochs.latest();
+  }
+
+  /**
+   * The leader epoch of the last batch, -1 for none. A gap after that batch may have a later epoch.
+   */
+  public int lastBatchEpoch() {
+    long endOffset = batchesEndOffset();
+    return endOffset == logStartOffset() ? LeaderEpochs.NONE : epochAt(endOffset - 1);
   }
 
   public int epochAt(long offset) {

@@ -32,8 +32,9 @@ import java.util.function.LongSupplier;
  *   <li>The log is truncated only by leader epochs, never to the high watermark (KIP-101, KIP-279),
  *       and only after an answer of the leader in the current session. It is given up as a whole
  *       when the leader finds that compaction has made the two logs incompatible.
- *   <li>As an exception, a log that has only a gap and no leader epoch is truncated to its start
- *       before a session. The leader can't compare such a log, and may have records in the gap.
+ *   <li>As an exception, a gap after the {@linkplain ReplicaLog#comparableEndOffset comparable end}
+ *       is removed before a session. Leader epochs don't show whether the leader has records in
+ *       that gap.
  *   <li>The leader's high watermark is used only after the leader has confirmed that this log is a
  *       prefix of its own, and only up to this log's end (KAFKA-14704).
  *   <li>An offset is acknowledged only when the records below it are part of the log under this
@@ -344,9 +345,9 @@ public final class FollowerReplica {
       return;
     }
     long endOffset = log.logEndOffset();
-    if (endOffset > log.logStartOffset() && log.lastRecordEpoch() < 0) {
+    if (log.comparableEndOffset() < endOffset) {
       becomeTruncating();
-      effects.add(new TruncateTo(log.logStartOffset(), false));
+      effects.add(new TruncateTo(log.comparableEndOffset(), false));
       return;
     }
     // A log that has just adopted joins the leader, or it might chase the pointer forever.

@@ -19,6 +19,12 @@ public interface ReplicaLog {
   long logEndOffset();
 
   /**
+   * Usually the log end offset. A gap after the last batch counts only as far as it is committed
+   * and has a leader epoch.
+   */
+  long comparableEndOffset();
+
+  /**
    * Everything below it is as durable as the topic requires: the log end offset, except where
    * records have to be synced first.
    */

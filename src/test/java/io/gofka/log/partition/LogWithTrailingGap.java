@@ -31,12 +31,17 @@ public final class LogWithTrailingGap {
       log.commit(append, 0, 0);
       batch.release();
     }
+    addGap(log);
+    log.closeFiles();
+  }
+
+  /** Extends a log of leader epoch 0 by a gap up to {@link #END_OFFSET}. */
+  public static void addGap(PartitionLog log) throws IOException {
     ByteBuf lost = Batches.plain(0, "lost");
     begin(log, lost, END_OFFSET).close();
     lost.release();
     Cleanings.runDiskTasks(log);
     assertEquals(END_OFFSET, log.logEndOffset());
-    log.closeFiles();
   }
 
   private static LogAppend begin(PartitionLog log, ByteBuf batch, long offset) throws IOException {

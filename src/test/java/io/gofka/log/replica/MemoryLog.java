@@ -146,6 +146,11 @@ public final class MemoryLog implements ReplicaLog {
   }
 
   @Override
+  public long comparableEndOffset() {
+    return logEndOffset();
+  }
+
+  @Override
   public long durableEndOffset() {
     return logEndOffset() - unsynced;
   }

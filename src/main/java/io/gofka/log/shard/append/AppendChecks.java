@@ -3,7 +3,6 @@ package io.gofka.log.shard.append;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
-import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.ContentCheck;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
@@ -226,8 +225,7 @@ final class AppendChecks {
   /** No follower can join the ISR before this append, see {@link PartitionLog#batchesEndOffset}. */
   private static boolean endsGap(QueuedAppend queued) {
     PartitionLog log = queued.partition().log();
-    return (queued.isMirrored() || queued.origin() == Origin.PROMOTION)
-        && log.batchesEndOffset() < log.logEndOffset();
+    return log.batchesEndOffset() < log.logEndOffset();
   }
 
   /** Without a transactional id, nobody has checked that the client may use this producer id. */

@@ -175,7 +175,7 @@ public final class ShardRunFiles {
         new StartCheck.Opened(
             Optional.of(partition.directoryName()).filter(directory -> partition.log().isOnDisk()),
             log.logEndOffset(),
-            log.lastRecordEpoch(),
+            partition.log().lastBatchEpoch(),
             watermarks.storedAtStart(partition));
     Verdict verdict =
         check.judge(
@@ -325,8 +325,8 @@ public final class ShardRunFiles {
     if (closed && partition.state().isWhole()) {
       return new Replica(
           State.CLOSED,
-          log.isOnDisk() ? log.logEndOffset() : 0,
-          partition.replicaLog().lastRecordEpoch());
+          log.isOnDisk() ? log.comparableEndOffset(highWatermark) : 0,
+          log.lastBatchEpoch());
     }
     // A write in progress may have begun under the previous settings.
     long writtenEnd = log.logEndOffset() + (partition.appends().isWriting() ? 1 : 0);

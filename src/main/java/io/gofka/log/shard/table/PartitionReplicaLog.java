@@ -29,6 +29,11 @@ record PartitionReplicaLog(ShardPartition partition) implements ReplicaLog {
   }
 
   @Override
+  public long comparableEndOffset() {
+    return log().comparableEndOffset(highWatermark());
+  }
+
+  @Override
   public long durableEndOffset() {
     return log().config().fsync() ? log().flushedOffset() : log().logEndOffset();
   }

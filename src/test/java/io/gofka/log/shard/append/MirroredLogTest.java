@@ -653,7 +653,7 @@ class MirroredLogTest {
 
   private void loseTheNextBatch(long offset) throws IOException {
     cluster.cut(1, 2);
-    send(1, leader().log(partition).logEndOffset(), plain(offset, "lost"));
+    send(epoch(), leader().log(partition).logEndOffset(), plain(offset, "lost"));
     cluster.work();
     String file = leader().log(partition).lastWritten().orElseThrow().path();
     DiskFile lost = leader().disk().open(file);
@@ -691,6 +691,32 @@ class MirroredLogTest {
         "a gap is not set aside");
     elect(1);
     assertEquals(5, firstOffset(await(readCommitted(leader(), records, 0))));
+  }
+
+  @Test
+  void followerCopiesRecordsWithinItsTrailingGapThatHaveItsLastLeaderEpoch() throws IOException {
+    long afterGap = 5_000_000_000L;
+    copy(0, plain(0, "a"));
+    cluster.cut(1, 2);
+    send(1, 1, plain(5, "b"));
+    cluster.work();
+    send(1, 6, plain(afterGap, "c"));
+    cluster.work();
+    // The source has compacted offset 5 away before the next leader copies it.
+    elect(2);
+    loseTheNextBatch(afterGap);
+    // Like any follower, broker 2 then knows only the leader epochs of its batches.
+    leader().disk().delete(LogFiles.in("t-0", LogFiles.LEADER_EPOCHS));
+    leader().disk().syncFolder("t-0");
+    cluster.lead("t", 1, 3, 1);
+    cluster.broker(2).losePower(new Random(1));
+    assertEquals(afterGap, cluster.broker(2).log(partition).logEndOffset());
+
+    cluster.connect(1, 2);
+    cluster.advance(5_000);
+
+    assertOnBoth(0, afterGap + 1, afterGap + 1);
+    cluster.assertEqualLogs(partition);
   }
 
   @Test

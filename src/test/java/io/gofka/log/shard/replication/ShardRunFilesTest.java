@@ -135,6 +135,23 @@ class ShardRunFilesTest {
     assertEquals(Math.min(highWatermark, reportedEnd), report.highWatermark());
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 2", "5000000000, 5000000000"})
+  void trailingGapIsNotedAtAStopOnlyIfItIsCommitted(long highWatermark, long notedEnd)
+      throws IOException {
+    LogWithTrailingGap.write(disk, ORDERS, 2);
+    start();
+    answer();
+    partition().log().onCommitted(highWatermark);
+
+    shard.stop(() -> {});
+    host.runAll();
+
+    assertEquals(
+        new RunFile.Replica(State.CLOSED, notedEnd, 0),
+        RunFile.readAll(disk, FILE).get(FILE).replicas().get(ORDERS));
+  }
+
   @Test
   void listedReplicaLeavesTheListBeforeItEmptiesItsLog() throws IOException {
     start();

@@ -66,6 +66,14 @@ const answersRequests = () => fetch(url('/live/info')).then(answer => answer.ok,
 
 let connecting = false;
 
+/** Calls that wait for the page's first connection; undefined once that connection has opened or failed. */
+let earlyCalls = [];
+
+function releaseEarlyCalls() {
+  earlyCalls?.forEach(release => release());
+  earlyCalls = undefined;
+}
+
 async function connect() {
   if (document.hidden || connecting || socket?.readyState <= WebSocket.OPEN) return;
   connecting = true;
@@ -73,6 +81,7 @@ async function connect() {
   try {
     socket = await openSocket();
   } catch { // The node is gone, and with it the file of SockJS.
+    releaseEarlyCalls();
     setTimeout(connect, RETRY_MS);
     return;
   } finally {
@@ -80,6 +89,7 @@ async function connect() {
   }
   socket.onopen = () => {
     wasOpen = true;
+    releaseEarlyCalls();
     readClock();
     views.forEach(open);
     events.dispatchEvent(new Event('connected'));
@@ -93,6 +103,7 @@ async function connect() {
     replies.clear();
     leaveIfLoggedOut();
     if (!wasOpen) plainRequests = !plainRequests && await answersRequests();
+    if (!plainRequests) releaseEarlyCalls();
     setTimeout(connect, RETRY_MS);
   };
 }
@@ -151,7 +162,10 @@ function request(address, body) {
 }
 
 /** Sends a call, and gives its answer. Fails with {@link Refused}. */
-export const call = (name, body = {}) => request(`dashboard.call.${name}`, body);
+export async function call(name, body = {}) {
+  if (earlyCalls) await new Promise(release => earlyCalls.push(release));
+  return request(`dashboard.call.${name}`, body);
+}
 
 // A message has what has changed, or the whole state, or why there is no state now.
 function change(view, body) {

@@ -5,10 +5,10 @@ import { closeForm, field, openForm, options, two } from '../form.js';
 import { count, size } from '../format.js';
 import { read } from '../json.js';
 import { numberFormats } from '../messages/query.js';
-import { toast } from '../parts.js';
 import { jsonOf, linkTo, load } from '../record.js';
 import { schemaFields, schemaHints, schemaOf } from '../encoding.js';
 
+const TITLE = 'Send again';
 /** Hex and JSON's escapes double it, and the node takes messages of 2 MiB. */
 const MOST_EDITED_BYTES = 512 * 1024;
 const formats = ['text', 'json', 'schema', 'hex', 'base64', ...numberFormats];
@@ -34,7 +34,7 @@ export async function open({ topic, p, offset, isolation, keyFormat, valueFormat
     record = { ...await call('record', { topic, partition: p, offset, isolation, keyFormat, valueFormat }), isolation };
     [key, value] = await Promise.all([editable(record, 'key', keyFormat, /[\r\n]/), editable(record, 'value', valueFormat, /\r(?!\n)/)]);
   } catch (refused) {
-    toast(refused.message);
+    openForm({ title: TITLE, fields: () => nothing, say: () => ({ bad: refused.message, hard: true, go: 'Send it' }) });
     return;
   }
   const hasCrLf = value.text.includes('\r\n');
@@ -49,7 +49,7 @@ export async function open({ topic, p, offset, isolation, keyFormat, valueFormat
   const hint = schemaHints(() => draw());
 
   const draw = openForm({
-    title: 'Send again',
+    title: TITLE,
     fields: values => html`
       ${two(field('Topic', html`<input name="topic" autocomplete="off" spellcheck="false" value=${topic}>`), field('Partition', html`<input name="partition" inputmode="numeric" autocomplete="off" placeholder=${keepsPlace(values) ? p : 'by key'}>`))}
       ${two(field('Key as', html`<select name="keyFormat">${options(kinds(key, 'no key'), key.format)}</select>`), field('Value as', html`<select name="format">${options(kinds(value, 'tombstone'), value.format)}</select>`))}

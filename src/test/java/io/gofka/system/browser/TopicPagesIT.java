@@ -16,8 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -76,6 +79,51 @@ class TopicPagesIT {
     BROWSER.type("Type its name", "invoices");
     BROWSER.click(Kind.BUTTON, "Delete invoices");
     BROWSER.see("No topic yet.");
+  }
+
+  @Test
+  void linksToADeletedRecordSayThatItIsDeleted() throws Exception {
+    Map<String, Object> connection = Map.of("bootstrap.servers", NODE.bootstrap());
+    gofka(0, "topics create receipts -b " + NODE.bootstrap());
+    try (var producer =
+            new KafkaProducer<>(connection, new StringSerializer(), new StringSerializer());
+        Admin admin = Admin.create(connection)) {
+      producer.send(new ProducerRecord<>("receipts", 0, "a", "deleted")).get();
+      producer.send(new ProducerRecord<>("receipts", 0, "b", "kept")).get();
+      admin
+          .deleteRecords(Map.of(new TopicPartition("receipts", 0), RecordsToDelete.beforeOffset(1)))
+          .all()
+          .get();
+    }
+    String page = Browser.pageOf(NODE.broker());
+    String missing = "receipts-0 has no record at offset 0.";
+
+    BROWSER.open(page + "/topics/receipts/messages?at=0-0");
+    BROWSER.see(missing);
+
+    BROWSER.open(page + "/topics#resend?topic=receipts&p=0&offset=0");
+    BROWSER.see(missing);
+    assertEquals(
+        true,
+        BROWSER.run("return document.querySelector('dialog:modal .main')?.disabled"),
+        "a dialog is open, and can't send");
+    BROWSER.see("It was deleted by age, size or key");
+    BROWSER.click(Kind.BUTTON, "Close");
+    BROWSER.seeNot(missing);
+    gofka(0, "topics delete receipts --yes -b " + NODE.bootstrap());
+  }
+
+  /** A link to a record makes the page call the node while the page loads. */
+  @Test
+  void callWaitsForTheFirstConnection() {
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics");
+    String callOfANewFeed =
+        """
+        return import('/js/feed.js?new').then(feed => feed.call('clock'))
+          .then(() => 'answered', refused => refused.message);
+        """;
+
+    assertEquals("answered", BROWSER.run(callOfANewFeed));
   }
 
   private static void recordIsEditedSentAgainAndFoundByAField() {

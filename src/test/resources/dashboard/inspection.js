@@ -1,6 +1,7 @@
 // What PageCrawl runs in the page: opens an address, waits for it, and says what is wrong with what it shows.
 
-const DRAWN_MS = 30_000;
+/** Just below the time after which the driver gives up a script. */
+const DRAWN_MS = 100_000;
 /** Rows of one list are alike, and axe takes seconds for a thousand. */
 const FURTHER_ROWS = ':is(tbody > tr, li, option):nth-child(n+13)';
 /** Only these may scroll sideways: code, and what is made to be scrolled, also by keyboard. */
@@ -41,6 +42,9 @@ async function drawn(isThere) {
   return true;
 }
 
+/** Pauses or resumes live updates and the animation of Flow. */
+const pause = async on => (await import('/js/feed.js')).pause(on);
+
 // ---- links -----------------------------------------------------------------------------------------
 
 /** Goes to an address. Gives why it is a dead end, or an empty text. */
@@ -52,6 +56,8 @@ async function follow(address) {
   if (!await drawn(() => refusals.length || (sentence() && (!url.hash || modal())))) return url.hash ? 'no dialog opens' : 'nothing is drawn';
   if (refusals.length) return refusals[0];
   if (NOT_THERE.test(sentence())) return sentence();
+  const unreadRecord = url.hash.startsWith('#resend') && modal().querySelector('.say.bad');
+  if (unreadRecord) return unreadRecord.innerText.replaceAll('\n', ' ');
   // A list with details, such as Nodes, marks the item of the address.
   return /^\/nodes\/./.test(url.pathname) && !document.querySelector('#main tr[aria-selected=true]') ? 'no node is chosen' : '';
 }
@@ -131,13 +137,14 @@ async function violations(rules) {
   const exclude = [...document.querySelectorAll(FURTHER_ROWS)];
   const feed = document.querySelector('.rail') && await import('/js/feed.js'); // The login page has none.
   document.getAnimations().forEach(animation => animation.finish()); // Colours on their way to the other theme.
+  const wasPaused = feed?.live.paused;
   feed?.pause(true); // Axe takes many frames, and expects its elements to stay.
   try {
     const results = await axe.run({ include: [modal() ?? document], exclude }, { resultTypes: ['violations'], selectors: false, elementRef: true, ...(rules.length && { runOnly: rules }) });
     return [...new Set(results.violations.flatMap(rule => rule.nodes.map(node => `axe ${rule.id} at ${named(node.element)}: ${[...node.any, ...node.all, ...node.none][0]?.message}`)))];
   } finally {
-    feed?.pause(false);
+    feed?.pause(wasPaused);
   }
 }
 
-window.inspection = { follow, press, links, deadFiles, overflows, violations };
+window.inspection = { pause, follow, press, links, deadFiles, overflows, violations };

@@ -37,6 +37,9 @@ class DemoPagesIT {
           "/raft", "leads term",
           "/chaos", "Ready scenarios");
 
+  /** Retention and Streams may delete a record before its link is followed. */
+  private static final String DELETED_RECORD = "It was deleted by age, size or key";
+
   @RegisterExtension static final Browser BROWSER = new Browser();
 
   private static Demo demo;
@@ -75,8 +78,19 @@ class DemoPagesIT {
     BROWSER.open(page + "/groups/sales-report");
     BROWSER.see("tumbling 5s");
     List<String> problems =
-        new PageCrawl(BROWSER, Names.LONGEST)
-            .problems("/groups/sales-report", "/groups/couriers", "/chaos?table=1");
+        new PageCrawl(BROWSER, Names.LONGEST_IN_A_CLUSTER)
+                .problems(
+                    "/groups/sales-report",
+                    "/groups/couriers",
+                    "/groups/billing",
+                    "/nodes/broker-1",
+                    "/nodes/controller-101",
+                    "/topics/orders",
+                    "/topics/orders/messages",
+                    "/chaos?table=1")
+                .stream()
+                .filter(problem -> !problem.contains(DELETED_RECORD))
+                .toList();
     assertEquals("", String.join("\n", problems));
   }
 

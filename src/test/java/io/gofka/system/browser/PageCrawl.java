@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Follows the links of the dashboard from the page that is open, and opens its dialogs. Finds dead
@@ -28,6 +29,11 @@ import java.util.TreeSet;
 final class PageCrawl {
   /** Which are followed of the links that differ only in a name or in a value of their query. */
   enum Names {
+    /**
+     * Like {@link #LONGEST}, for a cluster with traffic. Checks overflow only once for each kind,
+     * and with live updates paused. The kinds in {@link #SAME_IN_A_CLUSTER} are only opened.
+     */
+    LONGEST_IN_A_CLUSTER,
     LONGEST,
     ALL
   }
@@ -41,6 +47,12 @@ final class PageCrawl {
   /** What opens a dialog or a menu without an address, on the first page. */
   private static final List<String> BUTTONS =
       List.of(".jump", "[data-do=keys]", "[aria-haspopup=menu]");
+
+  /** Kinds that look the same in a cluster as on the single node of {@link EveryPageIT}. */
+  private static final Pattern SAME_IN_A_CLUSTER =
+      Pattern.compile(
+          "/manual.*|/schemas|a subject|\\.jump|\\[data-do=keys]"
+              + "|#(resend|letters|export|delete|user|revoke|member|register|registry|unregister)");
 
   private record Link(String from, String to) {}
 
@@ -106,7 +118,7 @@ final class PageCrawl {
         .toList();
   }
 
-  private void visit(Link link, String how, boolean withAxe) {
+  private void visit(Link link, String how, boolean isNewKind) {
     String deadEnd = (String) call(how, link.to());
     if (!deadEnd.isEmpty()) {
       note(link.from(), List.of("the link to " + link.to() + " is dead: " + deadEnd));
@@ -114,7 +126,14 @@ final class PageCrawl {
     }
     add(link.to(), texts("links"));
     note(link.to(), texts("deadFiles"));
-    check(link.to(), withAxe);
+    String kind = BUTTONS.contains(link.to()) ? link.to() : kindOf(link.to());
+    if (names != Names.LONGEST_IN_A_CLUSTER) {
+      check(link.to(), isNewKind);
+    } else if (isNewKind && !SAME_IN_A_CLUSTER.matcher(kind).matches()) {
+      call("pause", true);
+      check(link.to(), true);
+      call("pause", false);
+    }
   }
 
   private void check(String place, boolean withAxe) {
@@ -169,7 +188,9 @@ final class PageCrawl {
   }
 
   private static String withoutNames(String address) {
-    return address.replaceFirst("^/(topics|groups)/[^/?]+", "/$1/*");
+    return address
+        .replaceFirst("^/(topics|groups)/[^/?]+", "/$1/*")
+        .replaceFirst("^(/nodes/\\D+)\\d+$", "$1*");
   }
 
   private void note(String place, List<String> found) {

@@ -60,21 +60,6 @@ public final class LogAudit {
   private static final Pattern FRAME =
       Pattern.compile("^\\s+at |^io\\.vertx\\..*Thread blocked$|^$");
 
-  /** A peer that dies while it is being connected to: Netty finds nobody to tell, and says so. */
-  private static final Pattern DEAD_WHILE_CONNECTING =
-      Pattern.compile(
-          "java\\.nio\\.channels\\.NotYetConnectedException\\R\\s+at io\\.netty\\.channel\\.unix"
-              + "\\.Errors\\.ioResult.*\\R(\\s+at .*\\R)+");
-
-  /**
-   * A connection that dies while Vert.x writes to it: a promise that nobody asked for is failed.
-   */
-  private static final Pattern DEAD_WHILE_WRITING =
-      Pattern.compile(
-          ".*DefaultHttp2Connection - Caught Throwable from listener onStreamClosed.*\\R"
-              + "java\\.lang\\.NullPointerException: .*io\\.vertx\\.core\\.Promise\\.fail.*\\R"
-              + "(\\s+at .*\\R)+");
-
   private static final int SHOWN = 15;
 
   private LogAudit() {}
@@ -86,9 +71,7 @@ public final class LogAudit {
   static void check(String log, List<String> allowed, Path file, Limits limits) {
     List<Pattern> expected = allowed.stream().map(Pattern::compile).toList();
     var bad = new ArrayList<String>();
-    String examined = DEAD_WHILE_CONNECTING.matcher(log).replaceAll("");
-    examined = DEAD_WHILE_WRITING.matcher(examined).replaceAll("");
-    for (String line : withoutDelays(examined.lines().toList(), limits)) {
+    for (String line : withoutDelays(log.lines().toList(), limits)) {
       if (BAD.matcher(line).find() && expected.stream().noneMatch(p -> p.matcher(line).find())) {
         bad.add(line);
       }

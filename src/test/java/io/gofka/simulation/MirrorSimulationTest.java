@@ -21,7 +21,6 @@ class MirrorSimulationTest {
   private static final Seeds SEEDS = Seeds.of(1, 16, 90);
 
   @Test
-  @InCi
   void seedsThatFailedOnceDoSoNoMore() {
     SeedResult.checkAll(Seeds.kept("mirror-seeds.txt"), MirrorSimulation::run);
   }

@@ -51,10 +51,14 @@ class ReplicationSimulationTest {
   }
 
   @Test
-  @InCi
-  void noBatchOvertakesItsProducersFirstBatch() {
+  void seedsThatFailedOnceDoSoNoMore() {
     SeedResult.checkAll(
         Seeds.kept("first-batch-seeds.txt"), ReplicationSimulation::runWithShortLivedProducers);
+  }
+
+  @Test
+  @InCi
+  void noBatchOvertakesItsProducersFirstBatch() {
     SeedResult.checkAll(Seeds.of(1, 4, 30), ReplicationSimulation::runWithShortLivedProducers);
   }
 

@@ -93,6 +93,7 @@ class DiscoveryVerticleTest {
         // Hazelcast sets a socket's options after connecting, and before sending.
         assertNotEquals(-1, accepted.getInputStream().read());
 
+        // Hazelcast binds before connecting, so Linux gives this port to no other connection.
         assertDoesNotThrow(() -> new ServerSocket(accepted.getPort(), 1, loopback).close());
       }
     }

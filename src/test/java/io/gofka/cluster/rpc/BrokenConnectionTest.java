@@ -82,7 +82,9 @@ class BrokenConnectionTest {
         ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Hello hello = new Hello(new HostPort("127.0.0.1", silent.getLocalPort()));
       node.later(() -> node.bus.request(RaftAddresses.HELLO, hello));
+      silent.setSoTimeout(Hang.LIMIT_MS);
       try (Socket accepted = silent.accept()) {
+        accepted.setSoTimeout(Hang.LIMIT_MS);
         assertEquals('P', accepted.getInputStream().read(), "the preface of HTTP/2");
         node.close();
       }

@@ -367,6 +367,7 @@ class KerberosIT {
             assertServed(running);
             return hasNewTicket;
           });
+      assertServed(running);
     } finally {
       kdc.kinit("Ann", annKeytab);
     }

@@ -49,11 +49,7 @@ final class RecordRequests implements Requests {
                                   || it.gofkaHas(Errors.INVALID_TIMESTAMP))),
                   Deviation.inState(
                       "takes any first sequence number from an unknown producer",
-                      it ->
-                          it.isError(ApiKeys.PRODUCE, Errors.NONE, Errors.NOT_ENOUGH_REPLICAS)
-                              // Versions before 8 have no message.
-                              && (it.exchange().version() < 8
-                                  || it.gofkaSays("is unknown to this leader"))),
+                      it -> asksUnknownProducerToRetry(it, Errors.NONE)),
                   Deviation.inAnswer(
                       "refuses an old batch that an idempotent producer repeats",
                       it ->
@@ -99,6 +95,14 @@ final class RecordRequests implements Requests {
     this.topics = new RecordTopics(session);
     this.batches = new Batches(draw);
     this.fetches = new FetchRequests(session, topics);
+  }
+
+  /** Whether Gofka asks an unknown producer to send its batch again, where Kafka has this code. */
+  static boolean asksUnknownProducerToRetry(Difference difference, Errors ofKafka) {
+    return difference.isError(ApiKeys.PRODUCE, ofKafka, Errors.NOT_ENOUGH_REPLICAS)
+        // Versions before 8 have no message.
+        && (difference.exchange().version() < 8
+            || difference.gofkaSays("is unknown to this leader"));
   }
 
   @Override

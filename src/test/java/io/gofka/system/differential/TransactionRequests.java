@@ -80,6 +80,12 @@ final class TransactionRequests implements Requests {
                   it.isExpected(TransactionalProducer.AFTER_UNWRITTEN_BATCH)
                       && it.isError(
                           ApiKeys.PRODUCE, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.NONE)),
+          Deviation.inState(
+              TransactionalProducer.UNKNOWN_AFTER_REFUSED_BATCH,
+              it ->
+                  it.isExpected(TransactionalProducer.UNKNOWN_AFTER_REFUSED_BATCH)
+                      && RecordRequests.asksUnknownProducerToRetry(
+                          it, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)),
           Deviation.inAnswer(
               "as often as the request names it",
               it ->

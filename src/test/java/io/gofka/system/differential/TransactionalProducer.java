@@ -40,6 +40,7 @@ final class TransactionalProducer {
   static final long UNKNOWN_PRODUCER_ID = 777_000_000;
   static final String AFTER_UNWRITTEN_BATCH =
       "if a transaction's first batch was refused or was a duplicate";
+  static final String UNKNOWN_AFTER_REFUSED_BATCH = "from an unknown producer after one";
   static final String FALSE_REPETITION = "the previous epoch for a repetition";
 
   /** The default of {@code transaction.max.timeout.ms}. */
@@ -53,6 +54,7 @@ final class TransactionalProducer {
   private final String transactionalId;
   private final Map<TopicPartition, Integer> nextSequences = new HashMap<>();
   private final Set<TopicPartition> withUnwrittenFirstBatch = new HashSet<>();
+  private final Set<TopicPartition> withWrittenBatch = new HashSet<>();
   private long producerId = UNKNOWN_PRODUCER_ID;
   private short epoch;
   private boolean hasEndedInThisEpoch;
@@ -209,18 +211,20 @@ final class TransactionalProducer {
                         new PartitionProduceData()
                             .setIndex(partition.partition())
                             .setRecords(batch))));
-    var answer =
-        session.compare(
-            session.leader(partition.topic(), partition.partition()),
-            request,
-            draw.version(ApiKeys.PRODUCE),
-            ProduceResponseData.class);
+    int leader = session.leader(partition.topic(), partition.partition());
+    int version = draw.version(ApiKeys.PRODUCE);
+    var answer = session.compare(leader, request, version, ProduceResponseData.class);
     if (sequence > 0 && withUnwrittenFirstBatch.contains(partition)) {
       session.expect(AFTER_UNWRITTEN_BATCH);
+      boolean mustBeginAtZero = version >= 12 && batch.firstBatch().isTransactional();
+      if (!withWrittenBatch.contains(partition) && !mustBeginAtZero) {
+        session.expect(UNKNOWN_AFTER_REFUSED_BATCH);
+      }
     }
     var result = answer.responses().iterator().next().partitionResponses().get(0);
     if (result.errorCode() == 0) {
       nextSequences.merge(partition, sequence + 1, Math::max);
+      withWrittenBatch.add(partition);
     }
     if (batch.firstBatch().isTransactional()) {
       boolean isUnverified = result.logStartOffset() < 0;

@@ -3,7 +3,6 @@ package io.gofka.system.differential;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.Amount;
-import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import io.gofka.support.Shrinking;
 import io.gofka.system.process.Cluster;
@@ -17,9 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Gofka answers as Apache Kafka does. The options are in docs/testing.md. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) // All shapes add to the same survey.
 class DifferentialIT {
   private static final Path REPORT = Path.of("target", "differential.txt");
   private static final int SEEDS_FOR_ALL_VERSIONS = 50;
@@ -45,34 +47,40 @@ class DifferentialIT {
     return Optional.ofNullable(System.getProperty(name)).map(list -> List.of(list.split(",", -1)));
   }
 
-  @Test
-  void answersDifferOnlyAsTheProtocolPageSays() throws IOException {
-    for (Shape shape : shapes) {
-      startAndCompare(shape, seeds.iterator());
-    }
-    assertEquals(0, survey.kindsOfDifferences().size(), "kinds of differences in " + REPORT);
+  List<Shape> shapes() {
+    return shapes;
+  }
+
+  @ParameterizedTest
+  @MethodSource("shapes")
+  void answersDifferOnlyAsTheProtocolPageSays(Shape shape) throws IOException {
+    startAndCompare(shape);
+
+    assertEquals(0, survey.kindsOfDifferences(shape).size(), "kinds of differences in " + REPORT);
     if (seeds.isFullSample() && families.equals(Family.ALL) && chosenShapes.isEmpty()) {
       assertEquals(List.of(), survey.missingApis(), "APIs that no family has drawn");
     }
-  }
-
-  @Test
-  @InLongRuns
-  void everyVersionIsCompared() throws IOException {
-    LongStream untilComplete =
-        Seeds.exactly(LongStream.range(0, SEEDS_FOR_ALL_VERSIONS)).stream()
-            .takeWhile(seed -> !survey.missingVersions().isEmpty())
-            .peek(Seeds::begin);
-
-    startAndCompare(shapes.get(0), untilComplete.iterator());
-
-    assertEquals(0, survey.kindsOfDifferences().size(), "kinds of differences in " + REPORT);
-    if (families.equals(Family.ALL) && !Seeds.isReplay()) {
+    if (mustReachEveryVersion(shape)) {
       assertEquals(List.of(), survey.missingVersions(), "versions that no family has drawn");
     }
   }
 
-  private void startAndCompare(Shape shape, Iterator<Long> remaining) throws IOException {
+  private boolean mustReachEveryVersion(Shape shape) {
+    return Amount.includesAllTests()
+        && shape.equals(shapes.get(0))
+        && families.equals(Family.ALL)
+        && !Seeds.isReplay();
+  }
+
+  private Iterator<Long> seedsForMissingVersions() {
+    return LongStream.range(0, SEEDS_FOR_ALL_VERSIONS)
+        .filter(seed -> !seeds.isFixed(seed))
+        .takeWhile(seed -> !survey.missingVersions().isEmpty())
+        .peek(Seeds::begin)
+        .iterator();
+  }
+
+  private void startAndCompare(Shape shape) throws IOException {
     try (Cluster kafkaNodes = shape.kafka();
         Cluster gofkaNodes = shape.gofka()) {
       if (runningKafka.isEmpty()) {
@@ -83,7 +91,12 @@ class DifferentialIT {
               new ComparedCluster(
                   runningKafka.map(it -> String.join(",", it)).orElseGet(kafkaNodes::bootstrap));
           var gofka = new ComparedCluster(gofkaNodes.bootstrap())) {
-        compare(shape, remaining, sequence -> SequenceRun.run(sequence, kafka, gofka));
+        Function<Sequence, SequenceRun.Result> run =
+            sequence -> SequenceRun.run(sequence, kafka, gofka);
+        compare(shape, seeds.iterator(), run);
+        if (mustReachEveryVersion(shape)) {
+          compare(shape, seedsForMissingVersions(), run);
+        }
       }
     }
   }

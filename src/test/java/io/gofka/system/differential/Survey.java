@@ -17,6 +17,7 @@ final class Survey {
   private final Map<String, String> examples = new TreeMap<>();
   private final Map<String, Integer> counts = new HashMap<>();
   private final Map<String, Map<String, Integer>> errorsByApi = new TreeMap<>();
+  private final Map<Shape, Set<String>> kindsByShape = new HashMap<>();
   private final Set<String> versions = new HashSet<>();
   private final Map<Shape, Progress> progressByShape = new LinkedHashMap<>();
 
@@ -50,6 +51,7 @@ final class Survey {
     }
     for (Difference difference : result.differences()) {
       note(
+          shape,
           difference.kind(),
           difference + "\n  -Dgofka.diff.shapes=" + shape + " " + result.performed());
     }
@@ -58,11 +60,13 @@ final class Survey {
   /** A sequence that can't be completed counts as a difference. */
   void addFailure(Shape shape, Family family, AssertionError failure) {
     note(
+        shape,
         family.name() + " " + failure.getCause(),
         "-Dgofka.diff.shapes=" + shape + " " + Utils.stackTrace(failure));
   }
 
-  private void note(String kind, String example) {
+  private void note(Shape shape, String kind, String example) {
+    kindsByShape.computeIfAbsent(shape, unused -> new HashSet<>()).add(kind);
     if (counts.merge(kind, 1, Integer::sum) == 1) {
       System.out.println("New difference: " + example);
     }
@@ -73,8 +77,8 @@ final class Survey {
     return "Compared on " + shape + ": " + progressByShape.get(shape);
   }
 
-  Set<String> kindsOfDifferences() {
-    return examples.keySet();
+  Set<String> kindsOfDifferences(Shape shape) {
+    return kindsByShape.getOrDefault(shape, Set.of());
   }
 
   /** Only brokers send the requests for share state. */

@@ -33,6 +33,7 @@ public final class BalancePlanner {
   static final int MAX_EXCHANGES_PER_BROKER = 100;
 
   private final Layout layout;
+  private int exchanges;
 
   BalancePlanner(Layout layout) {
     this.layout = layout;
@@ -44,8 +45,10 @@ public final class BalancePlanner {
     if (!planner.layout.sharing().isEmpty()) {
       planner.emptyThoseThatLeave();
       planner.spreadOverRacks();
-      planner.evenReplicas();
-      planner.evenBytes();
+      // An exchange can make a move possible that evens the numbers of replicas further.
+      do {
+        planner.evenReplicas();
+      } while (planner.maybeEvenBytes());
       new LeaderBalance(planner.layout).even(Integer.MAX_VALUE);
     }
     return new BalancePlan(planner.layout.moves(), before, planner.layout.shares());
@@ -151,16 +154,20 @@ public final class BalancePlanner {
 
   // ---- Sizes
 
-  private void evenBytes() {
+  /** Returns whether a replica was moved. All calls share the maximum number of exchanges. */
+  private boolean maybeEvenBytes() {
     List<Broker> brokers = new ArrayList<>(layout.sharing());
     long mean = brokers.stream().mapToLong(broker -> broker.bytes).sum() / brokers.size();
     long tolerance = (long) (mean * BYTES_TOLERANCE);
-    for (int i = 0; i < MAX_EXCHANGES_PER_BROKER * brokers.size(); i++) {
+    int exchangesBefore = exchanges;
+    while (exchanges < MAX_EXCHANGES_PER_BROKER * brokers.size()) {
       brokers.sort(Comparator.comparingLong((Broker it) -> it.bytes).thenComparingInt(Broker::id));
       if (!maybeExchangeOne(brokers, tolerance)) {
-        return;
+        break;
       }
+      exchanges++;
     }
+    return exchanges > exchangesBefore;
   }
 
   private boolean maybeExchangeOne(List<Broker> byBytes, long tolerance) {

@@ -204,6 +204,23 @@ class BalancePlannerTest {
     assertEquals(4, plan.after().get(1).replicas());
   }
 
+  /** The racks allow the last move of a replica only after the sizes have been evened. */
+  @Test
+  void replicasAreEvenedAgainAfterAnExchange() {
+    brokerIn("a", 1);
+    brokerIn("b", 2);
+    brokerIn("c", 3);
+    brokerIn("a", 4);
+    brokerIn("b", 5);
+    partition("t", MB, 3, 4);
+    partition("t", MB, 4, 1);
+    partition("t", 3 * MB, 4, 3);
+    partition("t", 9 * MB, 4, 2);
+    partition("t", MB, 3, 1);
+    assertEquals(0, spread(plan().after().values(), Share::replicas));
+    check("five brokers in three racks", true);
+  }
+
   @Test
   void fixedPartitionStaysWhereItIs() {
     brokers(1, 2);
@@ -234,31 +251,35 @@ class BalancePlannerTest {
   @Test
   void randomClustersBecomeEvenWithoutLosingAReplica() {
     for (long seed : Seeds.of(10, 200, 3)) {
-      Random random = new Random(seed);
-      brokers.clear();
-      partitions.clear();
-      int count = 3 + random.nextInt(6);
-      boolean racks = random.nextBoolean();
-      for (int id = 1; id <= count; id++) {
-        Optional<String> rack = racks ? Optional.of("r" + id % 3) : Optional.empty();
-        brokers.add(
-            new Member(
-                id, rack, id == 4 && count > 6 ? Participation.DRAINED : Participation.BALANCED));
-      }
-      int factor = 1 + random.nextInt(3);
-      for (int i = 0; i < 20 + random.nextInt(100); i++) {
-        List<Integer> ids = new ArrayList<>(IntStream.rangeClosed(1, count).boxed().toList());
-        Collections.shuffle(ids, random);
-        if (random.nextInt(10) < 6) {
-          ids.sort(null); // As clusters are that have grown.
-        }
-        partition(
-            "t" + random.nextInt(5),
-            random.nextInt(100) * MB,
-            ids.subList(0, factor).toArray(Integer[]::new));
-      }
-      check("seed " + seed, racks);
+      checkRandomCluster(seed);
     }
+  }
+
+  private void checkRandomCluster(long seed) {
+    Random random = new Random(seed);
+    brokers.clear();
+    partitions.clear();
+    int count = 3 + random.nextInt(6);
+    boolean racks = random.nextBoolean();
+    for (int id = 1; id <= count; id++) {
+      Optional<String> rack = racks ? Optional.of("r" + id % 3) : Optional.empty();
+      brokers.add(
+          new Member(
+              id, rack, id == 4 && count > 6 ? Participation.DRAINED : Participation.BALANCED));
+    }
+    int factor = 1 + random.nextInt(3);
+    for (int i = 0; i < 20 + random.nextInt(100); i++) {
+      List<Integer> ids = new ArrayList<>(IntStream.rangeClosed(1, count).boxed().toList());
+      Collections.shuffle(ids, random);
+      if (random.nextInt(10) < 6) {
+        ids.sort(null); // As clusters are that have grown.
+      }
+      partition(
+          "t" + random.nextInt(5),
+          random.nextInt(100) * MB,
+          ids.subList(0, factor).toArray(Integer[]::new));
+    }
+    check("seed " + seed, racks);
   }
 
   private void check(String what, boolean racks) {

@@ -1,5 +1,6 @@
 package io.gofka.docs;
 
+import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -37,7 +37,7 @@ class ArchitecturePageTest {
 
   @Test
   void everyClassThatIsNamedExists() throws IOException {
-    Map<String, Path> sources = sources();
+    Map<String, List<Path>> sources = sources();
     List<String> names = new ArrayList<>(Pages.code(ARCHITECTURE));
     names.addAll(Pages.code(TESTING));
     for (Path description : CONTINUATIONS) {
@@ -55,11 +55,10 @@ class ArchitecturePageTest {
     for (String name : names) {
       Matcher matcher = NAME.matcher(name);
       if (matcher.matches()) {
-        Path source = sources.get(matcher.group(1));
-        boolean exists =
-            source != null
-                && (matcher.group(2) == null
-                    || Files.readString(source).contains(matcher.group(2)));
+        boolean exists = false;
+        for (Path source : sources.getOrDefault(matcher.group(1), List.of())) {
+          exists |= matcher.group(2) == null || Files.readString(source).contains(matcher.group(2));
+        }
         found += exists ? 1 : 0;
         if (!exists) {
           missing.add(name);
@@ -101,13 +100,12 @@ class ArchitecturePageTest {
         .find();
   }
 
-  private static Map<String, Path> sources() throws IOException {
-    Map<String, Path> sources = new HashMap<>();
+  /** By the name of the class, which several packages may use. */
+  private static Map<String, List<Path>> sources() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("src"))) {
-      files
+      return files
           .filter(file -> file.toString().endsWith(".java"))
-          .forEach(file -> sources.put(file.getFileName().toString().replace(".java", ""), file));
+          .collect(groupingBy(file -> file.getFileName().toString().replace(".java", "")));
     }
-    return sources;
   }
 }

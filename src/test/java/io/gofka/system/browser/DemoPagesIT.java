@@ -87,6 +87,8 @@ class DemoPagesIT {
                     "/nodes/controller-101",
                     "/topics/orders",
                     "/topics/orders/messages",
+                    "/topics/sales-report.by-article.repartition",
+                    "/topics/sales-report.by-article.repartition/messages",
                     "/chaos?table=1")
                 .stream()
                 .filter(problem -> !problem.contains(DELETED_RECORD))

@@ -8,5 +8,8 @@
  *
  * <p>With {@code --lag}, an age that can't be read within 5 seconds is estimated, at no less than
  * half the true age. The age is {@code ?} if the bucket doesn't answer.
+ *
+ * <p>If a feature level has switched a type of group off, no members or share offsets are shown,
+ * and {@code --json} has {@code switchedOff}.
  */
 package io.gofka.cli.group;

@@ -29,7 +29,9 @@
  * <ul>
  *   <li>An orphaned transaction is aborted. Its producer is fenced first if it could still commit.
  *   <li>In the new protocol, a transaction that its coordinator remembers as committed gets its
- *       lost commit marker again.
+ *       lost commit marker again. A coordinator remembers a producer's last 64 epochs in each
+ *       partition, and 2,000 such pairs of producer and partition for each partition of {@code
+ *       __transaction_state}.
  *   <li>The producer's new records in that partition get a retriable error until the orphaned
  *       transaction has ended.
  *   <li>The marker of a later transaction waits as long, so it can't change the orphaned

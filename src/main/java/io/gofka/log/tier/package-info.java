@@ -82,7 +82,7 @@
  *
  * <p>Once such a log has removed uploaded segments, its local retention pauses while the last meta
  * lists an open transaction that began before the first segment. If an earlier leader has lost that
- * transaction's marker, the pause doesn't end.
+ * transaction's marker, the pause doesn't end. Reassign the replica then, to free its disk.
  *
  * <p>If a segment has timestamps in the future, {@code local.retention.ms} counts from its last
  * write or from the broker's restart.

@@ -19,6 +19,9 @@
  * {@code OAuthBearerLoginModule} set TLS to the issuer, and take precedence over {@code
  * login.oauth.truststore}.
  *
+ * <p>Options for a broker's own login have no effect. Any other option that a node doesn't use
+ * stops the start.
+ *
  * <h2>Kerberos</h2>
  *
  * <p>While a node can't read its keytab, it closes the connections that log in by GSSAPI, so that
@@ -26,5 +29,9 @@
  * renewal are accepted without effect, as are {@code storeKey} and {@code isInitiator}. A listener
  * also ignores {@code debug}, {@code refreshKrb5Config} and the ticket cache. Unknown options are
  * refused. So is a user's name that is empty, or still has a slash or an at sign.
+ *
+ * <p>With {@code principal="*"}, a listener accepts tickets for every principal in its keytab whose
+ * service is {@code sasl.kerberos.service.name}. As in Kafka, the user comes from the ticket alone,
+ * whatever authorization id the client sends.
  */
 package io.gofka.node.login;

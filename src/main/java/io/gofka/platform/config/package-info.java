@@ -25,5 +25,27 @@
  * <p>Each broker setting of Kafka is defined already. One that has no effect is a row of the
  * resource {@code without-effect.txt}; remove the row when you declare it. A setting that Kafka
  * doesn't have must be listed in {@code KafkaKeys.ONLY_OURS} in the tests.
+ *
+ * <h2>Whose value counts if nodes differ</h2>
+ *
+ * <ul>
+ *   <li>{@code num.partitions} and {@code default.replication.factor}, for a topic that a broker
+ *       creates on first use, for dead letters or for a streams group: the broker's if it is set
+ *       there, otherwise the active controller's.
+ *   <li>The same settings for a topic that a client creates, {@code delete.topic.enable} and {@code
+ *       unclean.leader.election.enable}: the active controller's. But {@code gofka topics create}
+ *       reads {@code num.partitions} from the first broker.
+ *   <li>{@code min.insync.replicas}: the first active controller's, which is stored for the whole
+ *       cluster.
+ *   <li>{@code gofka.balance.*}: that of the running broker with the lowest id.
+ *   <li>{@code offsets.topic.*}, {@code transaction.state.log.*} and {@code
+ *       share.coordinator.state.topic.*}: that of the broker which first needs the topic.
+ * </ul>
+ *
+ * <h2>Units</h2>
+ *
+ * <p>A value with a unit is rounded down to whole milliseconds or bytes. A value between 0 and 1,
+ * such as {@code 0.5ms}, is refused. A setting of 32 bits, such as {@code segment.bytes}, must stay
+ * below 2 GiB or about 24.8 days.
  */
 package io.gofka.platform.config;

@@ -31,5 +31,18 @@
  *   <li>{@code NO_EFFECT}: the cluster accepts a step, but doesn't change. See the active
  *       controller's log.
  * </ul>
+ *
+ * <h2>Limits</h2>
+ *
+ * <ul>
+ *   <li>A partition with fewer replicas than {@code min.insync.replicas} refuses {@code acks=all}
+ *       while it is moved. The plan warns of that.
+ *   <li>A running controller without the broker role registers again at once, if it hasn't been a
+ *       voter since its start. Apache Kafka's running controllers also register again. Stop the
+ *       node, and repeat the removal.
+ *   <li>Apache Kafka's controllers neither check a removal nor cordon a dead broker. There, remove
+ *       one node at a time, as a user who may describe all topics.
+ *   <li>After {@code REPLICAS_LEFT}, keep the broker's disks.
+ * </ul>
  */
 package io.gofka.tools.removal;

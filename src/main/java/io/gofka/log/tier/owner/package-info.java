@@ -20,5 +20,9 @@
  * every minute. Restarts, new addresses and outages cause no conflict. After a change of bucket or
  * prefix, uploads wait for a claim, or until the brokers find the cluster's latest mark there. The
  * delete delay also applies to replaced manifests, and to the remains of interrupted uploads.
+ *
+ * <p>A claim also allows deletions in folders that another cluster has restored topics from. If
+ * that cluster runs, it pauses these deletions again. A claim never deletes folders that only the
+ * copy has created, or that a recovery has assigned to no topic.
  */
 package io.gofka.log.tier.owner;

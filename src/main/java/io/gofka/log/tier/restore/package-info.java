@@ -6,6 +6,10 @@
  * Borrowing} writes to the bucket.
  *
  * <ul>
+ *   <li>If objects are missing, a partition gets only the uploads after its last gap.
+ *   <li>If the old cluster still runs, the restore keeps it from deleting in the folder, or warns
+ *       that it can't.
+ *   <li>After a claim, only the claiming cluster's history is listed.
  *   <li>A lost manifest is rebuilt with a request for each upload, which may need a longer timeout.
  *       Deleted records may then be back. An upload that replaced a lost object counts as missing.
  *   <li>If all manifests are lost, the topic loses its settings, and gets unlimited retention.

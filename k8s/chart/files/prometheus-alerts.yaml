@@ -143,6 +143,12 @@ groups:
         annotations:
           summary: "{{ $labels.directory }} on {{ $labels.instance }} is full or has failed."
           description: "Partitions can't be written there. See \"When a disk fails\" in docs/durability.md."
+      - alert: GofkaDiskStalled
+        expr: gofka_directory_stalled > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} hangs or crawls."
+          description: "Other brokers take over if they can. See \"When a disk hangs\" in docs/durability.md."
       - alert: GofkaDiskSlow
         expr: gofka_log_disk_stalls > 0
         for: 10m

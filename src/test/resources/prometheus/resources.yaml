@@ -23,6 +23,17 @@ tests:
           - {labels: '{alertname="GofkaDiskSpaceLow",directory="/full"}', value: 1}
           - {labels: '{alertname="GofkaDiskAlmostFull",directory="/full"}', value: 1}
 
+  - name: stalled disks
+    interval: 1m
+    input_series:
+      - {series: 'gofka_directory_stalled{directory="/quick"}', values: 0x5}
+      - {series: 'gofka_directory_stalled{directory="/hung"}', values: 0x3 1x1}
+    promql_expr_test:
+      - expr: count by (alertname, directory) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="GofkaDiskStalled",directory="/hung"}', value: 1}
+
   - name: set-aside folders
     interval: 1m
     input_series:

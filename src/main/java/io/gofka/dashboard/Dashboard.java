@@ -112,6 +112,10 @@ public final class Dashboard implements Handler<HttpServerRequest> {
     return memory;
   }
 
+  String selfNodeId() {
+    return settings.selfNodeId();
+  }
+
   /** A broker notes its traffic before somebody looks. */
   void noteTraffic() {
     if (security.isBroker()) {

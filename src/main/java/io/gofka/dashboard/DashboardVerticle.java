@@ -7,6 +7,7 @@ import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Clock;
+import io.gofka.dashboard.cluster.DiskEvents;
 import io.gofka.dashboard.cluster.KnownVisualizers;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.dashboard.registry.Registries;
@@ -14,6 +15,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.disk.watch.DiskAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
@@ -43,7 +45,15 @@ public final class DashboardVerticle extends ImageVerticle {
     return dashboard
         .openSingleSignOn()
         .compose(done -> followMetadata())
+        .compose(done -> followDisks())
         .compose(done -> otherNodes.isEmpty() ? Future.succeededFuture() : answerOthers());
+  }
+
+  private Future<Void> followDisks() {
+    DiskEvents events = new DiskEvents(dashboard.memory(), dashboard.selfNodeId());
+    return handlers.listen(
+        DiskAddresses.DISK_STATES_CHANGED,
+        disks -> events.onChange(disks, Clock.SYSTEM.timestampMs()));
   }
 
   @Override

@@ -25,6 +25,7 @@ import io.gofka.node.login.LoginVerticle;
 import io.gofka.node.metrics.ResourcesVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.disk.watch.DiskWatchVerticle;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Registry;
 import io.vertx.core.Context;
@@ -212,6 +213,7 @@ public final class GofkaNode implements RunningNode {
   private Future<Void> startAll() {
     return startParts(others.load(), http.open())
         .compose(next -> measureResources())
+        .compose(next -> watchDisks())
         .compose(next -> http.serve(broker.initialSync(), broker.registry(), context.clock()))
         .onSuccess(opened -> page = opened)
         .mapEmpty();
@@ -221,6 +223,19 @@ public final class GofkaNode implements RunningNode {
     return stages.control(
         new ResourcesVerticle(
             context.bus(), run.disks(), directories.paths(), this::tls, context.audit()));
+  }
+
+  /** After the recovery of the logs, which may keep a healthy disk busy for minutes. */
+  private Future<Void> watchDisks() {
+    if (!run.disks().mayBeSlow()) {
+      return Future.succeededFuture();
+    }
+    return stages.control(
+        new DiskWatchVerticle(
+            context.bus(),
+            directories.probedDisks(run.disks()),
+            directories.dataPath(),
+            DiskWatchVerticle.TICK_MS));
   }
 
   /** The keys in use, by listener or setting. */

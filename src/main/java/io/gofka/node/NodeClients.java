@@ -17,6 +17,7 @@ import io.gofka.node.listener.ConnectionSettings;
 import io.gofka.node.listener.KafkaListeners;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.listener.QuotaVerticle;
+import io.gofka.node.listener.StalledBrokerVerticle;
 import io.gofka.node.login.FirstUserSetup;
 import io.gofka.node.login.ListenerWarnings;
 import io.gofka.node.login.NodePortWarning;
@@ -104,6 +105,7 @@ final class NodeClients {
       Supplier<Future<Void>> beforeOpening) {
     return prepare(brokerId, apis)
         .compose(prepared -> answerDashboards(prepared.handlers(0)).map(prepared))
+        .compose(prepared -> followStalls(prepared).map(prepared))
         .compose(prepared -> beforeOpening.get().map(prepared))
         .compose(
             prepared -> {
@@ -124,6 +126,13 @@ final class NodeClients {
                   .map(opened -> actual(prepared))
                   .onSuccess(opened -> warn(brokerId, opened));
             });
+  }
+
+  /** Only in a cluster can another broker take over. */
+  private Future<Void> followStalls(KafkaListeners listeners) {
+    return config.opensNodePort()
+        ? node.stages().control(new StalledBrokerVerticle(node.bus(), listeners.gate()))
+        : Future.succeededFuture();
   }
 
   /** Warns about open listeners: these of the broker, and the controller's. */

@@ -15,12 +15,18 @@ import io.gofka.node.listener.ListenerTls;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.listener.PortCheck;
 import io.gofka.node.recovery.FileRecoveryMarks;
+import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFaults;
 import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.FileBreakableDisk;
 import io.gofka.platform.disk.FileReserve;
+import io.gofka.platform.disk.ReserveUse;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -143,6 +149,31 @@ final class NodeDirectories implements AutoCloseable {
     Set<String> paths = new HashSet<>(Set.of(data.path().toString()));
     logs.ifPresent(found -> paths.addAll(found.dirs().usable()));
     return paths;
+  }
+
+  String dataPath() {
+    return data.path().toString();
+  }
+
+  /**
+   * Where each of the {@link #paths} is probed. In a log directory, that is the folder of the
+   * partitions: while a sync runs there, the log shards write by worker threads.
+   */
+  Map<String, Disk> probedDisks(Disks disks) {
+    Map<String, String> folders = new HashMap<>(Map.of(dataPath(), dataPath()));
+    for (String path : logs.map(found -> found.dirs().usable()).orElse(List.of())) {
+      folders.put(path, Path.of(path, LogDirs.FOLDER).toString());
+    }
+    Map<String, Disk> probed = new HashMap<>();
+    folders.forEach(
+        (path, folder) -> probed.put(path, breakable(disks.disk(folder, FileReserve.none()))));
+    return probed;
+  }
+
+  private Disk breakable(Disk disk) {
+    return faults.isEmpty()
+        ? disk
+        : new FileBreakableDisk(disk, faults.get(), file -> ReserveUse.ALL);
   }
 
   /** The ids of a broker's log directories. */

@@ -31,6 +31,7 @@ final class ReplicationSimulation {
       long read,
       int commits,
       int toldWithoutController,
+      boolean hasFencedForADisk,
       Optional<Violation> violation,
       String trace)
       implements SeedResult {}
@@ -46,18 +47,28 @@ final class ReplicationSimulation {
   }
 
   static Result run(long seed, boolean tracing) {
-    return run(seed, tracing, clients -> {});
+    return run(seed, tracing, workload -> {});
   }
 
   static Result runWithShortLivedProducers(long seed, boolean tracing) {
-    return run(seed, tracing, DataClients::startShortLivedProducers);
+    return run(seed, tracing, workload -> workload.dataClients().startShortLivedProducers());
   }
 
-  private static Result run(long seed, boolean tracing, Consumer<DataClients> startMoreClients) {
+  static Result runWithStalledDisks(long seed, boolean tracing) {
+    return run(
+        seed,
+        tracing,
+        workload -> {
+          workload.stalls().watch();
+          workload.stalls().strikeSoon();
+        });
+  }
+
+  private static Result run(long seed, boolean tracing, Consumer<ReplicationWorkload> startMore) {
     ReplicationSimulation simulation = new ReplicationSimulation(seed, tracing);
     Optional<Violation> violation = Optional.empty();
     try {
-      simulation.run(startMoreClients);
+      simulation.run(startMore);
     } catch (Violation found) {
       violation = Optional.of(found);
     } catch (RuntimeException thrown) {
@@ -76,15 +87,16 @@ final class ReplicationSimulation {
         workload.dataClients().read(),
         workload.groupClients().acknowledged(),
         workload.groupClients().toldWithoutController(),
+        workload.brokers().stream().anyMatch(SimulatedBroker::wasFencedForItsDisk),
         violation,
         world.tracing() ? mix + "\n" + world.lastTrace() : "");
   }
 
-  private void run(Consumer<DataClients> startMoreClients) {
+  private void run(Consumer<ReplicationWorkload> startMore) {
     world.trace(mix.toString());
     cluster.nodes().forEach(SimulatedNode::start);
     workload.start();
-    startMoreClients.accept(workload.dataClients());
+    startMore.accept(workload);
     nemesis.start();
     world.runUntil(mix.faultPhaseMicros());
     world.trace("=== heal");

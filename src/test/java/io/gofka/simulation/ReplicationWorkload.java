@@ -48,6 +48,7 @@ class ReplicationWorkload extends MetadataWorkload {
 
   private final Map<String, List<CommittedRecords>> records = new TreeMap<>();
   private final ReplicaStreams streams;
+  private final DiskStalls stalls;
   private final DataClients dataClients;
   private final GroupClients groupClients;
   private final long lagTimeMaxMs;
@@ -59,6 +60,7 @@ class ReplicationWorkload extends MetadataWorkload {
     super(cluster);
     this.world = cluster.world();
     this.streams = new ReplicaStreams(this);
+    this.stalls = new DiskStalls(this);
     this.lagTimeMaxMs = sessionTimeoutMs() * world.between(1, 3);
     this.minInsyncReplicas = world.chance(0.2) ? 1 : 2;
     this.segmentBytes = world.chance(0.5) ? 3_000 : 1_000_000_000;
@@ -84,6 +86,10 @@ class ReplicationWorkload extends MetadataWorkload {
 
   ReplicaStreams streams() {
     return streams;
+  }
+
+  final DiskStalls stalls() {
+    return stalls;
   }
 
   long lagTimeMaxMs() {
@@ -233,7 +239,8 @@ class ReplicationWorkload extends MetadataWorkload {
 
   long workMicros(SimulatedBroker broker, boolean onDisk) {
     boolean slow = onDisk && isDiskSlow(broker);
-    return world.about(slow ? 100 * World.MILLIS : onDisk ? 1000 : 100);
+    return world.about(slow ? 100 * World.MILLIS : onDisk ? 1000 : 100)
+        + (onDisk ? stalls.delayMicros(broker) : 0);
   }
 
   /** Only commands that arrive before the healing, since progress is timed from then on. */

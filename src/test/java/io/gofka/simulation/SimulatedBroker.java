@@ -59,6 +59,7 @@ final class SimulatedBroker extends SimulatedProcess {
   private long followsFromMicros;
   private long lastFedOffset = Long.MAX_VALUE;
   private long beats;
+  private boolean wasFencedForItsDisk;
   private long lastBeatHeard;
 
   /** When it sent the last heartbeat that was answered as unfenced, or else its first heartbeat. */
@@ -105,6 +106,11 @@ final class SimulatedBroker extends SimulatedProcess {
   /** Whether it takes itself for the leader of what it led: by its clock, also if it is paused. */
   boolean hasLease() {
     return up && !lease.isOver(nowMs());
+  }
+
+  /** In any of its lives. */
+  boolean wasFencedForItsDisk() {
+    return wasFencedForItsDisk;
   }
 
   boolean isActive() {
@@ -273,6 +279,7 @@ final class SimulatedBroker extends SimulatedProcess {
         .onSuccess(
             reply -> {
               trace("is %s, gets %s", lifecycle.state(), reply);
+              wasFencedForItsDisk |= reply.fenced() && reply.shouldFence();
               if (!reply.fenced()) {
                 grantedMs = OptionalLong.of(Math.max(sentMs, grantedMs.orElse(sentMs)));
               }

@@ -127,6 +127,7 @@ final class SimulatedReplicas {
                           broker,
                           name -> name + "-" + unique()));
               workload.onLogsOpened(broker);
+              workload.stalls().onStarted(broker);
               whenReady.run();
             });
   }

@@ -68,6 +68,7 @@ public final class ConnectionGate {
    */
   record Idlest(long silentSinceMs, Supplier<Future<Void>> close) {}
 
+  private volatile boolean closesWaiting;
   private final Context context;
   private final ConnectionQuota quota;
   private final ClientQuotas rates;
@@ -101,6 +102,15 @@ public final class ConnectionGate {
   /** The id of another connection, unique in the process. */
   static long nextId() {
     return LAST_ID.incrementAndGet();
+  }
+
+  /** Whether the listeners close each connection whose response is late. Called on any loop. */
+  public void closeWaitingConnections(boolean closes) {
+    closesWaiting = closes;
+  }
+
+  boolean closesWaitingConnections() {
+    return closesWaiting;
   }
 
   void open(Server server) {

@@ -56,6 +56,9 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
    */
   static final long STALLED_FRAME_MS = 10_000;
 
+  /** After this time, a response of a fenced broker counts as blocked by its stalled disk. */
+  private static final long LATE_RESPONSE_MS = 2_000;
+
   private static final long SWEEP_INTERVAL_MS = 1_000;
 
   private final ListenerSettings settings;
@@ -332,6 +335,12 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     }
     for (ClientConnection connection : overdue) {
       connection.close("silent for " + (nowMs - connection.lastActivityMs()) + " ms");
+    }
+    if (gate.closesWaitingConnections()) {
+      connections.stream()
+          .filter(it -> !it.idle() && nowMs - it.lastActivityMs() > LATE_RESPONSE_MS)
+          .toList()
+          .forEach(it -> it.close("its request waits, and the broker's disk is stalled"));
     }
   }
 

@@ -37,6 +37,8 @@ public record ClusterEvent(
     BROKER_LEFT,
     /** A broker has restarted without the last complete replica of some partitions. */
     DATA_LOST,
+    /** A disk has stalled, or has recovered. */
+    DISK_CHANGED,
     /** Partitions have other leaders; one event for all that moved at the same time. */
     LEADERS_MOVED,
     LEADERS_LOST,

@@ -134,7 +134,7 @@ final class MetadataEvents {
             ClusterEvent.Type.BROKER_FENCED,
             Level.WARN,
             id,
-            "sent no heartbeats and was fenced.");
+            "was fenced: it sent no heartbeats, or its disk is stalled.");
       }
     }
   }

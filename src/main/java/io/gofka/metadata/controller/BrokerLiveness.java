@@ -1,6 +1,7 @@
 package io.gofka.metadata.controller;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.DiskHealth;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
@@ -195,7 +196,9 @@ public final class BrokerLiveness {
     } else if (heartbeat.wantShutDown()) {
       stopSlowly(decided, committed, broker, contact, inOrder, effects);
     } else if (heartbeat.wantFence()) {
-      effects.add(wanted(broker, true, broker.inControlledShutdown(), "it wants to be"));
+      DiskHealth disk = heartbeat.disk();
+      String why = disk.isStalledOrRecovering() ? "its disk " + disk.predicate() : "it wants to be";
+      effects.add(wanted(broker, true, broker.inControlledShutdown(), why));
     }
     return effects;
   }

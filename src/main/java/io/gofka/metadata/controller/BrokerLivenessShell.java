@@ -69,6 +69,7 @@ final class BrokerLivenessShell {
   private final MetadataDecisions decisions;
   private final ControllerAccess controller;
   private final BrokerLiveness liveness;
+  private final DiskFencing disks;
 
   /** Registrations that wait until the previous process is fenced, by broker id. */
   private final Map<Integer, Promise<Void>> awaitingFencing = new TreeMap<>();
@@ -89,6 +90,7 @@ final class BrokerLivenessShell {
     this.decisions = decisions;
     this.controller = controller;
     this.liveness = new BrokerLiveness(settings.sessionTimeoutMs(), settings.gracePeriodMs());
+    this.disks = new DiskFencing(settings.sessionTimeoutMs(), decisions::minIsr);
   }
 
   /** This controller has become the active one. */
@@ -231,8 +233,9 @@ final class BrokerLivenessShell {
         .map(
             proved -> {
               controller.checkLeading();
-              return liveness.answer(
-                  machine.decided(), machine.committed(), heartbeat, log.nowMs());
+              return liveness
+                  .answer(machine.decided(), machine.committed(), heartbeat, log.nowMs())
+                  .withShouldFence(disks.onHeartbeat(machine.decided(), heartbeat, log.nowMs()));
             });
   }
 

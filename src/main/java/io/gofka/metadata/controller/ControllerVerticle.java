@@ -32,6 +32,7 @@ import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.disk.watch.DiskAddresses;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.MetadataRecord;
 import io.netty.buffer.ByteBuf;
@@ -75,7 +76,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   static final int MAX_SNAPSHOT_BYTES_ON_LOOP = 64 * 1024;
 
   /** A proposal that is not committed yet; completes when its image is announced. */
-  private record PendingProposal(long index, Promise<Void> committed) {}
+  private record PendingProposal(long index, long proposedMs, Promise<Void> committed) {}
 
   /** The functions that the monitoring of brokers uses. */
   private final class Access implements BrokerLivenessShell.ControllerAccess {
@@ -122,6 +123,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   private final QuorumAdminShell quorum;
   private final QuorumWatchShell watch;
   private final LeaderReturns returns;
+  private final DiskHandover handover = new DiskHandover();
   private final StopPermits permits = new StopPermits();
   private final DepartedControllers departed = new DepartedControllers();
   private final Deque<PendingProposal> pendingProposals = new ArrayDeque<>();
@@ -193,7 +195,10 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
                     CommandAddresses.CONTROLLER_COMMAND,
                     request -> onCommand(request).map(result -> result)),
                 handlers.serve(CommandAddresses.BROKER_HEARTBEAT, brokers::onHeartbeat),
-                handlers.serve(CommandAddresses.BROKER_STREAM_BROKEN, brokers::onStreamBroken)))
+                handlers.serve(CommandAddresses.BROKER_STREAM_BROKEN, brokers::onStreamBroken),
+                handlers.listen(
+                    DiskAddresses.DISK_STATES_CHANGED,
+                    disks -> handover.onDisk(disks.of(disks.dataDirectory())))))
         .compose(served -> Future.fromCompletionStage(log.open(this), context))
         .compose(opened -> onceLoaded())
         .compose(loaded -> leading ? clusterNamed.future() : Future.succeededFuture())
@@ -249,6 +254,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
       changes.add(machine.onCommitted(entry.index(), () -> records(entry)));
       bytesSinceSnapshot += entry.payload().readableBytes();
       if (!pendingProposals.isEmpty() && pendingProposals.element().index == entry.index()) {
+        handover.onCommitted(pendingProposals.element().proposedMs, log.nowMs());
         answered.add(pendingProposals.remove().committed);
       }
     }
@@ -359,6 +365,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     departed.onActive();
     permits.onActive(log.nowMs());
     returns.onActive(log.nowMs());
+    handover.onActive();
   }
 
   private void tellClusterId(String clusterId) {
@@ -513,7 +520,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     Prepared prepared = machine.prepare(log.nextIndex(), records);
     long index = log.propose(MetadataRecordCodec.encode(records));
     machine.onProposed(prepared);
-    PendingProposal proposal = new PendingProposal(index, Promise.promise());
+    PendingProposal proposal = new PendingProposal(index, log.nowMs(), Promise.promise());
     pendingProposals.add(proposal);
     lastDecision = proposal.committed.future();
     if (MetadataDecisions.touchPartitions(records)) {
@@ -574,7 +581,15 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     watch.onTick();
     maybeReturnLeaders();
     maybeClearDepartedControllers();
+    maybeHandOver();
     maybeTakeSnapshot();
+  }
+
+  private void maybeHandOver() {
+    if (leading && sweep.isEmpty() && handover.onTick(log.nowMs())) {
+      LOG.warn("The disk of the metadata log is stalled; another voter is asked to take over");
+      log.transferLeadership(Optional.empty());
+    }
   }
 
   private void maybeClearDepartedControllers() {

@@ -4,6 +4,7 @@
  * <p>Start with {@link ControllerVerticle}; {@link MetadataStateMachine} holds the committed image
  * and the one that includes proposed records. {@link BrokerLiveness} decides which brokers are
  * alive, {@link LeaderReturns} when one that is back leads again, and {@link StopPermits} which
- * nodes may stop.
+ * nodes may stop. When a disk stalls, {@link DiskFencing} decides whether its broker is fenced, and
+ * {@link DiskHandover} whether the active controller hands over.
  */
 package io.gofka.metadata.controller;

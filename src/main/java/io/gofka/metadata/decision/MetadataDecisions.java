@@ -179,6 +179,11 @@ public final class MetadataDecisions {
     return logElections;
   }
 
+  /** The min.insync.replicas of a topic. */
+  public int minIsr(ClusterImage image, String topic) {
+    return topicRules.of(image, topic).minIsr();
+  }
+
   /** Updates all partitions, after a change that they depend on. */
   public PartitionSweep sweep() {
     return new PartitionSweep(topicRules, PartitionSweep.IN_ORDER);

@@ -2,6 +2,7 @@ package io.gofka.metadata.node;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
+import io.gofka.common.DiskHealth;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.RegisterBroker.Registration;
@@ -22,7 +23,7 @@ import java.util.random.RandomGenerator;
  * FENCED      → ACTIVE    the controller has unfenced it: it has caught up, and is ready to serve
  * ACTIVE      → FENCED    the controller has fenced it, or may have: no heartbeat was answered for
  *                         three fifths of the session timeout, counted from when the last answered
- *                         one was sent
+ *                         one was sent. Or the controller says that it should ask to be fenced
  * FENCED, ACTIVE → REGISTERING   the controller doesn't know it, or knows a later registration
  * FENCED, ACTIVE → UNREGISTERED  it has served, and was unregistered when it had no replicas: it is
  *                         being removed, so only its next process registers again
@@ -121,6 +122,11 @@ public final class BrokerLifecycle {
 
   /** Fenced only because no controller has answered in time; no controller has said so. */
   private boolean silent;
+
+  private DiskHealth disk = DiskHealth.UNKNOWN;
+
+  /** It has given up its lease and asks to be fenced, until a controller says otherwise. */
+  private boolean yields;
 
   private long refusedSinceMs = NEVER;
   private long unknownSinceMs = NEVER;
@@ -274,6 +280,11 @@ public final class BrokerLifecycle {
     return effects;
   }
 
+  /** The health of the node's worst disk has changed; the next heartbeat carries it. */
+  void onDisk(DiskHealth health) {
+    disk = health;
+  }
+
   /**
    * This node has a new image.
    *
@@ -325,7 +336,12 @@ public final class BrokerLifecycle {
         new Beat(
             ++beatNumber,
             new BrokerHeartbeat(
-                own.brokerId(), own.brokerEpoch(), metadataOffset, !ready && !stopping, stopping)));
+                own.brokerId(),
+                own.brokerEpoch(),
+                metadataOffset,
+                (!ready || yields) && !stopping,
+                stopping,
+                disk)));
   }
 
   List<Effect> onAnswer(long number, BrokerHeartbeat.Reply reply, long nowMs) {
@@ -336,6 +352,12 @@ public final class BrokerLifecycle {
     backoff.reset();
     unknownSinceMs = NEVER;
     nextMs = Math.max(nowMs, beatSentMs + settings.heartbeatIntervalMs());
+    yields = reply.shouldFence() && state != State.STOPPING;
+    if (yields) {
+      beatSentMs = NEVER;
+      endLease(nowMs, effects);
+      return effects;
+    }
     if (reply.fenced()) {
       silent = false;
     } else {
@@ -362,6 +384,13 @@ public final class BrokerLifecycle {
       nextMs = nowMs + Math.min(FIRST_RETRY_MS, settings.heartbeatIntervalMs());
     }
     return effects;
+  }
+
+  /** Only an answer can begin the next lease; an image that shows the broker as active can't. */
+  private void endLease(long nowMs, List<Effect> effects) {
+    answeredSentMs = Math.min(answeredSentMs, nowMs - leaseMs());
+    become(State.FENCED, effects);
+    silent = false;
   }
 
   List<Effect> onNoAnswer(long number, ErrorCode code, long nowMs) {

@@ -28,6 +28,7 @@ import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.disk.watch.DiskAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -102,6 +103,10 @@ public final class BrokerLifecycleVerticle extends ImageVerticle {
     lifecycle = new BrokerLifecycle(settings, random, nowMs());
     return handlers
         .listen(PlatformAddresses.FAULTS_CHANGED, faults -> silent = faults.brokerSilent())
+        .compose(
+            listening ->
+                handlers.listen(
+                    DiskAddresses.DISK_STATES_CHANGED, disks -> lifecycle.onDisk(disks.worst())))
         .compose(listening -> followMetadata())
         .compose(
             first -> {

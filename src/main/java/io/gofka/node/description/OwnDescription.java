@@ -22,6 +22,8 @@ import io.gofka.node.metrics.ScrapeShell;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.watch.DiskAddresses;
+import io.gofka.platform.disk.watch.DiskStates;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
@@ -82,6 +84,7 @@ final class OwnDescription {
     return bus.request(
             ResourcesVerticle.RESOURCES_MEASURE, new ResourcesVerticle.MeasureResources())
         .compose(resources -> addVisualizers(addResources(node, resources)))
+        .compose(done -> addDiskHealth(node))
         .compose(done -> addDefaultPasswords(node, DefaultPasswords.of(logins)))
         .compose(done -> withDetails ? addDetails(node) : Future.succeededFuture())
         .map(done -> node.durationMs(clock.nowMs() - beganMs));
@@ -130,6 +133,13 @@ final class OwnDescription {
         .path(path)
         .totalBytes(space.totalBytes())
         .usableBytes(space.usableBytes());
+  }
+
+  private Future<?> addDiskHealth(DescribedNode node) {
+    return bus.request(DiskAddresses.DISK_STATES, new DiskAddresses.CurrentStates())
+        .otherwise(DiskStates.NONE) // The files are in memory.
+        .onSuccess(
+            disks -> node.directories().forEach(it -> it.diskHealth(disks.of(it.path()).code())));
   }
 
   private Future<?> addVisualizers(DescribedNode node) {

@@ -235,7 +235,7 @@ public final class MetricsVerticle extends BusVerticle {
 
   private void ready(HttpServerRequest request) {
     readiness
-        .obstacle()
+        .obstacle(new DiskStallShell(vertx, bus))
         .onSuccess(why -> end(request, why.isEmpty() ? 200 : 503, why.orElse("ready") + '\n'));
   }
 

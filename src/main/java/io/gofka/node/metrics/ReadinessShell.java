@@ -1,6 +1,7 @@
 package io.gofka.node.metrics;
 
 import io.gofka.common.Clock;
+import io.gofka.common.DiskHealth;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.SampleLeaderships;
 import io.gofka.log.replica.LeadershipClaim.Verdict;
@@ -17,8 +18,9 @@ import java.util.function.Supplier;
 
 /**
  * Finds out whether a node is ready: its start is complete, every shard answers, no log directory
- * is offline, the broker still leads its partitions, and its replicas have been in sync since the
- * start. After the end of its lease, the brokers that could have taken over are asked.
+ * is offline, no disk hangs, the broker still leads its partitions, and its replicas have been in
+ * sync since the start. After the end of its lease, the brokers that could have taken over are
+ * asked.
  *
  * <p>Runs on the loop of the HTTP server.
  */
@@ -58,10 +60,25 @@ final class ReadinessShell {
   }
 
   /** Why the node isn't ready, as a sentence without the full stop; empty when it is. */
-  Future<Optional<String>> obstacle() {
+  Future<Optional<String>> obstacle(DiskStallShell stalls) {
     if (!started) {
       return because("the node is starting");
     }
+    return stalls
+        .states()
+        .compose(
+            disks ->
+                isOutOfService(disks.worst())
+                    ? because(disks.describeWorst())
+                    : stalls.unlessStalled(ofBroker(), late -> Optional.of(late.describeWorst())));
+  }
+
+  /** A broker whose disk crawls serves its clients until it is fenced. */
+  private boolean isOutOfService(DiskHealth disk) {
+    return disk == DiskHealth.HUNG || (disk.isStalledOrRecovering() && lease.isRefused());
+  }
+
+  private Future<Optional<String>> ofBroker() {
     if (lease.isRefused()) {
       return because("the broker is fenced, or not registered");
     }

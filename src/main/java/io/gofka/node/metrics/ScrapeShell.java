@@ -36,20 +36,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Asks all parts of the node for their figures, and writes the text of {@code /metrics}. */
 public final class ScrapeShell {
   private final Context context;
   private final Bus bus;
   private final MetricsVerticle.Parts parts;
+  private final DiskStallShell stalls;
   private Future<?> previous = Future.succeededFuture();
 
   public ScrapeShell(Context context, Bus bus, MetricsVerticle.Parts parts) {
     this.context = context;
     this.bus = bus;
     this.parts = parts;
+    this.stalls = new DiskStallShell(context.owner(), bus);
   }
 
+  /** Leaves out the parts of the node that a stalled disk blocks. */
   public Future<String> text() {
     Future<ClusterImage> image =
         bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
@@ -58,6 +62,7 @@ public final class ScrapeShell {
         List.of(
             node(),
             resources(),
+            stalls.states().map(DiskMetrics::text),
             setAside(),
             image.compose(this::controller),
             image.compose(this::topics),
@@ -70,7 +75,14 @@ public final class ScrapeShell {
             tiers(),
             quotas(),
             pushed());
-    return Future.all(texts).map(all -> String.join("", all.<String>list()));
+    return stalls.unlessStalled(Future.all(texts).map(all -> join(texts)), disks -> join(texts));
+  }
+
+  private static String join(List<Future<String>> texts) {
+    return texts.stream()
+        .filter(Future::succeeded)
+        .map(Future::result)
+        .collect(Collectors.joining());
   }
 
   private Future<String> node() {

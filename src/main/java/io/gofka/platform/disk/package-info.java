@@ -10,6 +10,7 @@
  * <p>On Windows, {@code FileWindowsDisk} lies over each {@code FileDisk}, so that open files can be
  * renamed, replaced and deleted there too.
  *
- * <p>{@code memory} has disks in memory, for clusters inside a test.
+ * <p>{@code memory} has disks in memory, for clusters inside a test. {@code watch} notices a disk
+ * that hangs or crawls.
  */
 package io.gofka.platform.disk;

@@ -21,6 +21,7 @@ import io.gofka.protocol.message.ApiVersionsResponse;
 import io.gofka.protocol.message.HeartbeatRequest;
 import io.gofka.protocol.message.HeartbeatResponse;
 import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.support.WireClient;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -363,6 +364,24 @@ class KafkaServerVerticleTest {
     maxIdleMs = 50;
     start(false);
     assertClosed(connect());
+  }
+
+  @Test
+  @InCi
+  void stalledBrokerClosesOnlyTheConnectionsThatWaitForAResponse() throws Exception {
+    start(true);
+    Socket idle = connect();
+    Socket waiting = connect();
+    sendHeartbeat(waiting, 1);
+    nextHeartbeat();
+
+    gate.closeWaitingConnections(true);
+    assertClosed(waiting);
+
+    gate.closeWaitingConnections(false);
+    sendHeartbeat(idle, 2);
+    nextHeartbeat().complete(Reply.of(new HeartbeatResponse()));
+    assertEquals(2, readResponse(idle));
   }
 
   @Test

@@ -113,7 +113,7 @@ class ClusterMemoryTest {
     }
     assertEquals(
         List.of(
-            "Broker 1 sent no heartbeats and was fenced.",
+            "Broker 1 was fenced: it sent no heartbeats, or its disk is stalled.",
             "Brokers 2 and 3 lead 6 partitions that broker 1 led.",
             "Broker 1 is no longer in sync for 6 partitions."),
         told());
@@ -157,7 +157,7 @@ class ClusterMemoryTest {
     assertEquals(
         List.of(
             "Broker 4 is new in the cluster.",
-            "Broker 2 sent no heartbeats and was fenced.",
+            "Broker 2 was fenced: it sent no heartbeats, or its disk is stalled.",
             "Broker 2 is back.",
             "Broker 4 has left the cluster."),
         told());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.DiskHealth;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.BrokerHeartbeat.Reply;
@@ -84,6 +85,31 @@ class BrokerLifecycleTest {
     nowMs = broker.nextDeadlineMs();
     broker.onTick(nowMs);
     assertEquals(List.of(new StateChanged(State.ACTIVE)), broker.onAnswer(5, ACTIVE, nowMs));
+  }
+
+  @Test
+  void brokerWithAStalledDiskEndsItsLeaseBeforeItAsksToBeFenced() {
+    becomeActive();
+    broker.onDisk(DiskHealth.HUNG);
+    tickToNextBeat();
+    assertEquals(
+        List.of(new StateChanged(State.FENCED)),
+        broker.onAnswer(4, ACTIVE.withShouldFence(true), nowMs));
+    assertTrue(broker.lease().isRefused());
+    broker.onImage(72, Optional.of(true), nowMs);
+    assertEquals(List.of(), broker.onImage(73, Optional.of(false), nowMs), "a late image");
+    nowMs += HEARTBEAT_MS;
+    assertEquals(
+        List.of(new Beat(5, new BrokerHeartbeat(3, 70, 73, true, false, DiskHealth.HUNG))),
+        broker.onTick(nowMs));
+
+    broker.onDisk(DiskHealth.QUICK);
+    broker.onAnswer(5, FENCED, nowMs);
+    nowMs = broker.nextDeadlineMs();
+    assertEquals(
+        List.of(new Beat(6, new BrokerHeartbeat(3, 70, 73, false, false, DiskHealth.QUICK))),
+        broker.onTick(nowMs));
+    assertEquals(List.of(new StateChanged(State.ACTIVE)), broker.onAnswer(6, ACTIVE, nowMs));
   }
 
   @Test

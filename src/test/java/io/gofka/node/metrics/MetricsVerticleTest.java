@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.broker.network.NetworkAddresses.NodeParts;
 import io.gofka.common.Clock;
+import io.gofka.common.DiskHealth;
 import io.gofka.coordinator.share.ShareAddresses;
 import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.LogAddresses;
@@ -23,6 +24,8 @@ import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.node.metrics.MetricsVerticle.Parts;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.disk.watch.DiskAddresses;
+import io.gofka.platform.disk.watch.DiskStates;
 import io.gofka.support.Hang;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -35,10 +38,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class MetricsVerticleTest {
   private final Vertx vertx = Vertx.vertx();
@@ -182,6 +188,35 @@ class MetricsVerticleTest {
       answer = ask("GET", "/health/ready");
     }
     return answer;
+  }
+
+  private void serveDisk(DiskHealth health) throws Exception {
+    var disks = new DiskStates(new TreeMap<>(Map.of("/data", health)), "/data");
+    await(on(() -> bus.serve(DiskAddresses.DISK_STATES, asked -> Future.succeededFuture(disks))));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HUNG", "CRAWLING"})
+  void metricsAndReadinessNameAStalledDiskThatBlocksAShard(DiskHealth health) throws Exception {
+    serveShard();
+    await(on(() -> bus.withdraw(LogAddresses.LOG_MEASURE.at(0))));
+    Promise<LogMeasures> never = Promise.promise();
+    await(on(() -> bus.serve(LogAddresses.LOG_MEASURE.at(0), query -> never.future())));
+    serveDisk(health);
+    var metrics = ask("GET", "/metrics");
+    assertEquals(200, metrics.statusCode());
+    assertTrue(metrics.body().contains("gofka_directory_stalled{directory=\"/data\"} 1\n"));
+    var ready = ask("GET", "/health/ready");
+    assertEquals(503, ready.statusCode());
+    assertEquals("the disk of /data " + health.predicate() + "\n", ready.body());
+  }
+
+  @Test
+  void brokerWhoseDiskCrawlsIsReadyUntilItIsFenced() throws Exception {
+    serveShard();
+    serveDisk(DiskHealth.CRAWLING);
+    assertEquals(200, readiness(BrokerLease.ENDLESS).statusCode());
+    assertTrue(readiness(BrokerLease.NONE).body().startsWith("the disk of /data is stalled"));
   }
 
   @Test

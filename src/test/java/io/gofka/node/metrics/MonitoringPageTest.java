@@ -8,6 +8,7 @@ import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.broker.telemetry.ListPushed;
 import io.gofka.broker.validation.ValidationCounts;
+import io.gofka.common.DiskHealth;
 import io.gofka.docs.MarkdownTable;
 import io.gofka.log.aside.SetAsideAddresses.DirectoryListing;
 import io.gofka.log.message.MeasureLogs.Condition;
@@ -18,6 +19,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.raft.QuorumState.Role;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.watch.DiskStates;
 import io.gofka.platform.quota.MeasureQuotas;
 import io.gofka.platform.quota.QuotaKind;
 import io.gofka.protocol.message.TopicRecord;
@@ -26,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,8 @@ class MonitoringPageTest {
                         1,
                         Optional.of(new ResourceMetrics.OpenFiles(1, 1)))
                     .text()
+                + DiskMetrics.text(
+                    new DiskStates(new TreeMap<>(Map.of("/a", DiskHealth.QUICK)), "/a"))
                 + SetAsideMetrics.text(
                     List.of(new DirectoryListing("/a", List.of(), Optional.empty())))
                 + ControllerMetricsTest.text(Role.LEADER)

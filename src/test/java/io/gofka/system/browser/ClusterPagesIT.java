@@ -38,7 +38,7 @@ class ClusterPagesIT {
     BROWSER.see("Broker 3\nup");
 
     other.kill();
-    BROWSER.see("Broker 3 sent no heartbeats and was fenced.");
+    BROWSER.see("Broker 3 was fenced: it sent no heartbeats, or its disk is stalled.");
     BROWSER.seeNot("Broker 3\nup");
 
     other.start();

@@ -116,6 +116,7 @@ public final class HeartbeatStream {
               .setMetadataOffset(heartbeat.metadataOffset())
               .setWantFence(heartbeat.wantFence())
               .setWantShutDown(heartbeat.wantShutDown())
+              .setDiskHealth(heartbeat.disk().code())
               .build());
       return answer.future();
     }
@@ -129,7 +130,10 @@ public final class HeartbeatStream {
       if (!reply.hasRefusal()) {
         answer.complete(
             new BrokerHeartbeat.Reply(
-                reply.getCaughtUp(), reply.getFenced(), reply.getShouldShutDown()));
+                reply.getCaughtUp(),
+                reply.getFenced(),
+                reply.getShouldShutDown(),
+                reply.getShouldFence()));
         return;
       }
       ApiException error = Refusals.read(reply.getRefusal());

@@ -5,6 +5,7 @@ import io.gofka.cluster.rpc.NodeServer;
 import io.gofka.cluster.rpc.Refusals;
 import io.gofka.cluster.rpc.proto.Heartbeat;
 import io.gofka.cluster.rpc.proto.HeartbeatReply;
+import io.gofka.common.DiskHealth;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.platform.bus.Bus;
@@ -59,7 +60,8 @@ public final class SessionServer {
                   brokerEpoch,
                   heartbeat.getMetadataOffset(),
                   heartbeat.getWantFence(),
-                  heartbeat.getWantShutDown()))
+                  heartbeat.getWantShutDown(),
+                  DiskHealth.of(heartbeat.getDiskHealth())))
           .onComplete(
               reply ->
                   answer(
@@ -67,6 +69,7 @@ public final class SessionServer {
                           .setCaughtUp(reply.caughtUp())
                           .setFenced(reply.fenced())
                           .setShouldShutDown(reply.shouldShutDown())
+                          .setShouldFence(reply.shouldFence())
                           .build()),
               failed ->
                   answer(

@@ -1,6 +1,7 @@
 package io.gofka.tools.doctor.cluster;
 
 import io.gofka.common.Counts;
+import io.gofka.common.DiskHealth;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.tools.aside.BrokerFolder;
@@ -12,7 +13,9 @@ import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Judges the disks of the data and log directories. */
 public final class DiskChecks {
@@ -45,6 +48,7 @@ public final class DiskChecks {
     for (DescribedNode node : verdict.use(facts.describedNodes())) {
       for (DescribedDirectory directory : node.directories()) {
         String place = directory.path() + " on node " + ClusterFacts.nameOf(node);
+        judgeHealth(place, DiskHealth.of(directory.diskHealth()), verdict);
         if (directory.totalBytes() > 0) {
           freeParts.put(place, (double) directory.usableBytes() / directory.totalBytes());
         } else {
@@ -86,6 +90,29 @@ public final class DiskChecks {
             : "Only as a precaution: "
                 + Counts.of(folders.size(), "folder")
                 + ", which will expire.");
+  }
+
+  private static void judgeHealth(String place, DiskHealth health, Verdict verdict) {
+    String text = "The disk of " + place + " " + health.predicate() + ".";
+    if (health.isStalled()) {
+      verdict.fail(
+          Cause.DISK_STALLED,
+          text,
+          "Check the device, its connection and the kernel's log, or take load off the disk. The node needs no restart.");
+    } else if (health == DiskHealth.RECOVERING) {
+      verdict.warn(Cause.DISK_STALLED, text, "Look for the cause in the kernel's log.");
+    }
+  }
+
+  /** The ids of the nodes with a disk that is stalled, or was within the last minute. */
+  static Set<Integer> stalledNodes(ClusterFacts facts) {
+    return facts.nodes().items().stream()
+        .filter(
+            node ->
+                node.directories().stream()
+                    .anyMatch(it -> DiskHealth.of(it.diskHealth()).isStalledOrRecovering()))
+        .map(DescribedNode::nodeId)
+        .collect(Collectors.toSet());
   }
 
   private static void judge(String place, double freePart, Verdict verdict) {

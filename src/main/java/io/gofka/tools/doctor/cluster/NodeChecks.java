@@ -39,21 +39,16 @@ final class NodeChecks {
   static List<Finding> nodes(ClusterFacts facts) {
     Verdict verdict = new Verdict(Check.NODES);
     List<Node> nodes = List.of();
+    Set<Integer> stalled = DiskChecks.stalledNodes(facts);
     for (ClusterDescription cluster : verdict.use(facts.cluster())) {
       nodes = cluster.nodes();
       SortedSet<Integer> unanswered = unanswered(facts.nodes().items());
       if (cluster.quorum().leaderId().isPresent()) {
-        judgeQuorum(cluster, verdict);
+        judgeQuorum(cluster, stalled, verdict);
       } else {
         reportLostQuorum(unanswered, verdict);
       }
-      List<Integer> fenced = ids(nodes, NodeChecks::isFenced);
-      if (!fenced.isEmpty()) {
-        verdict.warn(
-            Cause.BROKER_FENCED,
-            "Fenced, because down or cut off: " + Words.named("broker", fenced) + ".",
-            "Start these brokers. 'gofka brokers' shows their state.");
-      }
+      judgeFenced(nodes, stalled, verdict);
       if (cluster.quorum().leaderId().isPresent()) {
         judgeSilence(nodes, unanswered, verdict);
       }
@@ -63,6 +58,23 @@ final class NodeChecks {
             .formatted(
                 Counts.of(ids(nodes, it -> it.broker().isPresent()).size(), "broker"),
                 Counts.of(ids(nodes, NodeChecks::votes).size(), "voting controller")));
+  }
+
+  private static void judgeFenced(List<Node> nodes, Set<Integer> stalled, Verdict verdict) {
+    List<Integer> silent = ids(nodes, it -> isFenced(it) && !stalled.contains(it.id()));
+    if (!silent.isEmpty()) {
+      verdict.warn(
+          Cause.BROKER_FENCED,
+          "Fenced, because down or cut off: " + Words.named("broker", silent) + ".",
+          "Start these brokers. 'gofka brokers' shows their state.");
+    }
+    List<Integer> running = ids(nodes, it -> isFenced(it) && stalled.contains(it.id()));
+    if (!running.isEmpty()) {
+      verdict.warn(
+          Cause.BROKER_FENCED,
+          "Fenced, because of a stalled disk: " + Words.named("broker", running) + ".",
+          "See the check of the disks. A broker returns when its disk has been quick for a minute.");
+    }
   }
 
   /** Without visualizers, which have no numeric id. */
@@ -100,13 +112,16 @@ final class NodeChecks {
     return node.broker().filter(Broker::fenced).isPresent();
   }
 
-  private static void judgeQuorum(ClusterDescription cluster, Verdict verdict) {
+  private static void judgeQuorum(
+      ClusterDescription cluster, Set<Integer> stalled, Verdict verdict) {
     List<Integer> missing = ids(cluster.nodes(), NodeChecks::isMissingVoter);
     if (!missing.isEmpty()) {
       verdict.warn(
           Cause.CONTROLLER_MISSING,
           "The quorum lacks the vote of " + Words.named("controller", missing) + ".",
-          "Start these controllers. 'gofka cluster' shows their state.");
+          stalled.containsAll(missing)
+              ? "See the check of the disks: a controller can't vote while its disk hangs."
+              : "Start these controllers. 'gofka cluster' shows their state.");
     }
     for (int id : ids(cluster.nodes(), NodeChecks::hasLostVote)) {
       verdict.warn(

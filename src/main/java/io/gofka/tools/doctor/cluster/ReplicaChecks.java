@@ -40,7 +40,10 @@ final class ReplicaChecks {
       verdict.warn(
           Cause.UNDER_REPLICATED,
           "Not all replicas are in sync: " + names(behind) + ".",
-          "Start " + outOfSync(behind) + ", or wait until the replicas have caught up.");
+          DiskChecks.stalledNodes(facts)
+                  .containsAll(replicasOf(behind, (it, id) -> !it.isr().contains(id)))
+              ? "See the check of the disks for " + outOfSync(behind) + "."
+              : "Start " + outOfSync(behind) + ", or wait until the replicas have caught up.");
     }
     List<String> single = topics(topics, it -> it.replicas().size() == 1);
     if (!single.isEmpty()) {

@@ -143,8 +143,9 @@ record AdvertisedAddresses(Route bootstrap) {
           case CONTROLLER_LISTENER -> readvertise(id);
           default -> step.remedy().orElseThrow();
         };
+    String hint = cause == Cause.NO_ANSWER ? " A disk that hangs can also block a broker." : "";
     return Finding.failure(
-        CHECK, cause, advertises(id, route.address()) + " " + step.text(), remedy);
+        CHECK, cause, advertises(id, route.address()) + " " + step.text() + hint, remedy);
   }
 
   private Optional<Finding> otherNode(int id, Route.Node node, String advertises) {

@@ -145,7 +145,8 @@ final class GreetingCheck {
           "%s accepts connections, but doesn't answer within %s s."
               .formatted(address, patience.toSeconds()),
           "Check that the broker isn't frozen or at its max.connections, and that a proxy or port"
-              + " mapping leads to it. For a slow broker, raise --timeout.");
+              + " mapping leads to it. If its disk hangs, its /health/ready says so. For a slow"
+              + " broker, raise --timeout.");
     }
     if (failure == null || String.valueOf(failure.getMessage()).contains("unrecognized SSL")) {
       return new Obstacle(

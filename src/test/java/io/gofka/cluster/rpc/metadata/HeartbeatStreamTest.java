@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.cluster.rpc.TalkingNode;
 import io.gofka.common.ApiException;
+import io.gofka.common.DiskHealth;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.BrokerHeartbeat.StreamBroken;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 @InCi
 class HeartbeatStreamTest {
-  private static final BrokerHeartbeat HEARTBEAT = new BrokerHeartbeat(3, 17, 99, false, true);
+  private static final BrokerHeartbeat HEARTBEAT =
+      new BrokerHeartbeat(3, 17, 99, false, true, DiskHealth.HUNG);
   private final BlockingQueue<BrokerHeartbeat> heard = new LinkedBlockingQueue<>();
   private final BlockingQueue<StreamBroken> broken = new LinkedBlockingQueue<>();
 
@@ -28,7 +30,7 @@ class HeartbeatStreamTest {
         heartbeat -> {
           heard.add(heartbeat);
           return heartbeat.brokerEpoch() == 17
-              ? Future.succeededFuture(new BrokerHeartbeat.Reply(true, false, true))
+              ? Future.succeededFuture(new BrokerHeartbeat.Reply(true, false, true, true))
               : Future.failedFuture(new ApiException(ErrorCode.STALE_BROKER_EPOCH, "stale"));
         });
     node.serve(
@@ -47,7 +49,7 @@ class HeartbeatStreamTest {
       broker.knows(controller);
       broker.sees(1, controller);
       assertEquals(
-          new BrokerHeartbeat.Reply(true, false, true),
+          new BrokerHeartbeat.Reply(true, false, true, true),
           broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT));
       assertEquals(HEARTBEAT, TalkingNode.next(heard));
       ApiException stale =
@@ -89,7 +91,7 @@ class HeartbeatStreamTest {
       broker.knows(second);
       broker.sees(2, second);
       assertEquals(
-          new BrokerHeartbeat.Reply(true, false, true),
+          new BrokerHeartbeat.Reply(true, false, true, true),
           broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT));
     }
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.common.DiskHealth;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
@@ -164,6 +165,21 @@ class ClusterChecksTest {
     assertEquals(List.of("NO_ANSWER"), ofNodes());
     voters.set(2, voter(3, 10_001));
     assertEquals(List.of("CONTROLLER_MISSING"), ofNodes());
+  }
+
+  @Test
+  void stalledDiskIsNamedAndExplainsTheMissingVote() {
+    var directory = new DescribedDirectory().path("/data").totalBytes(100).usableBytes(90);
+    nodes.get(2).directories(List.of(directory.diskHealth(DiskHealth.SLOW.code())));
+    assertProblems();
+    directory.diskHealth(DiskHealth.RECOVERING.code());
+    assertProblems("WARNING DISK_STALLED");
+    directory.diskHealth(DiskHealth.HUNG.code());
+    voters.set(2, voter(3, 10_001));
+    assertProblems("WARNING CONTROLLER_MISSING", "FAILURE DISK_STALLED");
+    assertEquals(
+        "See the check of the disks: a controller can't vote while its disk hangs.",
+        findings().get(0).remedy().orElseThrow());
   }
 
   private List<String> ofNodes() {

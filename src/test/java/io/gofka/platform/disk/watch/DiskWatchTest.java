@@ -1,0 +1,115 @@
+package io.gofka.platform.disk.watch;
+
+import static io.gofka.common.DiskHealth.CRAWLING;
+import static io.gofka.common.DiskHealth.HUNG;
+import static io.gofka.common.DiskHealth.QUICK;
+import static io.gofka.common.DiskHealth.RECOVERING;
+import static io.gofka.common.DiskHealth.SLOW;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.common.DiskHealth;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DiskWatchTest {
+  private final DiskWatch watch = new DiskWatch();
+  private final List<DiskHealth> states = new ArrayList<>(List.of(QUICK));
+  private int probes;
+
+  /** For how many ticks the running probe has lasted; negative while there is none. */
+  private int probeAge = -1;
+
+  /** Lets ticks pass, on a disk whose probes end when they have lasted for {@code probeTicks}. */
+  private void pass(int ticks, int probeTicks) {
+    for (int i = 0; i < ticks; i++) {
+      if (watch.onTick()) {
+        assertEquals(-1, probeAge, "two probes at a time");
+        probes++;
+        probeAge = 0;
+      } else if (probeAge >= 0) {
+        probeAge++;
+      }
+      noteState();
+      if (probeAge >= probeTicks) {
+        probeAge = -1;
+        watch.onProbed();
+        noteState();
+      }
+    }
+  }
+
+  private void hang(int ticks) {
+    pass(ticks, Integer.MAX_VALUE);
+  }
+
+  private void noteState() {
+    if (states.get(states.size() - 1) != watch.health()) {
+      states.add(watch.health());
+    }
+  }
+
+  @Test
+  void quickDiskIsProbedAtEveryThirdTick() {
+    pass(300, 0);
+    assertEquals(100, probes);
+    assertEquals(List.of(QUICK), states);
+  }
+
+  @Test
+  void diskHangsWhenAProbeTakesFifteenTicks() {
+    hang(15);
+    assertEquals(SLOW, watch.health());
+    hang(1);
+    assertEquals(HUNG, watch.health());
+  }
+
+  @Test
+  void shorterHangIsNoStall() {
+    hang(14);
+    pass(10, 0);
+    assertEquals(List.of(QUICK, SLOW, QUICK), states);
+  }
+
+  @Test
+  void diskCrawlsWhenAllProbesAreSlowForFifteenTicks() {
+    pass(20, 4);
+    assertEquals(CRAWLING, watch.health());
+    pass(100, 4);
+    assertEquals(List.of(QUICK, SLOW, CRAWLING), states);
+  }
+
+  @Test
+  void busyDiskWithSomeTimelyProbesIsNotStalled() {
+    for (int i = 0; i < 10; i++) {
+      pass(10, 4);
+      pass(6, 1);
+    }
+    assertEquals(List.of(QUICK, SLOW), states);
+  }
+
+  @Test
+  void diskRecoversForSixtyTicksAfterAHang() {
+    hang(30);
+    pass(60, 0);
+    assertEquals(RECOVERING, watch.health());
+    pass(1, 0);
+    assertEquals(List.of(QUICK, SLOW, HUNG, RECOVERING, QUICK), states);
+  }
+
+  @Test
+  void slowProbeStartsTheRecoveryAnew() {
+    hang(30);
+    pass(50, 0);
+    pass(6, 3);
+    pass(50, 0);
+    assertEquals(RECOVERING, watch.health());
+  }
+
+  @Test
+  void diskStaysHungWhileEachProbeTakesFifteenTicks() {
+    pass(100, 20);
+    pass(20, 4);
+    assertEquals(List.of(QUICK, SLOW, HUNG, CRAWLING), states);
+  }
+}

@@ -72,7 +72,10 @@ final class BucketCluster {
   /** How many uploaded records of a topic stay on the disks. */
   int localRecords;
 
-  /** The manifests that this cluster has restored or begun to upload, also before its copying. */
+  /**
+   * The manifests that this cluster has restored, recovered or begun to upload, also before its
+   * copying.
+   */
   private final Set<String> ownManifests = new HashSet<>();
 
   private final Map<UUID, ModelLog> logs = new HashMap<>();
@@ -122,6 +125,7 @@ final class BucketCluster {
     image = recovered;
     byFolder.clear();
     byFolder.putAll(kept);
+    kept.values().forEach(content -> ownManifests.add(content.manifest().toString()));
     logs.clear();
     moveTo(bucket, "archive/");
     commit(

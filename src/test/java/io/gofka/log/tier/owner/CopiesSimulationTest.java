@@ -42,6 +42,11 @@ public class CopiesSimulationTest {
     Seeds.of(1, 5, 60).inParallel(CopiesSimulationTest::run);
   }
 
+  @Test
+  void seedsThatFailedOnceDoSoNoMore() {
+    Seeds.kept("copies-seeds.txt").inParallel(CopiesSimulationTest::run);
+  }
+
   public static long run(long seed) {
     Run run = new Run(seed);
     try {

@@ -11,6 +11,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,11 @@ record ModelLog(long startOffset, List<Batch> batches) {
 
   long endOffset() {
     return startOffset + batches.size();
+  }
+
+  /** A batch's bytes include its offset and its leader epoch. */
+  boolean has(byte[] batch) {
+    return batches.stream().anyMatch(it -> Arrays.equals(it.bytes(), batch));
   }
 
   ModelLog with(int leaderEpoch, long value) {

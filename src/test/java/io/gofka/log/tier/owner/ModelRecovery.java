@@ -207,7 +207,7 @@ record ModelRecovery(
     Map<String, Content> kept = new HashMap<>();
     for (TopicImage topic : cluster.image.topicsByName().values()) {
       String folder = cluster.folder(topic.name());
-      tiers.topic(topic.id()).ifPresent(it -> assertOwn(it.pointer(0)));
+      tiers.topic(topic.id()).ifPresent(it -> assertOwn(topic, it.pointer(0)));
       boolean isDistrusted = choices.distrusted().contains(folder);
       if ((isDistrusted || !keepsLogs)
           && findings(plan, Finding.BORROWED_FOLDERS).contains(folder)) {
@@ -250,8 +250,25 @@ record ModelRecovery(
             it -> assertTrue(it.nextOffset() >= log(topic).startOffset(), it + " leaves a gap"));
   }
 
-  private void assertOwn(TierPointer pointer) {
-    assertTrue(cluster.isOwn(pointer), pointer + " is another cluster's upload");
+  private void assertOwn(TopicImage topic, TierPointer pointer) {
+    assertTrue(
+        cluster.isOwn(pointer) || isUploadOfTheLog(topic, pointer),
+        pointer + " is another cluster's upload");
+  }
+
+  /**
+   * Whether the upload deletes nothing, and adds only batches of the surviving log. The original
+   * uploads such batches after the copying, which leaves the same disks and bucket as if it had
+   * uploaded them before.
+   */
+  private boolean isUploadOfTheLog(TopicImage topic, TierPointer pointer) {
+    String folder = cluster.folder(topic.name());
+    List<Piece> own = cluster.hasUploads(folder) ? cluster.content(folder).pieces() : List.of();
+    List<Piece> added =
+        content(topic, pointer).pieces().stream().filter(it -> !own.contains(it)).toList();
+    return pointer.startOffset() <= cluster.pointer(topic).startOffset()
+        && !added.isEmpty()
+        && added.stream().allMatch(it -> log(topic).has(cluster.bucket.bytes(it.key().toString())));
   }
 
   private void assertNamed(RecoveryPlan plan, TopicImage topic) {
@@ -274,7 +291,7 @@ record ModelRecovery(
 
   @CanIgnoreReturnValue
   private Content assertHasRecords(TopicImage topic, TierPointer pointer) {
-    assertOwn(pointer);
+    assertOwn(topic, pointer);
     Content recovered = content(topic, pointer);
     for (Piece own : cluster.content(cluster.folder(topic.name())).pieces()) {
       if (own.baseOffset() >= cluster.pointer(topic).startOffset()) {

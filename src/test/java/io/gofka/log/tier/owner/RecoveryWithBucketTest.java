@@ -10,6 +10,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.common.ProducerIds;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.recovery.Finding;
 import io.gofka.metadata.recovery.RecoveryException;
@@ -240,6 +241,58 @@ class RecoveryWithBucketTest {
     upload(staging, "t", 2);
     var second = new ModelRecovery(staging, fresh, true);
     second.judgeAndCarryOut(second.plan());
+  }
+
+  /** A backup from before that upload has the same log as a backup from after it. */
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 0", "false, 1", "true, 1"})
+  void backupGetsTheUploadThatItsLogConfirms(boolean isFromBeforeTheUpload, int laterUploads) {
+    TopicImage topic = export.topic("t").orElseThrow();
+    original.localRecords = 1;
+    original.write("t");
+    BucketCluster before = original.copy();
+    upload(original, "t", 1);
+    TierPointer confirmed = original.pointer(topic);
+    BucketCluster after = original.copy();
+    assertEquals(before.log(topic), after.log(topic));
+    upload(original, "t", laterUploads);
+    ModelRecovery recovery = recoveryOfABackup(isFromBeforeTheUpload ? before : after);
+    if (laterUploads > 0) {
+      recovery = choosingItsHistory(recovery).distrusting(original.folder("t"));
+    }
+
+    RecoveryPlan plan = recovery.plan();
+
+    assertEquals(Optional.of(confirmed), plan.image().tiers().pointer(topic.partition(0)));
+    recovery.judgeAndCarryOut(plan);
+  }
+
+  /** The original's last upload deletes records of the backup, or adds a record that it lacks. */
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 100"})
+  void modelRejectsAnUploadThatChangesTheRecordsOfABackup(int uploads, int keptPieces) {
+    original.write("t");
+    BucketCluster backup = original.copy();
+    IntStream.range(0, uploads).forEach(i -> original.upload("t", keptPieces));
+    ModelRecovery recovery =
+        choosingItsHistory(recoveryOfABackup(backup)).trusting(original.folder("t"));
+    RecoveryPlan plan = recovery.plan();
+
+    var rejected = assertThrows(AssertionError.class, () -> recovery.judgeAndCarryOut(plan));
+
+    assertTrue(rejected.getMessage().contains("another cluster's upload"), rejected.getMessage());
+  }
+
+  private ModelRecovery recoveryOfABackup(BucketCluster backup) {
+    original.abandon();
+    backup.start();
+    passSeconds(200);
+    return new ModelRecovery(backup, export, true);
+  }
+
+  private static ModelRecovery choosingItsHistory(ModelRecovery recovery) {
+    return recovery.choosing(
+        recovery.cluster().image.tiers().ownership().lastMark().orElseThrow().toString());
   }
 
   @Test

@@ -54,6 +54,8 @@
  *   <tr><td>{@code synced-offset}</td>
  *       <td>decimal, with a stamp: the end of the durable part of the log after its last sync, see
  *           {@code SyncedOffsetFile}</td></tr>
+ *   <tr><td>{@code scrub-state}</td>
+ *       <td>the damaged ranges, and how far the scrub is, see {@code LogDamage}</td></tr>
  *   <tr><td>{@code partition.metadata}</td><td>the topic's id as in Kafka, with a stamp</td></tr>
  *   <tr><td>{@code *.deleted}</td>
  *       <td>deleted segments; removed after {@code file.delete.delay.ms}, or at the next start</td></tr>
@@ -64,7 +66,7 @@
  *       <td>below which offsets tombstones may have expired, and records may have replaced others,
  *           see {@code Removals}</td></tr>
  *   <tr><td>{@code *.cleaned}, {@code <base offset>.swap}</td>
- *       <td>a segment with its index that compaction has written, and the list of segments that it
+ *       <td>a segment with its index that compaction or a repair has written, and the list of segments that it
  *           replaces: see below</td></tr>
  *   <tr><td>{@code *.damaged}</td>
  *       <td>segments that recovery could not use, kept for a manual inspection</td></tr>
@@ -102,7 +104,7 @@
  * file belongs to another partition or segment. Indexes, snapshots and epochs can be rebuilt from
  * the segments.
  *
- * <h2>How compaction replaces segments</h2>
+ * <h2>How compaction and repairs replace segments</h2>
  *
  * <ol>
  *   <li>The new segment and its index are written and synced as {@code *.log.cleaned} and {@code

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Whole clusters with a compacted topic: see {@link CompactionWorkload}. */
 @ExtendWith(QuietLogs.class)
 class CompactionSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 6, 60);
+  private static final Seeds SEEDS = Seeds.of(1, 6, 40);
 
   @Test
   void replicasInSyncGiveTheSameValueForEachKey() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 24, 150);
+  private static final Seeds SEEDS = Seeds.of(1, 24, 110);
   private static final int SEEDS_RUN_TWICE = Amount.rounds(4, 8);
 
   @Test

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,7 @@ class ReplicationWorkload extends MetadataWorkload {
   /** Brokers that have lost writes, and aren't in sync everywhere yet. */
   private final Set<SimulatedBroker> lossy = new HashSet<>();
 
+  private BooleanSupplier sparesCopies = () -> false;
   private ClusterImage watchedIn;
   private List<Watched> watched = List.of();
 
@@ -444,7 +446,12 @@ class ReplicationWorkload extends MetadataWorkload {
   }
 
   private boolean mayLoseWrites(SimulatedBroker broker) {
-    return mayLoseLastCopies() || !hasTheLastCopy(broker);
+    return mayLoseLastCopies() || !(hasTheLastCopy(broker) || sparesCopies.getAsBoolean());
+  }
+
+  /** Meanwhile any broker may have a last good copy, and so loses no writes. */
+  final void spareCopiesWhile(BooleanSupplier condition) {
+    sparesCopies = condition;
   }
 
   /** All brokers at once, also those that are down, lose any part of what they have not synced. */

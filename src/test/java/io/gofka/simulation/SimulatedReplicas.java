@@ -10,7 +10,6 @@ import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.replica.ChangeIsrs;
 import io.gofka.log.replica.FailedReplicasVerticle;
-import io.gofka.log.replica.FindLeaderEpochs;
 import io.gofka.log.replica.IsrVerticle;
 import io.gofka.log.replica.LeadershipVerticle;
 import io.gofka.log.replica.ReplicaAddresses;
@@ -28,7 +27,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -99,7 +97,8 @@ final class SimulatedReplicas {
         .services()
         .loop()
         .start(new FailedReplicasVerticle(bus, brokerId, broker.incarnationId()));
-    bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(), this::findLeaderEpochs);
+    passOn(ReplicaAddresses.FIND_LEADER_EPOCHS);
+    passOn(LogAddresses.LOG_COPY_BATCHES);
     bus.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(0), this::toLeader);
     bus.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER.at(0), this::toFollower);
     bus.listen(LogAddresses.LOG_DIRECTORIES_CHANGED, this::requireOnline);
@@ -132,18 +131,19 @@ final class SimulatedReplicas {
             });
   }
 
-  private Future<List<Integer>> findLeaderEpochs(ToBroker<FindLeaderEpochs> asked) {
+  /** Takes the requests for other brokers through the network. */
+  private <Q, R> void passOn(Address<Q, R> address) {
+    broker.services().bus().serve(address.elsewhere(), asked -> ask(address, asked));
+  }
+
+  private <Q, R> Future<R> ask(Address<Q, R> address, ToBroker<Q> asked) {
     SimulatedBroker other = workload.broker(asked.brokerId()).orElseThrow();
     return workload
         .calls()
         .ask(
             broker,
             other,
-            () ->
-                other
-                    .services()
-                    .bus()
-                    .request(ReplicaAddresses.FIND_LEADER_EPOCHS, asked.message()),
+            () -> other.services().bus().request(address, asked.message()),
             workload.sessionTimeoutMs());
   }
 

@@ -2,6 +2,7 @@ package io.gofka.cluster.rpc;
 
 import io.gofka.cluster.rpc.BrokerCall.Since;
 import io.gofka.cluster.rpc.BrokerCall.Timeout;
+import io.gofka.cluster.rpc.replica.CopyForms;
 import io.gofka.cluster.rpc.replica.LeaderEpochForms;
 import io.gofka.cluster.rpc.schema.SchemaForms;
 import io.gofka.cluster.rpc.share.DeadLetterForms;
@@ -14,6 +15,7 @@ import io.gofka.coordinator.schema.SchemaAddresses;
 import io.gofka.coordinator.share.ShareAddresses;
 import io.gofka.coordinator.share.state.ShareStateAddresses;
 import io.gofka.coordinator.transaction.TransactionAddresses;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.replica.ReplicaAddresses;
 import java.util.List;
 
@@ -42,6 +44,13 @@ final class BrokerCalls {
               // A client's request waits meanwhile. A running broker answers within milliseconds.
               Timeout.inAll(2_000),
               new LeaderEpochForms()),
+          new BrokerCall<>(
+              LogAddresses.LOG_COPY_BATCHES,
+              NodeMethods.COPY_BATCHES,
+              new Since(Limits.REPAIR_VERSION, "the broker runs a release without repairs"),
+              // The broker reads from its disk. The repair has other replicas to ask.
+              Timeout.inAll(8_000),
+              new CopyForms()),
           new BrokerCall<>(
               TransactionAddresses.TRANSACTION_PARTITIONS,
               NodeMethods.TRANSACTION_PARTITIONS,

@@ -3,7 +3,7 @@ package io.gofka.cluster.rpc;
 /** Sizes, counts and timeouts of the connections between nodes. */
 public final class Limits {
   /** The latest version of the protocol between nodes that this release speaks; see node.proto. */
-  static final int VERSION = 8;
+  static final int VERSION = 9;
 
   /** The first version with {@code Reports} and {@code Dashboard}. */
   public static final int DASHBOARD_VERSION = 3;
@@ -22,6 +22,9 @@ public final class Limits {
 
   /** The first version whose nodes know user groups. */
   static final int USER_GROUPS_VERSION = 8;
+
+  /** The first version with {@code CopyBatches}. */
+  static final int REPAIR_VERSION = 9;
 
   /** The oldest version that this release speaks. */
   static final int LEAST_VERSION = 2;

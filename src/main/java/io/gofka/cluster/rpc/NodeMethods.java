@@ -9,6 +9,8 @@ import io.gofka.cluster.internals.GrpcInternals;
 import io.gofka.cluster.rpc.proto.ClaimsReply;
 import io.gofka.cluster.rpc.proto.ClaimsRequest;
 import io.gofka.cluster.rpc.proto.CommandReply;
+import io.gofka.cluster.rpc.proto.CopyBatchesReply;
+import io.gofka.cluster.rpc.proto.CopyBatchesRequest;
 import io.gofka.cluster.rpc.proto.DashboardAnswer;
 import io.gofka.cluster.rpc.proto.DashboardCall;
 import io.gofka.cluster.rpc.proto.DeadLettersReply;
@@ -93,6 +95,9 @@ public final class NodeMethods {
 
   static final Method<LeaderEpochsRequest, LeaderEpochsReply> LEADER_EPOCHS =
       method("LeaderEpochs", LeaderEpochsRequest.parser(), LeaderEpochsReply.parser());
+
+  static final Method<CopyBatchesRequest, CopyBatchesReply> COPY_BATCHES =
+      method("CopyBatches", CopyBatchesRequest.parser(), CopyBatchesReply.parser());
 
   public static final Method<ReportRequest, Report> REPORTS =
       method("Reports", ReportRequest.parser(), Report.parser());

@@ -8,6 +8,8 @@ public enum SetAsideReason {
   DIVERGED("The leader doesn't have these records. They were not known to be committed."),
   COPIED_AGAIN("The replica could not continue this log, and has begun a new log."),
   DAMAGED("This log is damaged, and the replica copies the leader's log again."),
+  UNREPAIRED(
+      "This log could not be repaired, and is copied again. Keep it until the replica is in sync."),
   REMOVED("A reassignment has removed this replica while it was out of sync."),
   COMMITTED("Consumers may have read these records, but the leader doesn't have them."),
   UNCLEAN_ELECTION("A leader was elected that may lack these records. They may be committed."),

@@ -21,6 +21,8 @@
  *   <li>The end of its log, from below its high watermark: kept.
  *   <li>Its log, to copy it again or to continue the bucket: expiring.
  *   <li>A log that is too damaged to open: expiring.
+ *   <li>A log whose repair has found no copy that fits: kept. The leader may have unnoticed damage
+ *       elsewhere.
  *   <li>A log whose offsets the leader has deleted: deleted.
  *   <li>Its log, in a reassignment: deleted, or expiring if the replica was neither in sync nor
  *       copying.

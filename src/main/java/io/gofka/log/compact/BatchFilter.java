@@ -76,7 +76,7 @@ public final class BatchFilter {
         batch.isControl() ? control(batch, thinning, out) : data(batch, thinning, out);
     if (outcome == Outcome.EMPTY && staysWithoutRecords(batch)) {
       int from = out.writerIndex();
-      thinning.writeEmpty(batch, out);
+      BatchThinning.writeEmpty(batch, out);
       return isSame(batch, out, from);
     }
     return outcome == Outcome.UNCHANGED || outcome == Outcome.UNREADABLE;

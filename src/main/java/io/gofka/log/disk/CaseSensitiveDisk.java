@@ -182,6 +182,11 @@ public final class CaseSensitiveDisk extends ForwardingDisk {
   }
 
   @Override
+  public DiskFile openUncached(String file) throws IOException {
+    return disk.openUncached(file(file));
+  }
+
+  @Override
   public long size(String file) throws IOException {
     return disk.size(file(file));
   }

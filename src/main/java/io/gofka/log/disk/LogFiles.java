@@ -27,6 +27,7 @@ public final class LogFiles {
   public static final String CLEANER_REMOVALS = "cleaner-removals";
   public static final String LOG_START = "log-start-offset";
   public static final String SYNCED_OFFSET = "synced-offset";
+  public static final String SCRUB_STATE = "scrub-state";
   public static final String MOVES = "directory-moves";
   public static final String PARTITION_METADATA = "partition.metadata";
 

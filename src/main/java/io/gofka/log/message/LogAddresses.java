@@ -288,5 +288,22 @@ public final class LogAddresses {
   public static final Address<ClaimBucket, ClaimBucket.Preview> TIER_PREVIEW_CLAIM =
       new Address<>("tier.preview-claim");
 
+  /**
+   * Begins to scrub logs of one shard. Answered by LogShardVerticle at once; {@link
+   * #LOG_DESCRIBE_DAMAGE} has the progress. No errors.
+   */
+  public static final Address<ScrubLogs, Void> LOG_SCRUB = new Address<>("log.scrub");
+
+  /** The damage and the scrubs of one shard. Answered by LogShardVerticle. No errors. */
+  public static final Address<DescribeDamage, DescribeDamage.Report> LOG_DESCRIBE_DAMAGE =
+      new Address<>("log.describe-damage");
+
+  /**
+   * Batches for the repair of another replica. Answered by LogShardVerticle; without a shard's
+   * number, for any partition of the broker. No errors.
+   */
+  public static final Address<CopyBatches, CopyBatches.Copy> LOG_COPY_BATCHES =
+      new Address<>("log.copy-batches");
+
   private LogAddresses() {}
 }

@@ -46,16 +46,27 @@ public final class AbortedLoad {
   public Map<Long, List<AbortedTransaction>> load() throws IOException {
     Map<Long, List<AbortedTransaction>> loaded = new HashMap<>();
     for (Source source : sources) {
-      Segment segment = source.segment();
-      Optional<List<AbortedTransaction>> aborted = source.known();
-      if (aborted.isEmpty()) {
-        aborted = segment.loadAborted(log.partition(), source.count());
-      }
-      loaded.put(
-          segment.baseOffset(),
-          aborted.isPresent() ? aborted.get() : rebuild(segment.baseOffset()));
+      loaded.put(source.segment().baseOffset(), load(source));
     }
     return loaded;
+  }
+
+  /** The same for one segment. */
+  List<AbortedTransaction> load(long baseOffset) throws IOException {
+    for (Source source : sources) {
+      if (source.segment().baseOffset() == baseOffset) {
+        return load(source);
+      }
+    }
+    return List.of();
+  }
+
+  private List<AbortedTransaction> load(Source source) throws IOException {
+    Optional<List<AbortedTransaction>> aborted = source.known();
+    if (aborted.isEmpty()) {
+      aborted = source.segment().loadAborted(log.partition(), source.count());
+    }
+    return aborted.isPresent() ? aborted.get() : rebuild(source.segment().baseOffset());
   }
 
   private List<AbortedTransaction> rebuild(long baseOffset) throws IOException {

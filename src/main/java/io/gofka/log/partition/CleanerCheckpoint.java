@@ -93,7 +93,12 @@ public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset, Removals r
 
   /** The same, without the claim that any part of the log is clean and durable. */
   CleanerCheckpoint allDirty() {
-    return new CleanerCheckpoint(0, gapsEndOffset, removals);
+    return dirtyFrom(0);
+  }
+
+  /** The same, without that claim from this offset on. */
+  CleanerCheckpoint dirtyFrom(long offset) {
+    return new CleanerCheckpoint(Math.min(cleanOffset, offset), gapsEndOffset, removals);
   }
 
   /** Whether compaction may have removed records from the segment with this base offset. */

@@ -15,7 +15,6 @@ import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.CleanerLimits;
 import io.gofka.log.segment.AbortedTransaction;
-import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.SegmentIndexer;
 import io.gofka.log.segment.SegmentSummary;
@@ -26,7 +25,6 @@ import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.RawRecords;
 import io.gofka.protocol.record.RecordBatch;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -137,10 +135,6 @@ public final class LogCleaning {
   /** Ends the cleaning soon, with an {@link AbortedException}. */
   public void abort() {
     isAborted = true;
-  }
-
-  public boolean isAborted() {
-    return isAborted;
   }
 
   /**
@@ -273,28 +267,34 @@ public final class LogCleaning {
    * @return to be released by the caller
    */
   public Cleaned clean(List<SegmentShape> group, long nextBaseOffset) throws IOException {
-    Output output = new Output(group.get(0).baseOffset());
+    CleanedSegment.Target target = target(group.get(0).baseOffset());
+    var memory = PooledByteBufAllocator.DEFAULT;
+    int bufferBytes = Math.max(limits.bufferBytes(), MIN_BUFFER_BYTES);
+    var output =
+        new CleanedSegment(target, target.create(), memory.directBuffer(bufferBytes), this::spend);
+    var thinning = new BatchThinning(memory.directBuffer(), memory.directBuffer());
     List<Replaced> replaced = new ArrayList<>(group.size());
     boolean done = false;
     try {
       boolean changed = group.size() > 1;
       for (SegmentShape segment : group) {
-        changed |= copy(segment, replaced, output);
+        changed |= copy(segment, replaced, thinning, output);
       }
       List<AbortedTransaction> withRecordsLeft = withRecordsLeft();
       if (changed) {
         output.complete(nextBaseOffset, withRecordsLeft);
       } else {
-        output.discard();
+        target.discard();
       }
       done = true;
       Removals removals = new Removals(filter.takeExpiredEndOffset(), replacingEndOffset);
       return new Cleaned(group, replaced, output.indexed(), withRecordsLeft, removals, changed);
     } finally {
+      thinning.release();
       output.close();
       if (!done) {
         replaced.forEach(each -> each.file().release());
-        output.discard();
+        target.discard();
       }
     }
   }
@@ -313,12 +313,12 @@ public final class LogCleaning {
 
   /** Removes a new segment that is not going to be put in place. */
   public void discard(Cleaned cleaned) throws IOException {
-    plan.disk().delete(LogFiles.segment(plan.folder(), cleaned.baseOffset()) + LogFiles.CLEANED);
-    plan.disk().delete(LogFiles.index(plan.folder(), cleaned.baseOffset()) + LogFiles.CLEANED);
+    target(cleaned.baseOffset()).discard();
   }
 
   /** Copies the remaining records of a segment; returns whether anything has changed. */
-  private boolean copy(SegmentShape segment, List<Replaced> replaced, Output output)
+  private boolean copy(
+      SegmentShape segment, List<Replaced> replaced, BatchThinning thinning, CleanedSegment output)
       throws IOException {
     boolean changed = false;
     SegmentIndexer old = indexer(segment.baseOffset());
@@ -327,7 +327,9 @@ public final class LogCleaning {
     try (WholeBatches batches = batches(segment, file)) {
       while (batches.next()) {
         old.add(batches.batch(), plan.config().indexIntervalBytes());
-        changed |= !output.add(batches.batch());
+        int from = output.buffer().writerIndex();
+        changed |= !filter.filter(batches.batch(), thinning, output.buffer());
+        output.onAppended(from);
       }
       if (old.summary().headerHash() != segment.headerHash()) {
         // A copy would get a valid CRC and hash, and the damage could never be detected.
@@ -357,6 +359,7 @@ public final class LogCleaning {
         file,
         path(segment),
         segment.baseOffset(),
+        0,
         segment.sizeBytes(),
         limits.bufferBytes(),
         this::spend);
@@ -383,89 +386,12 @@ public final class LogCleaning {
     return limits.throttle().waitNanos(place, clock.nowMs() * NANOS_PER_MS) / NANOS_PER_MS;
   }
 
-  /** The new segment being written. */
-  private final class Output {
-    private final long baseOffset;
-    private final String path;
-    private final DiskFile file;
-    private final SegmentIndexer indexer;
-    private final ByteBuf buffer;
-    private final BatchThinning thinning;
-    private int written;
-
-    Output(long baseOffset) throws IOException {
-      this.baseOffset = baseOffset;
-      this.path = LogFiles.segment(plan.folder(), baseOffset) + LogFiles.CLEANED;
-      this.indexer = indexer(baseOffset);
-      plan.disk().delete(path);
-      this.file = plan.disk().open(path);
-      this.buffer =
-          PooledByteBufAllocator.DEFAULT.directBuffer(
-              Math.max(limits.bufferBytes(), MIN_BUFFER_BYTES));
-      this.thinning =
-          new BatchThinning(
-              PooledByteBufAllocator.DEFAULT.directBuffer(),
-              PooledByteBufAllocator.DEFAULT.directBuffer());
-    }
-
-    /** Adds the remaining records of a batch; returns whether the batch is unchanged. */
-    boolean add(RecordBatch batch) throws IOException {
-      int from = buffer.writerIndex();
-      boolean unchanged = filter.filter(batch, thinning, buffer);
-      int size = buffer.writerIndex() - from;
-      if ((long) indexer.sizeBytes() + size > Integer.MAX_VALUE) {
-        throw new IOException(path + " would have more than " + Integer.MAX_VALUE + " bytes");
-      }
-      if (size > 0) {
-        indexer.add(new RecordBatch(buffer, from), plan.config().indexIntervalBytes());
-      }
-      if (buffer.readableBytes() >= Math.max(limits.bufferBytes(), MIN_BUFFER_BYTES)) {
-        write();
-      }
-      return unchanged;
-    }
-
-    private void write() throws IOException {
-      int length = buffer.readableBytes();
-      if (length > 0) {
-        file.write(buffer, buffer.readerIndex(), length, written);
-        written += length;
-        buffer.clear();
-        spend(length);
-      }
-    }
-
-    /** Makes the segment durable, with its index. */
-    void complete(long nextBaseOffset, List<AbortedTransaction> withRecordsLeft)
-        throws IOException {
-      write();
-      indexer.coverUpTo(nextBaseOffset);
-      indexer.abortedTransactions(withRecordsLeft.size());
-      file.sync();
-      plan.disk()
-          .replace(
-              LogFiles.index(plan.folder(), baseOffset) + LogFiles.CLEANED,
-              IndexFile.encode(
-                  plan.partition(),
-                  baseOffset,
-                  indexer.summary(),
-                  indexer.index(),
-                  withRecordsLeft));
-    }
-
-    Indexed indexed() {
-      return new Indexed(indexer.summary(), indexer.index());
-    }
-
-    void close() {
-      thinning.release();
-      buffer.release();
-      file.release();
-    }
-
-    void discard() throws IOException {
-      plan.disk().delete(path);
-      plan.disk().delete(LogFiles.index(plan.folder(), baseOffset) + LogFiles.CLEANED);
-    }
+  private CleanedSegment.Target target(long baseOffset) {
+    return new CleanedSegment.Target(
+        plan.disk(),
+        plan.folder(),
+        plan.partition(),
+        baseOffset,
+        plan.config().indexIntervalBytes());
   }
 }

@@ -11,6 +11,7 @@ import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
 import io.gofka.platform.disk.Disk;
 import io.gofka.protocol.record.RecordBatch;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,8 @@ public final class LogCompaction {
   private final Disk disk;
   private CleanerCheckpoint checkpoint = CleanerCheckpoint.NEVER_CLEANED;
   private long notBeforeMs = Long.MIN_VALUE;
-  private Optional<LogCleaning> running = Optional.empty();
+  // Aborts the cleaning or repair that is in progress.
+  private Optional<Runnable> running = Optional.empty();
   private boolean swapping;
 
   LogCompaction(PartitionLog log, SegmentList segments, Disk disk) {
@@ -162,7 +164,8 @@ public final class LogCompaction {
         || running.isPresent()
         || swapping
         || timestampMs < notBeforeMs
-        || segments.count() == 1) {
+        || segments.count() == 1
+        || !log.damage().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -235,10 +238,19 @@ public final class LogCompaction {
     throw new IllegalStateException(log.partition() + " has no segment after " + segment);
   }
 
-  // ---- during a cleaning
+  /** The work for the repair of a segment that is complete and durable. */
+  public SegmentRewrite rewrite(Segment segment) throws IOException {
+    return new SegmentRewrite(
+        log, disk, segment, new AbortedLoad(disk, log, segments.upTo(segment)));
+  }
 
-  public void begin(LogCleaning cleaning) {
-    running = Optional.of(cleaning);
+  // ---- during a cleaning or a repair
+
+  /**
+   * @param abort ends the work early
+   */
+  public void begin(Runnable abort) {
+    running = Optional.of(abort);
   }
 
   public void end() {
@@ -252,13 +264,13 @@ public final class LogCompaction {
 
   /** Ends a cleaning early, because its segments are needed. */
   void endEarly() {
-    running.ifPresent(LogCleaning::abort);
+    running.ifPresent(Runnable::run);
   }
 
   /** The topic's settings have changed. */
   void onConfig() {
     if (!log.config().compact()) {
-      running.ifPresent(LogCleaning::abort);
+      endEarly();
     }
   }
 
@@ -267,6 +279,14 @@ public final class LogCompaction {
    * done, readers use the old ones, which stay open.
    */
   public void replace(Cleaned cleaned) {
+    replace(cleaned, checkpoint.cleanOffset(), cleaned.indexed().summary().coveredEndOffset());
+  }
+
+  /**
+   * @param cleanOffset of the log with the new segment
+   * @param gapsEndOffset the new segment has no new gaps from there on
+   */
+  void replace(Cleaned cleaned, long cleanOffset, long gapsEndOffset) {
     Map<Long, Replaced> replaced = new HashMap<>();
     cleaned.replaced().forEach(each -> replaced.put(each.baseOffset(), each));
     List<Segment> old =
@@ -278,8 +298,7 @@ public final class LogCompaction {
       Replaced opened = replaced.get(segment.baseOffset());
       segment.pin(opened.file(), opened.indexed(), opened.aborted());
     }
-    CleanerCheckpoint next =
-        covering(cleaned.indexed().summary().coveredEndOffset(), cleaned.removals());
+    CleanerCheckpoint next = covering(gapsEndOffset, cleaned.removals()).dirtyFrom(cleanOffset);
     if (!next.equals(checkpoint)) {
       store(next); // Before any record is removed.
     }

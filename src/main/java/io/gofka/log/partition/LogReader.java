@@ -6,6 +6,7 @@ import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.SegmentList;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
@@ -50,6 +51,11 @@ public final class LogReader {
   /** The segment in which a read at {@code offset} begins. */
   public Segment segmentFor(long offset) {
     return segments.containing(offset);
+  }
+
+  /** False once the segment is deleted or replaced, or belongs to the log before a truncation. */
+  public boolean contains(Segment segment) {
+    return segments.all().contains(segment);
   }
 
   /** That one and all later ones; valid until the log is changed. */
@@ -141,6 +147,11 @@ public final class LogReader {
   /** Rebuilds a segment's aborted transactions from the log; for a worker. */
   public AbortedRebuild rebuildAborts(Segment segment) {
     return AbortedRebuild.of(disk, log.folder(), segments.upTo(segment));
+  }
+
+  /** Lets a worker find the damage of a segment that is not empty. */
+  public SegmentCheck check(Segment segment) {
+    return new SegmentCheck(log.partition(), segment, log.config().indexIntervalBytes());
   }
 
   /** Stores what a worker has loaded in the segment; does nothing when the segment is gone. */

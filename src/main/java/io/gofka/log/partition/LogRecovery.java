@@ -47,6 +47,7 @@ public final class LogRecovery {
   private final AbortedRecovery aborted;
   private CleanerCheckpoint cleaned = CleanerCheckpoint.NEVER_CLEANED;
   private boolean identified;
+  private boolean hasScrubState;
 
   LogRecovery(
       Disk disk,
@@ -125,6 +126,9 @@ public final class LogRecovery {
     RecoveredLog recovered = recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
     log.compaction().restore(cleaned);
+    if (hasScrubState) {
+      log.damage().restore();
+    }
     return log;
   }
 
@@ -134,6 +138,7 @@ public final class LogRecovery {
       SegmentSwap.recover(disk, folder, partition);
       names = disk.list(folder);
     }
+    hasScrubState = names.contains(LogFiles.SCRUB_STATE);
     if (names.contains(LogFiles.CLEANER_OFFSET)) {
       cleaned = CleanerCheckpoint.read(disk, folder, partition);
     }

@@ -46,6 +46,7 @@ public final class PartitionLog {
   private final LogTier tier = new LogTier(this);
   private final LogRetention retention;
   private final LogCompaction compaction;
+  private final LogDamage damage;
   private final RecoveryPoint recoveryPoint;
   private final LogAppender appender;
   private final List<DiskTask> tasks = new ArrayList<>();
@@ -85,6 +86,7 @@ public final class PartitionLog {
             this, segments, epochs, recoveryPoint, snapshots, disk, recovered.logStartOffset());
     this.reader = new LogReader(this, segments, disk);
     this.compaction = new LogCompaction(this, segments, disk);
+    this.damage = new LogDamage(this, disk);
     this.highWatermark = recovered.logStartOffset();
     this.producers.onCommitted(highWatermark);
     this.durability = new LogDurability(disk, folder, partition, segments, config, recovered);
@@ -213,6 +215,10 @@ public final class PartitionLog {
 
   public LogTier tier() {
     return tier;
+  }
+
+  public LogDamage damage() {
+    return damage;
   }
 
   public LogDurability durability() {

@@ -301,7 +301,6 @@ final class SegmentRecovery {
     segment.install(found);
     aborted.scanned(
         segment, knownAborted.getOrDefault(baseOffset, List.of()), known.summary().endOffset());
-    segment.verified(known.summary().sizeBytes(), found.summary().sizeBytes());
     return new Found(segment, fileSize, false, known);
   }
 

@@ -52,9 +52,24 @@ public record LogSlice(Optional<Segment> segment, int position, int length, End 
     return segment.orElseThrow().offsetBehind(position + length);
   }
 
-  /** Whether the bytes have been verified. */
-  public boolean isVerified() {
-    return length == 0 || segment.orElseThrow().isVerified(position, length);
+  /**
+   * Whether the bytes were just written, or just verified.
+   *
+   * @param nowMs monotonic
+   */
+  public boolean isVerified(long nowMs) {
+    return length == 0 || segment.orElseThrow().isVerified(position, length, nowMs);
+  }
+
+  /** The bytes from a position of the segment on. */
+  public LogSlice from(int start) {
+    int skipped = Math.max(0, Math.min(length, start - position));
+    return new LogSlice(segment, position + skipped, length - skipped, end);
+  }
+
+  /** Uses up the verification of the bytes. */
+  public void onServed() {
+    segment.orElseThrow().onServed(position, position + length);
   }
 
   /** The bytes in the form that a socket sends most efficiently; the caller owns them. */

@@ -2,7 +2,7 @@ package io.gofka.log.segment;
 
 /**
  * Remembers which end of a segment was written in the last half minute or so. Its last {@link
- * #MAX_BYTES} count as being in the page cache, without a question to the kernel.
+ * #MAX_BYTES} count as being in the page cache, and are served without a verification.
  */
 final class RecentBytes {
   /** A fast producer can write more than the page cache holds within seconds. */
@@ -35,6 +35,16 @@ final class RecentBytes {
 
   /** Whether everything from {@code position} on was written recently. */
   boolean covers(int position, long nowMs) {
-    return position >= recentFrom && nowMs - lastAppendMs < WINDOW_MS;
+    return position >= from(nowMs);
+  }
+
+  /** The position from which everything was written recently; the largest integer for none. */
+  int from(long nowMs) {
+    return nowMs - lastAppendMs < WINDOW_MS ? recentFrom : Integer.MAX_VALUE;
+  }
+
+  /** Only later appends count as recent. */
+  void forget() {
+    recentFrom = Integer.MAX_VALUE;
   }
 }

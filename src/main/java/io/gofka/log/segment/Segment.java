@@ -49,8 +49,6 @@ public final class Segment {
   private long tailOffset = -1;
   private int tailPosition;
   private final RecentBytes recent = new RecentBytes();
-  // Start of the part that this process has written.
-  private int appendedFrom = Integer.MAX_VALUE;
   private final VerifiedRanges verified = new VerifiedRanges();
   private final SegmentSyncs syncs = new SegmentSyncs();
 
@@ -265,6 +263,11 @@ public final class Segment {
     disk.requireRoom(path());
   }
 
+  /** Opens the file for a scrub, see {@link Disk#openUncached}. A worker may call it. */
+  public DiskFile openUncached() throws IOException {
+    return disk.openUncached(path());
+  }
+
   /** Size of the file in bytes; 0 when there is none. For a worker. */
   public long sizeOnDisk() throws IOException {
     try {
@@ -291,7 +294,6 @@ public final class Segment {
    */
   public void appended(RecordBatch batch, int indexIntervalBytes, long timestampMs, long nowMs) {
     recent.onAppend(indexer.sizeBytes(), nowMs);
-    appendedFrom = Math.min(appendedFrom, indexer.sizeBytes());
     indexer.add(batch, indexIntervalBytes);
     writtenMs = timestampMs;
     usedAtMs = nowMs;
@@ -354,18 +356,6 @@ public final class Segment {
               + summary.sizeBytes());
     }
     return new Indexed(rebuilt.summary(), rebuilt.index());
-  }
-
-  /** The bytes of a range were read from disk and verified. */
-  public void verified(int from, int to) {
-    verified.add(from, to);
-  }
-
-  /** Whether the bytes are valid for certain: written by this process, or verified by it. */
-  boolean isVerified(int position, int length) {
-    // Ranges that end in recently appended bytes must not be verified again and again.
-    return position >= appendedFrom
-        || verified.cover(position, Math.min(position + length, appendedFrom));
   }
 
   /** Its current summary and index, for another thread. The index must be in memory. */
@@ -485,14 +475,17 @@ public final class Segment {
       return tailPosition;
     }
     int from = index().positionForOffset(offset - baseOffset);
-    if (offset <= baseOffset) {
-      return from;
+    if (offset <= baseOffset || (from > 0 && offsetBehind(from) == offset)) {
+      return from; // Without a read, since damage may begin there.
     }
     try (BatchScanner scanner = search(from)) {
       while (scanner.next()) {
         if (scanner.header().lastOffset() >= offset) {
           return scanner.position();
         }
+      }
+      if (scanner.nextPosition() == searchEnd(from) && scanner.nextPosition() < sizeBytes()) {
+        return scanner.nextPosition(); // The offset is in a gap before the next index entry.
       }
       throw new LogCorruptException(
           path() + " has no batch with offset " + offset + " after position " + from);
@@ -529,8 +522,10 @@ public final class Segment {
     return entry < index().count() ? baseOffset + index().relativeOffset(entry) : endOffset();
   }
 
+  /** Ends at the next index entry: the bytes behind it may be unreadable. */
   private BatchScanner search(int from) throws IOException {
-    return new BatchScanner(file(), from, sizeBytes(), baseOffset, BatchScanner.SEARCH_CHUNK_BYTES);
+    return new BatchScanner(
+        file(), from, searchEnd(from), baseOffset, BatchScanner.SEARCH_CHUNK_BYTES);
   }
 
   /** A reader has read up to the end. */
@@ -539,14 +534,41 @@ public final class Segment {
     tailPosition = sizeBytes();
   }
 
-  /**
-   * Whether the range is in memory and verified. Data that has left the page cache is read from
-   * disk again, and has to be verified again.
-   */
+  // ---- verification
+
+  /** A worker has just loaded and verified these bytes. */
+  public void verified(int from, int to, long nowMs) {
+    verified.add(from, to, nowMs);
+  }
+
+  /** Whether the bytes were just written, or just verified. */
+  boolean isVerified(int position, int length, long nowMs) {
+    return verified.cover(position, Math.min(position + length, recent.from(nowMs)), nowMs);
+  }
+
+  /** Whether the range is verified and in memory. */
   public boolean isServable(int position, int length, long nowMs) throws IOException {
     return recent.covers(position, nowMs)
-        || (isVerified(position, length) && file().isResident(position, length));
+        || (isVerified(position, length, nowMs) && file().isResident(position, length));
   }
+
+  /**
+   * A reader has got these bytes, so another reader needs another verification. The reader's next
+   * search begins at the index entry before their end.
+   */
+  void onServed(int from, int to) {
+    if (!verified.isEmpty()) {
+      verified.remove(from, to == sizeBytes() ? to : index().batchStartAtOrBefore(to));
+    }
+  }
+
+  /** Some batch is damaged, so everything that is written has to be verified before a read. */
+  public void distrust() {
+    recent.forget();
+    verified.remove(0, Integer.MAX_VALUE);
+  }
+
+  // ---- closing
 
   /**
    * @param nowMs monotonic

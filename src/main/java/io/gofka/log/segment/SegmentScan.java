@@ -87,7 +87,7 @@ public final class SegmentScan {
           partition
               + ": the segment at "
               + baseOffset
-              + " has changed on the disk between positions "
+              + " is damaged between positions "
               + part.from()
               + " and "
               + part.to()
@@ -98,7 +98,7 @@ public final class SegmentScan {
     }
   }
 
-  private static int hashAt(Indexed known, int position) {
+  static int hashAt(Indexed known, int position) {
     if (position == 0) {
       return HeaderHash.INITIAL;
     }

@@ -1,7 +1,9 @@
 package io.gofka.log.segment;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
@@ -25,22 +27,27 @@ public record TimestampSearch(
   public record Found(long offset, long timestampMs) {}
 
   /**
-   * @throws IOException when the disk fails
+   * Searches, and verifies the batches that the search has passed: a damaged header could have
+   * hidden the right record, or given it another offset.
+   *
+   * @throws IOException when the disk fails, or these batches are damaged
    */
-  public Optional<Found> run() throws IOException {
+  public Optional<Found> run(TopicIdPartition partition, Indexed known) throws IOException {
+    Optional<Found> found = Optional.empty();
+    int searchedTo = end;
     try (BatchScanner scanner =
         new BatchScanner(file, fromPosition, end, baseOffset, BatchScanner.SEARCH_CHUNK_BYTES)) {
-      while (scanner.next()) {
+      while (found.isEmpty() && scanner.next()) {
         RecordBatch header = scanner.header();
         if (header.maxTimestamp() >= timestampMs && header.lastOffset() >= minOffset) {
-          Optional<Found> found = within(scanner.position(), header.sizeInBytes());
-          if (found.isPresent()) {
-            return found;
-          }
+          found = within(scanner.position(), header.sizeInBytes());
+          searchedTo = found.isPresent() ? scanner.nextPosition() : end;
         }
       }
     }
-    return Optional.empty();
+    SegmentScan.Part passed = SegmentScan.around(known, fromPosition, searchedTo);
+    SegmentScan.verify(file, partition, baseOffset, known, passed);
+    return found;
   }
 
   /**
@@ -68,6 +75,9 @@ public record TimestampSearch(
           position = scanner.position();
           size = header.sizeInBytes();
         }
+      }
+      if (scanner.nextPosition() != end) {
+        throw new LogCorruptException("there is no batch at position " + scanner.nextPosition());
       }
     }
     return position < 0 ? latest : later(known - 1).within(position, size);

@@ -1,75 +1,72 @@
 package io.gofka.log.segment;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
- * Parts of a segment that were read from disk and verified, ordered by position and not adjacent.
- * Readers go forward, so there are few; when there are too many, the smallest is dropped, and
- * verified again when needed. The newest range always stays, because a read waits for it.
+ * Parts of a segment that a worker has just verified, and that wait for their reader. The page
+ * cache doesn't tell whether it has dropped a page and read it again since. So a verification
+ * counts for one read, and only for a moment.
  */
 final class VerifiedRanges {
-  static final int MAX_RANGES = 16;
+  /** Beyond this number, the oldest range is dropped, and verified again when needed. */
+  static final int MAX_RANGES = 64;
 
-  private final int[] from = new int[MAX_RANGES + 1];
-  private final int[] to = new int[MAX_RANGES + 1];
-  private int count;
+  static final long VALID_MS = 5_000;
 
-  boolean cover(int start, int end) {
-    for (int i = 0; i < count; i++) {
-      if (from[i] <= start && end <= to[i]) {
-        return true;
-      }
+  private record Range(int from, int to, long verifiedAtMs) {}
+
+  // Oldest first.
+  private final List<Range> ranges = new ArrayList<>(0);
+
+  /**
+   * @param nowMs monotonic
+   */
+  void add(int from, int to, long nowMs) {
+    ranges.removeIf(range -> !isValid(range, nowMs));
+    if (ranges.size() == MAX_RANGES) {
+      ranges.remove(0);
     }
-    return false;
+    ranges.add(new Range(from, to, nowMs));
   }
 
-  void add(int start, int end) {
-    if (start >= end) {
-      return;
+  boolean cover(int from, int to, long nowMs) {
+    int position = from;
+    while (position < to) {
+      int reached = position;
+      for (Range range : ranges) {
+        if (range.from <= reached && isValid(range, nowMs)) {
+          reached = Math.max(reached, range.to);
+        }
+      }
+      if (reached == position) {
+        return false;
+      }
+      position = reached;
     }
-    int mergedFrom = start;
-    int mergedTo = end;
-    int kept = 0;
-    int at = 0;
-    for (int i = 0; i < count; i++) {
-      if (from[i] <= mergedTo && mergedFrom <= to[i]) {
-        mergedFrom = Math.min(mergedFrom, from[i]);
-        mergedTo = Math.max(mergedTo, to[i]);
+    return true;
+  }
+
+  boolean isEmpty() {
+    return ranges.isEmpty();
+  }
+
+  /** Removes these bytes. Of a range that reaches beyond them, the rest behind them stays. */
+  void remove(int from, int to) {
+    for (int i = ranges.size() - 1; i >= 0; i--) {
+      Range range = ranges.get(i);
+      if (range.from >= to || range.to <= from) {
+        continue;
+      }
+      if (range.to <= to) {
+        ranges.remove(i);
       } else {
-        from[kept] = from[i];
-        to[kept] = to[i];
-        kept++;
-        at = to[i] < start ? kept : at;
+        ranges.set(i, new Range(to, range.to, range.verifiedAtMs));
       }
-    }
-    System.arraycopy(from, at, from, at + 1, kept - at);
-    System.arraycopy(to, at, to, at + 1, kept - at);
-    from[at] = mergedFrom;
-    to[at] = mergedTo;
-    count = kept + 1;
-    if (count > MAX_RANGES) {
-      forgetSmallestExcept(at);
     }
   }
 
-  /** Forgets everything at or after {@code position}. */
-  void truncate(int position) {
-    int kept = 0;
-    for (int i = 0; i < count; i++) {
-      if (from[i] < position) {
-        from[kept] = from[i];
-        to[kept] = Math.min(to[i], position);
-        kept++;
-      }
-    }
-    count = kept;
-  }
-
-  private void forgetSmallestExcept(int newest) {
-    int smallest = newest == 0 ? 1 : 0;
-    for (int i = 1; i < count; i++) {
-      smallest = i != newest && to[i] - from[i] < to[smallest] - from[smallest] ? i : smallest;
-    }
-    count--;
-    System.arraycopy(from, smallest + 1, from, smallest, count - smallest);
-    System.arraycopy(to, smallest + 1, to, smallest, count - smallest);
+  private static boolean isValid(Range range, long nowMs) {
+    return nowMs - range.verifiedAtMs < VALID_MS;
   }
 }

@@ -9,10 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.IntConsumer;
 
-/**
- * Reads a complete segment batch by batch, and checks the CRC of each. One thread; has to be
- * closed.
- */
+/** Reads a segment batch by batch, and checks the CRC of each. One thread; has to be closed. */
 public final class WholeBatches implements AutoCloseable {
   private final DiskFile file;
   private final String name;
@@ -27,18 +24,29 @@ public final class WholeBatches implements AutoCloseable {
 
   /**
    * @param name of the segment, for errors
-   * @param end of the segment
+   * @param leastOffset the lowest offset that the first batch may have
+   * @param from start of a batch
+   * @param end end of a batch
    * @param bufferBytes memory to read into, unless a batch is larger
    * @param onRead called with the size of each read
    */
   public WholeBatches(
-      DiskFile file, String name, long baseOffset, int end, int bufferBytes, IntConsumer onRead) {
+      DiskFile file,
+      String name,
+      long leastOffset,
+      int from,
+      int end,
+      int bufferBytes,
+      IntConsumer onRead) {
     this.file = file;
     this.name = name;
     this.end = end;
-    this.nextOffset = baseOffset;
+    this.nextPosition = from;
+    this.bufferPosition = from;
+    this.nextOffset = leastOffset;
     this.onRead = onRead;
-    int capacity = Math.min(Math.max(bufferBytes, RecordBatch.HEADER_BYTES), Math.max(end, 1));
+    int capacity =
+        Math.min(Math.max(bufferBytes, RecordBatch.HEADER_BYTES), Math.max(end - from, 1));
     this.buffer = PooledByteBufAllocator.DEFAULT.directBuffer(capacity, capacity);
   }
 

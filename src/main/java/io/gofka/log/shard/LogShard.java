@@ -1,6 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasureLogs;
@@ -8,6 +9,8 @@ import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.append.LeaderSteps;
 import io.gofka.log.shard.append.RecordDeletion;
 import io.gofka.log.shard.append.ShardAppends;
@@ -15,7 +18,9 @@ import io.gofka.log.shard.append.ShardDoubts;
 import io.gofka.log.shard.append.ShardMarkers;
 import io.gofka.log.shard.append.ShardMirrors;
 import io.gofka.log.shard.append.ShardWrites;
+import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.cleaning.ShardCleaning;
+import io.gofka.log.shard.damage.ShardDamage;
 import io.gofka.log.shard.directory.LogMove;
 import io.gofka.log.shard.directory.RemovedReplicas;
 import io.gofka.log.shard.directory.SetAsideExpiry;
@@ -88,7 +93,9 @@ public final class LogShard {
   private final ShardMarkers markers;
   private final RecordDeletion deletion;
   private final ShardMirrors mirrors;
+  private final SegmentHolds holds;
   private final ShardCleaning cleanings;
+  private final ShardDamage damage;
   private final ShardDirectories directories;
   private final SetAsideExpiry expiry;
   private final ShardSetAside setAside;
@@ -136,7 +143,14 @@ public final class LogShard {
       var random = new SplittableRandom(uniqueIds.get().getLeastSignificantBits());
       tier =
           new BucketTier(
-              table, loop, throttles, aborts, resources.uploads().get(), random, this::onConfirmed);
+              table,
+              loop,
+              failures,
+              throttles,
+              aborts,
+              resources.uploads().get(),
+              random,
+              this::onConfirmed);
     } else {
       tier = new NoBucketTier(table, loop);
     }
@@ -165,9 +179,10 @@ public final class LogShard {
                 table, loop, work, failures, tier, appends, id, epoch, timeoutMs, failed);
     deletion = new RecordDeletion(table, loop, work, leading, leaderSteps);
     mirrors = new ShardMirrors(loop, work, appends, leaderSteps, deletion);
+    holds = new SegmentHolds(loop, work, failures, leading, this::isMoving);
     cleanings =
-        new ShardCleaning(
-            table, loop, work, failures, uniqueIds, leading, resources.pauseMs(), this::isMoving);
+        new ShardCleaning(table, loop, work, failures, uniqueIds, holds, resources.pauseMs());
+    damage = new ShardDamage(table, loop, work, failures, aborts, tier, holds);
 
     directories = new ShardDirectories(opened, offline, shard);
     var folders = new ShardFolders(table, loop, work, failures, uniqueIds, new FolderListener());
@@ -192,7 +207,7 @@ public final class LogShard {
                 partition,
                 target,
                 uniqueIds.get());
-    moves = new ShardMoves(table, loop, cleanings, directories, folders, setAside, logMoves);
+    moves = new ShardMoves(table, loop, holds, directories, folders, setAside, logMoves);
 
     watermarks =
         new ShardWatermarks(table, loop, work, directories, replicas.checkpointIntervalMs());
@@ -212,7 +227,7 @@ public final class LogShard {
             replicas);
     truncations =
         new LogTruncations(
-            table, loop, work, failures, uniqueIds, appends, cleanings, folders, setAside, moves);
+            table, loop, work, failures, uniqueIds, appends, holds, folders, setAside, moves);
     var adoptions =
         new ShardAdoptions(
             table, loop, work, tier, leading, appends, truncations, this::updateRole);
@@ -318,6 +333,10 @@ public final class LogShard {
     return cleanings;
   }
 
+  public ShardDamage damage() {
+    return damage;
+  }
+
   ShardDirectories directories() {
     return directories;
   }
@@ -380,6 +399,7 @@ public final class LogShard {
                 () -> {
                   announcements.announce();
                   expiry.start();
+                  damage.start();
                   started.run();
                 },
                 failure),
@@ -397,7 +417,8 @@ public final class LogShard {
     reads.wakeAll();
     replication.stop();
     tier.stop();
-    cleanings.stop(() -> work.whenIdle(() -> close(stopped)));
+    damage.stop();
+    holds.stop(() -> work.whenIdle(() -> close(stopped)));
   }
 
   /** After the stop: whether all acknowledged records are durable. */
@@ -551,13 +572,14 @@ public final class LogShard {
   private void onRemoved(ShardPartition partition) {
     boolean isSpare = setAside.isSpare(partition);
     setAside.forget(partition);
+    damage.forget(partition);
     moves.cancel(partition);
     partition.leave();
     replication.resign(partition);
     appends.proceed(partition);
     reads.wake(partition);
     work.abandon(partition);
-    cleanings.afterCleaning(partition.id(), () -> removed.remove(partition, isSpare));
+    holds.afterRelease(partition.id(), () -> removed.remove(partition, isSpare));
   }
 
   // ---- calls from a part to later parts
@@ -611,8 +633,19 @@ public final class LogShard {
     }
 
     @Override
-    public void onDamaged(ShardPartition partition) {
-      setAside.onDamaged(partition);
+    public void onDamaged(ShardPartition partition, SetAsideReason reason) {
+      setAside.onDamaged(partition, reason);
+    }
+
+    @Override
+    public void onDamagedRanges(
+        ShardPartition partition, Segment segment, List<OffsetRange> ranges) {
+      damage.onFound(partition, segment, ranges);
+    }
+
+    @Override
+    public void onSuspicion(ShardPartition partition) {
+      damage.onSuspicion(partition);
     }
 
     private void refuseUntilRetry(ShardPartition partition) {

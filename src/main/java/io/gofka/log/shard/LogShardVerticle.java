@@ -5,6 +5,8 @@ import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_LAG_TIME_MAX_MS
 import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_MAX_TIMEOUT_MS;
 import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
 import static io.gofka.platform.config.BrokerLogKeys.LOG_RETENTION_CHECK_INTERVAL_MS;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_SCRUB_BYTES_PER_SECOND;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_SCRUB_INTERVAL_MS;
 
 import io.gofka.common.Clock;
 import io.gofka.common.HeapShare;
@@ -22,6 +24,7 @@ import io.gofka.log.partition.TopicLogConfigs;
 import io.gofka.log.replica.FromFollower;
 import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.log.shard.damage.ScrubSettings;
 import io.gofka.log.shard.query.ShardOpenTransactions;
 import io.gofka.log.shard.replication.ReplicaSettings;
 import io.gofka.log.shard.work.ShardPools;
@@ -176,6 +179,7 @@ public final class LogShardVerticle extends ImageVerticle {
         .compose(v -> findDirectories())
         .compose(found -> followMetadata().compose(image -> recover(found, image)))
         .compose(v -> serveAll())
+        .compose(v -> shard == 0 ? passCopiesOn() : Future.succeededFuture())
         .onSuccess(v -> setPeriodicTidy());
   }
 
@@ -311,6 +315,16 @@ public final class LogShardVerticle extends ImageVerticle {
             serve(
                 LogAddresses.LOG_CLEAN,
                 (request, reply) -> reply.accept(core.cleanings().clean(request, this::tellEnded))),
+            serve(LogAddresses.LOG_COPY_BATCHES, core.damage().copies()::copy),
+            serve(
+                LogAddresses.LOG_SCRUB,
+                (request, reply) -> {
+                  core.damage().scrub(request);
+                  reply.accept(null);
+                }),
+            serve(
+                LogAddresses.LOG_DESCRIBE_DAMAGE,
+                (query, reply) -> reply.accept(core.damage().describe(query))),
             serve(
                 LogAddresses.LOG_DESCRIBE_PRODUCERS,
                 (query, reply) -> reply.accept(core.queries().describeProducers(query))),
@@ -343,6 +357,13 @@ public final class LogShardVerticle extends ImageVerticle {
                 (query, reply) -> reply.accept(core.queries().measure(query)))));
   }
 
+  /** Other brokers don't know which shard has a partition. */
+  private Future<Void> passCopiesOn() {
+    var address = LogAddresses.LOG_COPY_BATCHES;
+    return handlers.serve(
+        address, request -> bus.request(address.at(shards.of(request.partition())), request));
+  }
+
   private void onFollower(FromFollower request, Consumer<Void> reply) {
     core.replication()
         .onFollowerMessages(request.followerId(), request.brokerEpoch(), request.messages());
@@ -367,6 +388,11 @@ public final class LogShardVerticle extends ImageVerticle {
   private void setPeriodicTidy() {
     every(config.get(LOG_RETENTION_CHECK_INTERVAL_MS), () -> core.tidy());
     every(ShardMemory.CHECK_INTERVAL_MS, () -> core.memory().check());
+    var scrubs =
+        new ScrubSettings(
+            config.get(LOG_SCRUB_INTERVAL_MS),
+            config.get(LOG_SCRUB_BYTES_PER_SECOND) / shards.count());
+    every(scrubs.checkIntervalMs(), () -> core.damage().scrubDueLogs(scrubs));
   }
 
   @Override

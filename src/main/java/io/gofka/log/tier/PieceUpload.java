@@ -1,15 +1,15 @@
 package io.gofka.log.tier;
 
 import io.gofka.common.ApiException;
-import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.TierStep.PutPiece;
 import io.gofka.log.tier.format.Piece;
@@ -37,7 +37,6 @@ public final class PieceUpload {
   private final long timestampMs;
   private final long endOffset;
   private final List<AbortedTransaction> aborted;
-  private final List<OffsetAndEpoch> epochStarts;
   private final ProducerMemory memory;
   private final byte[] logProducers;
   private final Segment segment;
@@ -53,7 +52,6 @@ public final class PieceUpload {
     this.timestampMs = timestampMs;
     this.endOffset = Math.min(put.stableOffset(), first.endOffset());
     this.aborted = log.reader().aborted(put.fromOffset(), endOffset);
-    this.epochStarts = log.epochStarts();
     this.memory = log.producers().memory().forWorker();
     this.logProducers =
         put.previous().isEmpty() || put.isPreviousLost() ? log.producers().encode() : new byte[0];
@@ -76,30 +74,18 @@ public final class PieceUpload {
       end =
           Math.max(segment.batchEnd(start), segment.lastWholeBatch(start, start + put.maxBytes()));
     }
+    // No CRC covers the offsets and epochs, and the bucket's copy may soon be the last.
+    Indexed known = segment.indexed();
+    SegmentScan.verify(
+        file, id, segment.baseOffset(), known, SegmentScan.around(known, start, end));
     int chunkBytes = Math.min(PieceScan.CHUNK_BYTES, put.maxBytes() / 4); // For tests' tiny pieces.
     Before before = before(bucket);
     Scanned scanned =
         new PieceScan(file, start, end - start, aborted, timestampMs)
             .run(before.producers(), config.producerIdExpirationMs(), chunkBytes);
-    checkLastBatch(scanned, end);
     bucket.put(put.key().toString(), this::read, start, end - start, scanned.md5());
     PieceMeta meta = withEarlierAborts(scanned.meta(), before.aborted(), before.producers());
     return Optional.of(new Scanned(meta, scanned.md5(), scanned.lastEpoch()));
-  }
-
-  /**
-   * No checksum covers the offset and the epoch that the pointer gets. Replicas would delete
-   * records below a wrong end, and whole logs because of a wrong epoch.
-   */
-  private void checkLastBatch(Scanned scanned, int endPosition) throws IOException {
-    long end = scanned.meta().endOffset();
-    var epoch = epochStarts.stream().filter(it -> it.offset() < end).reduce((a, later) -> later);
-    if (end > endOffset
-        || segment.positionOf(end) != endPosition
-        || epoch.filter(it -> it.leaderEpoch() != scanned.lastEpoch()).isPresent()) {
-      throw new LogCorruptException(
-          "The batch before byte " + endPosition + " of " + segment.path() + " is damaged.");
-    }
   }
 
   /** The producers at the piece's start, and the aborts of their open transactions. */

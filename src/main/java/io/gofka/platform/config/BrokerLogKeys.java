@@ -105,6 +105,18 @@ public final class BrokerLogKeys {
           "Default of the topic setting gofka.durability; also for committed offsets. Not a"
               + " setting of Apache Kafka.");
 
+  public static final ConfigKey<Long> LOG_SCRUB_INTERVAL_MS =
+      SEGMENT_KEYS.add(
+          ofDurationMs("gofka.log.scrub.interval.ms", TimeUnit.DAYS.toMillis(7), atLeast(1_000)),
+          "Time after which each replica is read from the disk again, to find and repair damage."
+              + " Not a setting of Apache Kafka.");
+
+  public static final ConfigKey<Long> LOG_SCRUB_BYTES_PER_SECOND =
+      SEGMENT_KEYS.add(
+          ofLong("gofka.log.scrub.bytes.per.second", 16 << 20, atLeast(1 << 16)),
+          "Maximum rate at which a broker reads for that. The default covers 10 TB in a week. Not"
+              + " a setting of Apache Kafka.");
+
   public static final ConfigKey<Long> LOG_FLUSH_SCHEDULER_INTERVAL_MS =
       SEGMENT_KEYS.add(
           ofLong("log.flush.scheduler.interval.ms", Long.MAX_VALUE, atLeast(0)),

@@ -37,6 +37,16 @@ public interface Disk {
     return open(file);
   }
 
+  /**
+   * Opens an existing file for reads that bypass the page cache, if the file system allows that.
+   *
+   * @throws java.nio.file.NoSuchFileException when the file is missing
+   */
+  default DiskFile openUncached(String file) throws IOException {
+    size(file); // Fails for a missing file, which opening would create.
+    return open(file);
+  }
+
   /** Names in a folder, sorted; empty when the folder doesn't exist. */
   List<String> list(String folder) throws IOException;
 

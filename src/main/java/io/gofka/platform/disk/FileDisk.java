@@ -40,6 +40,7 @@ public final class FileDisk implements Disk {
   private final FileReserve reserve;
   private final Function<String, ReserveUse> reserveUse;
   private final FileAccess access;
+  private volatile int blockBytes;
   // Counts changes of names in the directory itself, and up to which of them all are durable: at a
   // stop, thousands of partitions request the same sync.
   private final AtomicLong rootChanges = new AtomicLong(1);
@@ -285,6 +286,29 @@ public final class FileDisk implements Disk {
     } finally {
       changed(file); // The file may have been created.
     }
+  }
+
+  @Override
+  public DiskFile openUncached(String file) throws IOException {
+    Path path = path(file);
+    Function<FileChannel, DiskFile> handle =
+        channel -> new FileHandle(this, path, reserveUse.apply(file), channel, null);
+    Optional<DiskFile> uncached = FileUncachedHandle.open(path, blockBytes(path), handle);
+    return uncached.isPresent()
+        ? uncached.get()
+        : handle.apply(FileChannel.open(path, StandardOpenOption.READ));
+  }
+
+  /** 0 if it is unknown. */
+  private int blockBytes(Path path) {
+    if (blockBytes == 0) {
+      try {
+        blockBytes = Math.toIntExact(Files.getFileStore(path).getBlockSize());
+      } catch (IOException | UnsupportedOperationException unknown) {
+        return 0;
+      }
+    }
+    return blockBytes;
   }
 
   private FileChannel openChannel(Path path) throws IOException {

@@ -67,6 +67,14 @@ final class FileWindowsDisk extends ForwardingDisk {
     }
   }
 
+  /** Reads through the cache, since a rename closes the file and opens it again. */
+  @Override
+  public DiskFile openUncached(String file) throws IOException {
+    synchronized (open) {
+      return track(file, reopen(file));
+    }
+  }
+
   private DiskFile track(String name, DiskFile opened) {
     FileWindowsHandle file = new FileWindowsHandle(this, name, opened);
     open.add(file);

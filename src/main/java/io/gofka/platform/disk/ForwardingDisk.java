@@ -25,6 +25,11 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public DiskFile openUncached(String file) throws IOException {
+    return disk.openUncached(file);
+  }
+
+  @Override
   public List<String> list(String folder) throws IOException {
     return disk.list(folder);
   }

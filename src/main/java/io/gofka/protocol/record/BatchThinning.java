@@ -119,7 +119,7 @@ public final class BatchThinning {
   }
 
   /** Appends the batch without records: its header still has the state of the producer. */
-  public void writeEmpty(RecordBatch batch, ByteBuf out) {
+  public static void writeEmpty(RecordBatch batch, ByteBuf out) {
     int start = out.writerIndex();
     out.writeBytes(batch.bytes(), batch.start(), RecordBatch.HEADER_BYTES);
     short attributes =

@@ -227,7 +227,7 @@ final class DamagedLog {
     }
     while (offset < end) {
       LogSlice slice = read(opened, offset, end);
-      assertTrue(slice.isVerified(), "served unchecked");
+      assertTrue(slice.isVerified(0), "served unchecked");
       ByteBuf bytes = slice.buffer();
       byte[] read = ByteBufUtil.getBytes(bytes);
       bytes.release();
@@ -267,7 +267,7 @@ final class DamagedLog {
       Indexed known = segment.indexed();
       Part part = SegmentScan.around(known, start, start + length);
       SegmentScan.verify(segment.file(), partition, segment.baseOffset(), known, part);
-      segment.verified(part.from(), part.to());
+      segment.verified(part.from(), part.to(), 0);
     }
     return opened.reader().find(offset, 3_000, true, end, 0);
   }

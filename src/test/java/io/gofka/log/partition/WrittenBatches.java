@@ -249,7 +249,7 @@ final class WrittenBatches {
                   segment.baseOffset(),
                   wanted,
                   log.logStartOffset())
-              .run()
+              .run(log.partition(), segment.indexed())
               .orElse(found);
       from = segment.endOffset(); // The late record may lie before the log's start.
     }

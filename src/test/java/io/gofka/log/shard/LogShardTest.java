@@ -211,7 +211,7 @@ class LogShardTest {
     assertEquals(0, result.records().size());
     result.records().release();
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, result.error());
-    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, append(topic, "b").only().error());
+    assertEquals(ErrorCode.NONE, append(topic, "b").only().error());
   }
 
   @Test

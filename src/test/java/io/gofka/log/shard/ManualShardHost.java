@@ -6,6 +6,7 @@ import io.gofka.common.HeapShare;
 import io.gofka.common.ManualClock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.WriteBack;
+import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.PartitionsInTransaction;
@@ -23,6 +24,7 @@ import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.bus.Pool;
+import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.config.RemoteRequests;
@@ -94,6 +96,7 @@ public class ManualShardHost implements Loop {
     serveAtOnce(
         LogAddresses.LOG_READ_LAST_META,
         (asked, found, failed) -> beside.add(() -> remote.lastMeta(asked, found, failed)));
+    serve(LogAddresses.LOG_COPY_BATCHES.elsewhere(), this::copyBatches);
     serve(LogAddresses.LOG_READ_REMOTE, (asked, read, failed) -> read.accept(remote.read(asked)));
     serve(LogAddresses.LOG_AWAIT_REMOTE, (asked, ended, failed) -> remote.await(asked, ended));
     serve(
@@ -272,6 +275,12 @@ public class ManualShardHost implements Loop {
       int followerId, List<LeaderMessage> messages, Runnable written, Runnable lost) {
     messages.forEach(each -> toFollowers.add(new Sent<>(followerId, each)));
     soon.add(written);
+  }
+
+  /** No other broker answers. */
+  public void copyBatches(
+      ToBroker<CopyBatches> asked, Consumer<CopyBatches.Copy> copied, Consumer<Throwable> failed) {
+    failed.accept(new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "no connection"));
   }
 
   public void changeIsrs(

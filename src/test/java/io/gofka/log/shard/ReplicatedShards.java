@@ -11,6 +11,7 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.partition.InternalDurability;
@@ -38,6 +39,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
@@ -215,6 +217,20 @@ public final class ReplicatedShards {
         sentWatermarks +=
             (int) messages.stream().filter(LeaderMessage.Watermark.class::isInstance).count();
         outbox.add(new ToFollower(id, followerId, messages, written, lost));
+      }
+
+      @Override
+      public void copyBatches(
+          ToBroker<CopyBatches> asked,
+          Consumer<CopyBatches.Copy> copied,
+          Consumer<Throwable> failed) {
+        if (streams.contains(asked.brokerId())) {
+          LogShard other = brokers.get(asked.brokerId()).shard;
+          Consumer<CopyBatches.Copy> reply = copy -> toLeaders.add(() -> copied.accept(copy));
+          toLeaders.add(() -> other.damage().copies().copy(asked.message(), reply));
+        } else {
+          super.copyBatches(asked, copied, failed);
+        }
       }
 
       @Override

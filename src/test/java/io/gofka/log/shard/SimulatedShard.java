@@ -2,10 +2,12 @@ package io.gofka.log.shard;
 
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.DeleteRecordsBefore;
+import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.log.message.LogAddresses;
@@ -14,6 +16,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadResult;
+import io.gofka.log.message.ScrubLogs;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.partition.Cleanings;
 import io.gofka.log.partition.PartitionLog;
@@ -23,7 +26,10 @@ import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.StreamChanged;
+import io.gofka.log.segment.IndexFile;
+import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentSummary;
 import io.gofka.log.shard.table.LedPartition;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.TransferThrottles;
@@ -43,7 +49,9 @@ import io.netty.buffer.Unpooled;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +97,7 @@ public final class SimulatedShard {
 
   private final Bus bus;
   private final LogShardVerticle verticle;
+  private final Clock clock;
   private final Map<Segment, Places> places = new HashMap<>();
 
   public SimulatedShard(
@@ -102,6 +111,7 @@ public final class SimulatedShard {
       Clock clock,
       Supplier<UUID> uniqueIds) {
     this.bus = bus;
+    this.clock = clock;
     LogDirs directories =
         new LogDirs(
             new OneDisk(disk, Optional.of(bootId)), List.of("data"), new TreeMap<>(), Map.of());
@@ -161,6 +171,10 @@ public final class SimulatedShard {
   /** Begins a round of compaction, if the partition is due for one. */
   public void clean(TopicIdPartition partition) {
     ask(LogAddresses.LOG_CLEAN, new CleanLog(partition, Cleanings.UNLIMITED), begun -> {});
+  }
+
+  public void scrub() {
+    ask(LogAddresses.LOG_SCRUB, new ScrubLogs(Optional.empty()), begun -> {});
   }
 
   public void onFollowerMessages(int followerId, long brokerEpoch, List<FollowerMessage> messages) {
@@ -282,6 +296,93 @@ public final class SimulatedShard {
       }
     }
     return found;
+  }
+
+  public DescribeDamage.Report damage() {
+    return verticle.core().orElseThrow().damage().describe(new DescribeDamage(Optional.empty()));
+  }
+
+  /**
+   * A batch that the next read gets from the disk.
+   *
+   * @param nextBatch the offset at which the next batch begins
+   * @param indexedEnd where the segment's stored index ends
+   * @param segmentEnd where the segment may end once it is complete
+   */
+  public record ColdBatch(
+      String path,
+      int position,
+      int sizeBytes,
+      long baseOffset,
+      long nextBatch,
+      long segmentStart,
+      long indexedEnd,
+      long segmentEnd) {}
+
+  /** Those that a stored index covers. */
+  public List<ColdBatch> coldBatches(TopicIdPartition partition, MemoryDisk disk) {
+    List<ColdBatch> cold = new ArrayList<>();
+    Optional<PartitionLog> log =
+        partition(partition)
+            .filter(here -> !here.isBeingTruncated())
+            .flatMap(ShardPartition::openLog)
+            .filter(open -> !open.compaction().isSwapping());
+    for (Segment segment : log.map(PartitionLog::segments).orElse(List.of())) {
+      disk.read(LogFiles.index(log.get().folder(), segment.baseOffset()), Integer.MAX_VALUE)
+          .flatMap(file -> IndexFile.decodeSummary(file, partition, segment.baseOffset()))
+          .filter(stored -> disk.files(LogFiles.SEGMENT).contains(segment.path()))
+          .ifPresent(stored -> addCold(log.get(), segment, stored, disk, cold));
+    }
+    return cold;
+  }
+
+  private void addCold(
+      PartitionLog log,
+      Segment segment,
+      SegmentSummary stored,
+      MemoryDisk disk,
+      List<ColdBatch> cold) {
+    ByteBuf bytes = Unpooled.wrappedBuffer(disk.content(segment.path()));
+    boolean isActive = segment == log.segments().get(log.segmentCount() - 1);
+    for (int at = 0; at < stored.sizeBytes(); ) {
+      RecordBatch batch = new RecordBatch(bytes, at);
+      int end = at + batch.sizeInBytes();
+      boolean isWarm = new LogSlice(Optional.of(segment), at, end - at).isVerified(clock.nowMs());
+      if (!isWarm && batch.baseOffset() >= log.logStartOffset()) {
+        cold.add(
+            new ColdBatch(
+                segment.path(),
+                at,
+                end - at,
+                at == 0 ? segment.baseOffset() : batch.baseOffset(),
+                end < stored.sizeBytes()
+                    ? new RecordBatch(bytes, end).baseOffset()
+                    : batch.nextOffset(),
+                segment.baseOffset(),
+                stored.endOffset(),
+                isActive ? Long.MAX_VALUE : segment.endOffset()));
+      }
+      at = end;
+    }
+  }
+
+  /** Whether the records from the log's start on are on the disk as they were written. */
+  public boolean readsAsWritten(TopicIdPartition partition) {
+    PartitionLog log = log(partition).orElseThrow();
+    try {
+      for (Segment segment : log.reader().segmentsFrom(log.logStartOffset())) {
+        if (segment.baseOffset() >= log.logStartOffset() && segment.sizeBytes() > 0) {
+          ByteBuffer read = ByteBuffer.allocate(segment.sizeBytes());
+          segment.file().read(read, 0);
+          if (!Arrays.equals(read.array(), MemoryDisk.bytes(segment.file()))) {
+            return false;
+          }
+        }
+      }
+      return true;
+    } catch (IOException unreadable) {
+      return false;
+    }
   }
 
   /** Known start positions of a segment's batches. */

@@ -203,7 +203,7 @@ public final class SimulatedSource {
       ByteBuf rest = Unpooled.buffer();
       thinning.thin(batch, keeps, horizon, timestampMs + retentionMs, rest);
       if (!rest.isReadable() && !batch.isControl() && random.nextInt(4) == 0) {
-        thinning.writeEmpty(batch, rest); // As the last batch of a producer.
+        BatchThinning.writeEmpty(batch, rest); // As the last batch of a producer.
       }
       if (rest.isReadable()) {
         kept.add(new RecordBatch(rest, 0));

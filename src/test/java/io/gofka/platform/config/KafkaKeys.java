@@ -20,6 +20,8 @@ final class KafkaKeys {
       Set.of(
           "gofka.durability",
           "gofka.recovery.hold",
+          "gofka.log.scrub.interval.ms",
+          "gofka.log.scrub.bytes.per.second",
           "gofka.plain.allow.older.scram",
           "gofka.metadata.export.listeners",
           "gofka.mirror.allowed.hosts",

@@ -30,6 +30,7 @@ public final class MemoryDisk implements Disk {
 
   private static final class Content {
     private final MemoryContent data = new MemoryContent(new byte[0]);
+    private final Rot rot = new Rot();
     private int references;
     private long writtenMs = WRITTEN_MS;
 
@@ -125,6 +126,24 @@ public final class MemoryDisk implements Disk {
   /** A file has this content from now on, durably. */
   public void put(String name, byte[] bytes) {
     named(name).data.set(bytes);
+  }
+
+  /** Reads of the open file get a bit flipped. {@link #content} stays as it was written. */
+  public void flip(String name, int position, int bit) {
+    names.get(name).rot.flip(position, bit);
+  }
+
+  /** Reads of the open file fail if they include this byte. */
+  public void makeUnreadable(String name, int position) {
+    names.get(name).rot.makeUnreadable(position);
+  }
+
+  public boolean hasRot(String name) {
+    return names.containsKey(name) && names.get(name).rot.exists();
+  }
+
+  public void removeRot() {
+    names.values().forEach(content -> content.rot.clear(0, Integer.MAX_VALUE));
   }
 
   /** The process dies, and nothing else: what it has written stays. */
@@ -460,20 +479,30 @@ public final class MemoryDisk implements Disk {
       byte[] written = new byte[length];
       bytes.getBytes(index, written);
       content.data.write((int) position, written);
+      content.rot.clear((int) position, (int) position + length);
     }
 
     @Override
-    public void read(ByteBuffer target, long position) {
+    public void read(ByteBuffer target, long position) throws IOException {
       resident = !hidesResidence;
       int length = (int) Math.min(target.remaining(), content.bytes().length - position);
-      if (length > 0) {
+      if (length > 0 && content.rot.exists()) {
+        target.put(rotten((int) position, length));
+      } else if (length > 0) {
         target.put(content.bytes(), (int) position, length);
       }
+    }
+
+    private byte[] rotten(int position, int length) throws IOException {
+      byte[] read = Arrays.copyOfRange(content.bytes(), position, position + length);
+      content.rot.applyTo(read, position);
+      return read;
     }
 
     @Override
     public void truncate(long size) {
       live();
+      content.rot.clear((int) size, Integer.MAX_VALUE);
       content.data.truncate((int) size);
     }
 
@@ -493,7 +522,11 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public Payload region(long position, int length) {
-      return Payload.of(Unpooled.copiedBuffer(content.bytes(), (int) position, length));
+      try {
+        return Payload.of(Unpooled.wrappedBuffer(rotten((int) position, length)));
+      } catch (IOException unreadable) {
+        throw new UncheckedIOException(unreadable);
+      }
     }
 
     @Override

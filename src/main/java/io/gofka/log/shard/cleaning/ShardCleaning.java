@@ -5,16 +5,14 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.compact.CleaningScope;
 import io.gofka.log.compact.Expiry;
 import io.gofka.log.compact.SegmentShape;
-import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.CleanerLimits;
 import io.gofka.log.message.FindDirtiestLog.DirtyLog;
 import io.gofka.log.partition.LogCleaning;
 import io.gofka.log.partition.LogCleaning.Cleaned;
 import io.gofka.log.partition.LogCompaction;
-import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.shard.leader.ShardLeading;
+import io.gofka.log.shard.cleaning.SegmentHolds.Hold;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
@@ -22,17 +20,13 @@ import io.gofka.log.shard.work.ShardPools;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -55,43 +49,35 @@ public final class ShardCleaning {
   private final ShardWork work;
   private final ShardFailures failures;
   private final Supplier<UUID> uniqueIds;
-  private final ShardLeading leading;
+  private final SegmentHolds holds;
   private final LongConsumer pauseMs;
-  private final Predicate<ShardPartition> isMoving;
-  private final Map<TopicIdPartition, Run> runs = new HashMap<>();
-  private boolean stopping;
 
-  /**
-   * @param isMoving whether a log is being copied to another directory
-   */
   public ShardCleaning(
       PartitionTable table,
       Loop loop,
       ShardWork work,
       ShardFailures failures,
       Supplier<UUID> uniqueIds,
-      ShardLeading leading,
-      LongConsumer pauseMs,
-      Predicate<ShardPartition> isMoving) {
+      SegmentHolds holds,
+      LongConsumer pauseMs) {
     this.table = table;
     this.loop = loop;
     this.work = work;
     this.failures = failures;
     this.uniqueIds = uniqueIds;
-    this.leading = leading;
+    this.holds = holds;
     this.pauseMs = pauseMs;
-    this.isMoving = isMoving;
   }
 
   /** A cleaning in progress. */
-  private static final class Run {
+  private final class Run {
     private final ShardPartition partition;
     private final PartitionLog log;
     private final LogCleaning cleaning;
     private final CleanerLimits limits;
     private final long beganMs;
     private final long bytesBefore;
-    private final List<Runnable> afterwards = new ArrayList<>();
+    private final Hold hold;
 
     Run(ShardPartition partition, LogCleaning cleaning, CleanerLimits limits, long beganMs) {
       this.partition = partition;
@@ -100,6 +86,7 @@ public final class ShardCleaning {
       this.limits = limits;
       this.beganMs = beganMs;
       this.bytesBefore = log.sizeBytes();
+      this.hold = holds.hold(partition, cleaning::abort);
     }
 
     TopicIdPartition id() {
@@ -134,12 +121,7 @@ public final class ShardCleaning {
   }
 
   private boolean canBeCleaned(ShardPartition partition) {
-    return !stopping
-        && partition.state() == LogState.SERVING
-        && partition.log().config().compact()
-        && !runs.containsKey(partition.id())
-        && !partition.isBeingTruncated()
-        && !isMoving.test(partition);
+    return holds.mayHold(partition) && partition.log().config().compact();
   }
 
   private Optional<CleaningScope> due(ShardPartition partition, boolean onceDurable) {
@@ -180,7 +162,9 @@ public final class ShardCleaning {
     ShardPartition partition = found.get();
     LogCompaction compaction = partition.log().compaction();
     Expiry expiry =
-        isReplicatingBelow(partition, scope.get().endOffset()) ? Expiry.POSTPONED : Expiry.ALLOWED;
+        SegmentHolds.isReplicatingBelow(partition, scope.get().endOffset())
+            ? Expiry.POSTPONED
+            : Expiry.ALLOWED;
     boolean isMirrored = partition.writers().beganWithMirror();
     LogCleaning cleaning =
         new LogCleaning(
@@ -189,20 +173,14 @@ public final class ShardCleaning {
             uniqueIds.get(),
             loop,
             pauseMs);
-    compaction.begin(cleaning);
     Run run = new Run(partition, cleaning, request.limits(), loop.nowMs());
-    run.afterwards.add(() -> ended.accept(request.partition()));
-    runs.put(partition.id(), run);
+    run.hold.afterwards(() -> ended.accept(request.partition()));
     onWorker(run, cleaning::readKeys, groups -> cleanNext(run, groups.iterator()));
     return true;
   }
 
-  private static boolean isReplicatingBelow(ShardPartition partition, long offset) {
-    return partition.led().filter(led -> led.replica().isReplicatingBelow(offset)).isPresent();
-  }
-
   private void cleanNext(Run run, Iterator<List<SegmentShape>> groups) {
-    if (mustEnd(run)) {
+    if (run.hold.mustEnd()) {
       end(run);
       return;
     }
@@ -226,12 +204,11 @@ public final class ShardCleaning {
     }
     long expiredEndOffset = cleaned.removals().expiredEndOffset();
     // A follower may have come back since the round began; the next round leaves it the tombstones.
-    if (mustEnd(run) || isReplicatingBelow(run.partition, expiredEndOffset)) {
+    if (run.hold.mustEnd() || !holds.tryExpire(run.partition, expiredEndOffset)) {
       cleaned.release();
       discard(run, cleaned);
       return;
     }
-    leading.onExpiring(run.partition, expiredEndOffset);
     LogCompaction compaction = run.log.compaction();
     compaction.replace(cleaned);
     work.runDiskTasks(
@@ -284,18 +261,10 @@ public final class ShardCleaning {
     loop.work(ShardPools.cleaner(run.limits.threads()), step, done, failure -> fail(run, failure));
   }
 
-  private boolean mustEnd(Run run) {
-    return stopping
-        || run.cleaning.isAborted()
-        || run.partition.state() != LogState.SERVING
-        || run.partition.log() != run.log;
-  }
-
   private void fail(Run run, Throwable failure) {
-    if (!mustEnd(run)) {
-      boolean mayPass =
-          (failure instanceof IOException && !(failure instanceof LogCorruptException))
-              || failure instanceof VirtualMachineError;
+    boolean mayBeDamaged = !run.hold.mustEnd() && failure instanceof IOException;
+    if (!run.hold.mustEnd()) {
+      boolean mayPass = failure instanceof IOException || failure instanceof VirtualMachineError;
       run.log.compaction().failedUntil(mayPass ? loop.timestampMs() + RETRY_MS : Long.MAX_VALUE);
       LOG.error(
           "{}: compaction has failed in {}, {}; everything else continues: {}",
@@ -306,6 +275,9 @@ public final class ShardCleaning {
       LOG.debug("{}: stack trace of the failed compaction", run.id(), failure);
     }
     end(run);
+    if (mayBeDamaged) {
+      failures.onSuspicion(run.partition);
+    }
   }
 
   /** A disk task has failed: the partition is about to refuse writes. */
@@ -314,53 +286,6 @@ public final class ShardCleaning {
   }
 
   private void end(Run run) {
-    run.log.compaction().end();
-    runs.remove(run.id());
-    run.partition.appends().whenNotWriting(() -> enforceRetention(run));
-    run.afterwards.forEach(Runnable::run);
-  }
-
-  /** Retention has to wait until the cleaning has ended. */
-  private void enforceRetention(Run run) {
-    if (stopping || run.partition.state() != LogState.SERVING || run.partition.log() != run.log) {
-      return;
-    }
-    try {
-      run.log.enforceRetention(loop.timestampMs());
-      work.runDiskTasks(run.partition);
-    } catch (IOException failure) {
-      failures.onFailure(run.partition, failure);
-    }
-  }
-
-  // ---- other users of the log
-
-  /** Ends a cleaning of the partition early, and runs {@code action} when none is in progress. */
-  public void afterCleaning(TopicIdPartition partition, Runnable action) {
-    Run run = runs.get(partition);
-    if (run == null) {
-      action.run();
-    } else {
-      run.cleaning.abort();
-      run.afterwards.add(action);
-    }
-  }
-
-  /** Ends all cleanings early, starts no others, and then runs {@code action}. */
-  public void stop(Runnable action) {
-    stopping = true;
-    List<Run> toEnd = List.copyOf(runs.values());
-    if (toEnd.isEmpty()) {
-      action.run();
-      return;
-    }
-    toEnd.forEach(run -> run.cleaning.abort());
-    toEnd.forEach(run -> run.afterwards.add(() -> runIfNone(action)));
-  }
-
-  private void runIfNone(Runnable action) {
-    if (runs.isEmpty()) {
-      action.run();
-    }
+    holds.release(run.hold);
   }
 }

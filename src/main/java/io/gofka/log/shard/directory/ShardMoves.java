@@ -11,7 +11,7 @@ import io.gofka.log.message.MoveLogs.Moved;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogState;
-import io.gofka.log.shard.cleaning.ShardCleaning;
+import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.platform.bus.Loop;
@@ -37,7 +37,7 @@ public final class ShardMoves {
 
   private final PartitionTable table;
   private final Loop loop;
-  private final ShardCleaning cleanings;
+  private final SegmentHolds holds;
   private final ShardDirectories directories;
   private final ShardFolders folders;
   private final ShardSetAside setAside;
@@ -50,14 +50,14 @@ public final class ShardMoves {
   public ShardMoves(
       PartitionTable table,
       Loop loop,
-      ShardCleaning cleanings,
+      SegmentHolds holds,
       ShardDirectories directories,
       ShardFolders folders,
       ShardSetAside setAside,
       LogMove.Factory logMoves) {
     this.table = table;
     this.loop = loop;
-    this.cleanings = cleanings;
+    this.holds = holds;
     this.directories = directories;
     this.folders = folders;
     this.setAside = setAside;
@@ -194,7 +194,7 @@ public final class ShardMoves {
     underWay.ifPresent(
         next -> {
           waiting.remove(next);
-          cleanings.afterCleaning(next.partition().id(), next::start);
+          holds.afterRelease(next.partition().id(), next::start);
         });
   }
 

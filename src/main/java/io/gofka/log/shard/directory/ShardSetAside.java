@@ -16,9 +16,9 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -50,7 +50,7 @@ public final class ShardSetAside {
   private final ShardFolders folders;
   private final SetAsideExpiry expiry;
   private final Listener listener;
-  private final Set<ShardPartition> damaged = new HashSet<>();
+  private final Map<ShardPartition, SetAsideReason> damaged = new HashMap<>();
   private final WarningInterval warningInterval = new WarningInterval(WARNING_INTERVAL_MS);
 
   public ShardSetAside(
@@ -202,9 +202,9 @@ public final class ShardSetAside {
 
   // ---- damaged logs
 
-  /** The partition is offline, because its log could not be opened. */
-  public void onDamaged(ShardPartition partition) {
-    damaged.add(partition);
+  /** The partition is offline, because its log could not be opened or repaired. */
+  public void onDamaged(ShardPartition partition, SetAsideReason reason) {
+    damaged.put(partition, reason);
     listener.onCopyWanted(partition);
   }
 
@@ -218,12 +218,13 @@ public final class ShardSetAside {
    */
   public void maybeCopyAgain(ShardPartition partition) {
     PartitionImage state = partition.image();
-    if (!SetAsideRules.mayCopyAgain(state, table.brokerId()) || !damaged.remove(partition)) {
+    if (!SetAsideRules.mayCopyAgain(state, table.brokerId()) || !damaged.containsKey(partition)) {
       return;
     }
+    SetAsideReason reason = damaged.remove(partition);
     UUID unique = uniqueIds.get();
     work.inOrder(
-        () -> moveDamaged(partition, state, unique),
+        () -> moveDamaged(partition, state, reason, unique),
         name -> {
           if (LogDirectory.isDeleted(name)) {
             folders.delete(partition.directory(), name);
@@ -242,7 +243,7 @@ public final class ShardSetAside {
               ShardFolders.REMOVAL_RETRY_MS,
               () -> {
                 if (!partition.isGone()) {
-                  onDamaged(partition);
+                  onDamaged(partition, reason);
                 }
               });
         });
@@ -253,12 +254,13 @@ public final class ShardSetAside {
   }
 
   /** On the worker; returns the folder's new name. */
-  private String moveDamaged(ShardPartition partition, PartitionImage state, UUID unique)
+  private String moveDamaged(
+      ShardPartition partition, PartitionImage state, SetAsideReason reason, UUID unique)
       throws IOException {
     Disk disk = partition.directory().disk();
     String folder = LogDirectory.folderOf(partition.id());
     Optional<SetAsideNote> note =
-        label(disk, folder, folder, found -> judged(found, state, SetAsideReason.DAMAGED));
+        label(disk, folder, folder, found -> judged(found, state, reason));
     String name =
         note.isPresent()
             ? note.get().reason().kind().nameFor(folder, unique)

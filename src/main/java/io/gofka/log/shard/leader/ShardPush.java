@@ -360,11 +360,11 @@ public final class ShardPush {
     }
     try {
       Optional<ReadPreparation> needed =
-          ReadPreparation.of(partition.id(), log, feed.nextOffset(), CHUNK_BYTES, loop.nowMs());
+          ReadPreparation.of(partition, feed.nextOffset(), CHUNK_BYTES, loop.nowMs());
       if (needed.isPresent()) {
         prepare(channel, feed, needed.get());
       } else {
-        read(channel, feed, log);
+        read(channel, feed, log, Long.MAX_VALUE);
       }
     } catch (IOException failure) {
       failures.onReadFailure(partition, failure);
@@ -372,14 +372,20 @@ public final class ShardPush {
     }
   }
 
-  private void read(PushChannel channel, PushFeed feed, PartitionLog log) throws IOException {
-    LogSlice slice =
-        log.reader().find(feed.nextOffset(), CHUNK_BYTES, true, log.logEndOffset(), loop.nowMs());
-    if (slice.length() == 0 || !slice.isVerified()) {
-      retryLater(channel, feed); // The data has left the page cache again since the check.
+  /**
+   * @param readableEnd the offset at which damage begins
+   */
+  private void read(PushChannel channel, PushFeed feed, PartitionLog log, long readableEnd)
+      throws IOException {
+    long endOffset = Math.min(log.logEndOffset(), readableEnd);
+    long nowMs = loop.nowMs();
+    LogSlice slice = log.reader().find(feed.nextOffset(), CHUNK_BYTES, true, endOffset, nowMs);
+    if (slice.length() == 0 || !slice.isVerified(nowMs)) {
+      retryLater(channel, feed); // The next batch is damaged, or has to be verified again.
       return;
     }
     ByteBuf records = slice.buffer();
+    slice.onServed();
     push(channel, feed, records, PushedParts.endOffset(records), true);
     channel.enqueue(feed);
   }
@@ -392,10 +398,10 @@ public final class ShardPush {
         needed::run,
         result -> {
           feed.reading(false);
-          result.run();
+          needed.apply(result, failures, loop.nowMs());
           if (!feed.isEnded() && partition.isOpen()) {
             if (needed.isLast()) {
-              readPrepared(channel, feed);
+              readPrepared(channel, feed, result.readableEnd(feed.nextOffset()));
             } else {
               goOn(channel, feed);
             }
@@ -411,13 +417,13 @@ public final class ShardPush {
    * Reads at least once after a worker has loaded the data, so that the follower makes progress
    * even when the page cache is under pressure.
    */
-  private void readPrepared(PushChannel channel, PushFeed feed) {
+  private void readPrepared(PushChannel channel, PushFeed feed, long readableEnd) {
     PartitionLog log = feed.partition().log();
     if (channel.hasRoomForFiles()
         && feed.nextOffset() >= log.logStartOffset()
         && log.reader().segmentFor(feed.nextOffset()).isIndexed()) {
       try {
-        read(channel, feed, log);
+        read(channel, feed, log, readableEnd);
       } catch (IOException failure) {
         failures.onReadFailure(feed.partition(), failure);
         retryLater(channel, feed);

@@ -10,6 +10,7 @@ import io.gofka.log.message.FindRemote.Goal;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.TimestampSearch;
 import io.gofka.log.shard.read.ReadPreparation;
@@ -203,11 +204,13 @@ final class OffsetSearch {
       findFirstIn(segment.get(), timestampMs);
     } else {
       // Without the index, the whole segment would be searched.
-      var index = ReadPreparation.ofIndex(partition.id(), partition.log(), segment.get());
+      var index = ReadPreparation.ofIndex(partition, segment.get());
       onWorker(
           index::run,
-          install -> {
-            install.run();
+          loaded -> {
+            loaded
+                .index()
+                .ifPresent(known -> partition.log().reader().install(segment.get(), known));
             run(again);
           });
     }
@@ -223,8 +226,9 @@ final class OffsetSearch {
     var search =
         new TimestampSearch(
             file, position, segment.sizeBytes(), segment.baseOffset(), timestampMs, start);
+    Indexed known = segment.indexed();
     onWorker(
-        releasing(file, search::run),
+        releasing(file, () -> search.run(partition.id(), known)),
         found -> {
           if (found.isPresent() || segmentEnd >= endOffset) {
             answer(log, found);

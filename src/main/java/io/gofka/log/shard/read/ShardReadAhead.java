@@ -22,7 +22,7 @@ import java.util.Set;
  * Loads and verifies records before a lagging consumer asks for them, so that the disk works while
  * the consumer does.
  *
- * <p>A read that needs the disk begins a {@link Sequence}. From the second read of a sequence on, a
+ * <p>A read that needs a worker begins a {@link Sequence}. From the second read of a sequence on, a
  * worker loads as much ahead as the sequence has read, up to {@link #MAX_WINDOW_BYTES}. The bytes
  * go to the page cache only. One load runs at a time, so other work of the shard waits for one load
  * at most.
@@ -192,11 +192,11 @@ final class ShardReadAhead {
       return;
     }
     try {
-      Optional<ReadPreparation> load = ReadPreparation.of(partition.id(), next.get(), loop.nowMs());
+      Optional<ReadPreparation> load = ReadPreparation.of(partition, next.get(), loop.nowMs());
       if (load.isPresent()) {
         load(partition, sequence, load.get());
       } else {
-        forget(sequence); // The consumer has reached records that are in the page cache.
+        forget(sequence); // The consumer has reached records that need no verification.
       }
     } catch (IOException failure) {
       forget(sequence);
@@ -224,7 +224,7 @@ final class ShardReadAhead {
         partition,
         load::run,
         result -> {
-          result.run();
+          load.apply(result, failures, loop.nowMs());
           onLoadEnded();
         },
         () -> {

@@ -41,9 +41,10 @@ import org.slf4j.Logger;
 
 /**
  * Serves the read requests of a shard: answers at once, or parks a read until enough records are
- * available. Data that isn't in memory is loaded by a worker first; the shard's thread never reads
- * from disk. {@link ShardReadAhead} loads what a lagging consumer will read next. Records below a
- * tiered log's local start come from {@link ShardTier}.
+ * available. A worker first loads and verifies all records but the newest; the shard's thread never
+ * reads from disk. A read ends before damaged records, and fails if it begins in them. {@link
+ * ShardReadAhead} loads what a lagging consumer will read next. Records below a tiered log's local
+ * start come from {@link ShardTier}.
  */
 public final class ShardReads {
   private static final Logger LOG = Loggers.of(ShardReads.class);
@@ -190,6 +191,7 @@ public final class ShardReads {
   // ---- one attempt
 
   private void attempt(ActiveRead read, int preparations) {
+    long nowMs = loop.nowMs(); // Records that need no preparation now must not need it below.
     if (preparations < MAX_PREPARATIONS) {
       List<Missing> missing = aborts.missing(read.request());
       if (!missing.isEmpty()) {
@@ -197,7 +199,7 @@ public final class ShardReads {
         aborts.load(missing, () -> attempt(read, preparations + 1));
         return;
       }
-      List<Preparation> needed = preparations(read);
+      List<Preparation> needed = preparations(read, nowMs);
       if (!needed.isEmpty()) {
         prepare(read, needed, preparations);
         return;
@@ -217,7 +219,7 @@ public final class ShardReads {
       Finding finding =
           read.isUnreadable(partition.partition())
               ? Finding.Failed.UNREADABLE
-              : find(partition, read, budget, isPrepared && foundBytes == 0, inBucket);
+              : find(partition, read, budget, isPrepared && foundBytes == 0, inBucket, nowMs);
       if (finding instanceof Finding.Failed && isPrepared && read.hasUnpreparedPartitions()) {
         // Otherwise a partition that keeps failing would take the room of the others in each fetch.
         read.prepareAll();
@@ -281,7 +283,8 @@ public final class ShardReads {
       ActiveRead of,
       int budget,
       boolean atLeastOneBatch,
-      List<ReadRemote.Part> inBucket) {
+      List<ReadRemote.Part> inBucket,
+      long nowMs) {
     ReadRecords request = of.request();
     try {
       ShardPartition partition = table.readable(read.partition());
@@ -305,7 +308,7 @@ public final class ShardReads {
       if (closer.isPresent()) {
         return new Finding.Elsewhere(closer.getAsInt());
       }
-      long endOffset = visibleEnd(log, request);
+      long endOffset = Math.min(visibleEnd(log, request), of.readableEnd(read));
       LogSlice slice = read.fetchOffset() < endOffset ? LogSlice.NO_ROOM : LogSlice.NOTHING;
       if (budget > 0 || atLeastOneBatch) {
         slice =
@@ -315,9 +318,12 @@ public final class ShardReads {
                     Math.min(read.maxBytes(), budget),
                     atLeastOneBatch,
                     endOffset,
-                    loop.nowMs());
+                    nowMs);
       }
-      if (!slice.isVerified()) {
+      if (slice.equals(LogSlice.NOTHING) && endOffset < visibleEnd(log, request)) {
+        return Finding.Failed.UNREADABLE; // Only a gap lies between the offset and the damage.
+      }
+      if (!of.isVerified(read, slice, nowMs)) {
         // The bytes could not be verified this time; the client will read again.
         slice = LogSlice.NOTHING;
       }
@@ -452,6 +458,7 @@ public final class ShardReads {
             request.form() == Form.BUFFER
                 ? Payload.of(local.slice().buffer())
                 : local.slice().sendable();
+        local.slice().onServed();
       } else if (finding instanceof Finding.Remote remote && remote.length() > 0) {
         records = Payload.of(remote.found().records().retain());
       }
@@ -513,7 +520,8 @@ public final class ShardReads {
           for (Preparation preparation : needed) {
             // Handled separately: an unreadable sector must not affect the other partitions.
             try {
-              results.add(preparation.work().run());
+              ReadPreparation.Result result = preparation.work().run();
+              results.add(() -> onPrepared(read, preparation, result));
             } catch (IOException failure) {
               failed.add(
                   () -> {
@@ -527,9 +535,6 @@ public final class ShardReads {
         results -> {
           results.forEach(Runnable::run);
           failed.forEach(Runnable::run);
-          for (Preparation done : needed) {
-            done.work().loads().ifPresent(range -> read.onLoaded(done.read(), range.segment()));
-          }
           attempt(read, failed.isEmpty() ? preparations + 1 : MAX_PREPARATIONS);
         },
         failure -> {
@@ -538,7 +543,13 @@ public final class ShardReads {
         });
   }
 
-  private List<Preparation> preparations(ActiveRead active) {
+  private void onPrepared(ActiveRead read, Preparation done, ReadPreparation.Result result) {
+    done.work().apply(result, failures, loop.nowMs());
+    long readableEnd = result.readableEnd(done.read().fetchOffset());
+    done.work().loads().ifPresent(range -> read.onLoaded(done.read(), range, readableEnd));
+  }
+
+  private List<Preparation> preparations(ActiveRead active, long nowMs) {
     ReadRecords request = active.request();
     List<Preparation> needed = List.of();
     long room =
@@ -567,7 +578,8 @@ public final class ShardReads {
       int estimatedBytes = segment.estimateBytes(read.fetchOffset(), endOffset);
       room -= Math.max(0, Math.min(read.maxBytes(), estimatedBytes));
       try {
-        Optional<ReadPreparation> preparation = preparation(active, read, log, segment);
+        Optional<ReadPreparation> preparation =
+            preparation(active, read, partition.get(), segment, nowMs);
         if (preparation.isPresent()) {
           needed = needed.isEmpty() ? new ArrayList<>() : needed;
           needed.add(new Preparation(partition.get(), read, preparation.get()));
@@ -582,20 +594,21 @@ public final class ShardReads {
   }
 
   private Optional<ReadPreparation> preparation(
-      ActiveRead active, PartitionRead read, PartitionLog log, Segment segment) throws IOException {
-    TopicIdPartition id = read.partition();
+      ActiveRead active, PartitionRead read, ShardPartition partition, Segment segment, long nowMs)
+      throws IOException {
     if (!segment.isIndexed()) {
-      return ReadPreparation.of(id, log, read.fetchOffset(), read.maxBytes(), loop.nowMs());
+      return ReadPreparation.of(partition, read.fetchOffset(), read.maxBytes(), nowMs);
     }
     if (active.hasLoaded(read, segment)) {
       return Optional.empty();
     }
     SegmentRange range = SegmentRange.ofRead(segment, read.fetchOffset(), read.maxBytes());
     if (readAhead.isLoading(range)) {
-      return Optional.of(ReadPreparation.afterEarlierWork(segment));
+      return Optional.of(ReadPreparation.afterEarlierWork(partition, segment));
     }
-    Optional<ReadPreparation> load = ReadPreparation.of(id, range, loop.nowMs());
-    readAhead.onRead(id, read.fetchOffset(), range, load.flatMap(ReadPreparation::loads));
+    Optional<ReadPreparation> load = ReadPreparation.of(partition, range, nowMs);
+    readAhead.onRead(
+        partition.id(), read.fetchOffset(), range, load.flatMap(ReadPreparation::loads));
     return load;
   }
 }

@@ -4,10 +4,11 @@ import io.gofka.log.aside.SetAsideNote;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.disk.DiskTask;
+import io.gofka.log.partition.DamagedRangesException;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.append.ShardAppends;
-import io.gofka.log.shard.cleaning.ShardCleaning;
+import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.directory.ShardFolders;
 import io.gofka.log.shard.directory.ShardMoves;
 import io.gofka.log.shard.directory.ShardSetAside;
@@ -36,7 +37,7 @@ public final class LogTruncations {
   private final ShardFailures failures;
   private final Supplier<UUID> uniqueIds;
   private final ShardAppends appends;
-  private final ShardCleaning cleanings;
+  private final SegmentHolds holds;
   private final ShardFolders folders;
   private final ShardSetAside setAside;
   private final ShardMoves moves;
@@ -48,7 +49,7 @@ public final class LogTruncations {
       ShardFailures failures,
       Supplier<UUID> uniqueIds,
       ShardAppends appends,
-      ShardCleaning cleanings,
+      SegmentHolds holds,
       ShardFolders folders,
       ShardSetAside setAside,
       ShardMoves moves) {
@@ -58,7 +59,7 @@ public final class LogTruncations {
     this.failures = failures;
     this.uniqueIds = uniqueIds;
     this.appends = appends;
-    this.cleanings = cleanings;
+    this.holds = holds;
     this.folders = folders;
     this.setAside = setAside;
     this.moves = moves;
@@ -69,9 +70,16 @@ public final class LogTruncations {
     PartitionLog apply(PartitionLog log, long timestampMs) throws IOException;
   }
 
-  /** Removes the records from {@code offset} on; otherwise as {@link #truncateFully}. */
+  /**
+   * Removes the records from {@code offset} on, unless earlier records of their segment need a
+   * repair first. Otherwise as {@link #truncateFully}.
+   */
   public void truncateTo(
       ShardPartition partition, BooleanSupplier wanted, long offset, Consumer<Boolean> done) {
+    if (partition.openLog().filter(log -> log.damage().preventsTruncationTo(offset)).isPresent()) {
+      done.accept(false); // Holding the log would abort its repair.
+      return;
+    }
     Consumer<Boolean> ended = begin(partition, done);
     hold(partition, wanted, ended, () -> cut(partition, wanted, offset, ended));
   }
@@ -108,7 +116,7 @@ public final class LogTruncations {
 
   private void hold(
       ShardPartition partition, BooleanSupplier wanted, Consumer<Boolean> done, Runnable held) {
-    cleanings.afterCleaning(partition.id(), () -> holdAppends(partition, wanted, done, held));
+    holds.afterRelease(partition.id(), () -> holdAppends(partition, wanted, done, held));
   }
 
   private void holdAppends(
@@ -143,7 +151,18 @@ public final class LogTruncations {
         done,
         reason.isPresent()
             ? () -> saveAndCut(partition, wanted, offset, reason.get(), done)
-            : () -> apply(partition, (old, atMs) -> old.truncateTo(offset, atMs), done));
+            : () -> checkAndCut(partition, offset, done));
+  }
+
+  private void checkAndCut(ShardPartition partition, long offset, Consumer<Boolean> done) {
+    DiskTask check = partition.log().damage().checkBeforeTruncationTo(offset);
+    apply(
+        partition,
+        (old, atMs) -> {
+          check.run();
+          return old.truncateTo(offset, atMs);
+        },
+        done);
   }
 
   private void saveAndCut(
@@ -153,8 +172,12 @@ public final class LogTruncations {
       SetAsideReason reason,
       Consumer<Boolean> done) {
     PartitionLog log = partition.log();
+    DiskTask check = log.damage().checkBeforeTruncationTo(offset);
     work.inOrder(
-        () -> log.findCut(offset),
+        () -> {
+          check.run();
+          return log.findCut(offset);
+        },
         cut -> {
           Consumer<Boolean> saved =
               mayCut -> {
@@ -236,7 +259,11 @@ public final class LogTruncations {
 
   /** The disk has failed before the log was changed. */
   private void fail(ShardPartition partition, Throwable failure, Consumer<Boolean> done) {
-    failures.onFailure(partition, failure);
+    if (failure instanceof DamagedRangesException damage) {
+      failures.onDamage(partition, damage.segment(), damage.ranges());
+    } else {
+      failures.onFailure(partition, failure);
+    }
     goOn(partition, done, false);
   }
 
@@ -270,6 +297,10 @@ public final class LogTruncations {
           goOn(partition, done, true);
         },
         failure -> {
+          if (failure instanceof DamagedRangesException) {
+            fail(partition, failure, done);
+            return;
+          }
           partition.held(false);
           // First, so that the partition can't take a role with a log that is longer than its
           // files.

@@ -6,7 +6,9 @@ import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Part;
 import io.gofka.log.message.ReadResult;
+import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentRange;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +21,8 @@ import java.util.function.Consumer;
 public final class ActiveRead {
   static final long NO_TIMER = -1;
 
+  private record Loaded(SegmentRange range, long readableEnd) {}
+
   private final ReadRecords request;
   private final Consumer<List<ReadResult>> reply;
   private long availableBytes;
@@ -26,7 +30,7 @@ public final class ActiveRead {
   private OptionalLong waitsUntilMs = OptionalLong.empty();
   private Set<TopicIdPartition> unreadable = Set.of();
   private Map<Part, ReadRemote.Result> remote = Map.of();
-  private Map<PartitionRead, Segment> loaded = Map.of();
+  private Map<PartitionRead, Loaded> loaded = Map.of();
   private int preparedPartitions = Integer.MAX_VALUE;
   private boolean preparesAll;
   private boolean hasAskedRemote;
@@ -90,16 +94,43 @@ public final class ActiveRead {
     return unreadable.contains(partition);
   }
 
-  /** A worker has loaded the partition's records. That holds until this read is parked. */
-  public void onLoaded(PartitionRead partition, Segment segment) {
+  /**
+   * A worker has loaded and checked the partition's records. That holds until this read is parked.
+   *
+   * @param readableEnd the offset at which damage begins, or the largest number
+   */
+  public void onLoaded(PartitionRead partition, SegmentRange range, long readableEnd) {
     if (loaded.isEmpty()) {
       loaded = new HashMap<>();
     }
-    loaded.put(partition, segment);
+    loaded.put(partition, new Loaded(range, readableEnd));
+    if (readableEnd <= partition.fetchOffset()) {
+      onUnreadable(partition.partition());
+    }
   }
 
   public boolean hasLoaded(PartitionRead partition, Segment segment) {
-    return !loaded.isEmpty() && loaded.get(partition) == segment;
+    Loaded found = loaded.isEmpty() ? null : loaded.get(partition);
+    return found != null && found.range.segment() == segment;
+  }
+
+  /**
+   * Whether the slice may be served. What was loaded for this read counts even if another read has
+   * used up its verification.
+   *
+   * @param slice ends before the {@link #readableEnd}
+   */
+  public boolean isVerified(PartitionRead partition, LogSlice slice, long nowMs) {
+    if (slice.length() == 0 || !hasLoaded(partition, slice.segment().orElseThrow())) {
+      return slice.isVerified(nowMs);
+    }
+    return slice.from(loaded.get(partition).range.to()).isVerified(nowMs);
+  }
+
+  /** See {@link #onLoaded}. */
+  public long readableEnd(PartitionRead partition) {
+    Loaded found = loaded.isEmpty() ? null : loaded.get(partition);
+    return found == null ? Long.MAX_VALUE : found.readableEnd;
   }
 
   /** Only the first {@code count} partitions of the request may return records. */

@@ -8,6 +8,7 @@ import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardAborts;
+import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.log.tier.Uploader;
 import io.gofka.log.tier.format.PieceMeta;
@@ -31,13 +32,14 @@ public final class BucketTier implements ShardTier {
   public BucketTier(
       PartitionTable table,
       Loop loop,
+      ShardFailures failures,
       TransferThrottles throttles,
       ShardAborts aborts,
       Uploader uploader,
       RandomGenerator random,
       Consumer<ShardPartition> onConfirmed) {
     this.uploader = uploader;
-    this.uploads = new ShardUploads(table, loop, throttles, aborts, uploader, random);
+    this.uploads = new ShardUploads(table, loop, failures, throttles, aborts, uploader, random);
     this.confirmations =
         new ShardConfirmations(table, loop, onConfirmed, uploads, uploader, random);
     this.reads = new ShardRemoteReads(table, loop, uploads::of);

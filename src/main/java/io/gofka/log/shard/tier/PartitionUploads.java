@@ -272,6 +272,9 @@ final class PartitionUploads {
   }
 
   private void onFailure(Throwable cause) {
+    if (cause instanceof IOException) {
+      uploads.onUnreadable(partition);
+    }
     if (TierObjects.isLost(cause)) {
       answer(() -> rules.onLost(cause.getMessage(), loop.nowMs()));
     } else {
@@ -318,7 +321,7 @@ final class PartitionUploads {
       return cause.getMessage();
     }
     if (cause instanceof IOException) {
-      return "The log in %s can't be read; make another replica the leader: %s"
+      return "The log in %s can't be read; see `gofka doctor`: %s"
           .formatted(partition.directoryName(), cause.getMessage());
     }
     if (isCurrent()) {

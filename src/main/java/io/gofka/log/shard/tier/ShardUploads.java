@@ -7,6 +7,7 @@ import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardAborts;
+import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.log.tier.Uploader;
 import io.gofka.platform.bus.Loop;
@@ -36,6 +37,7 @@ final class ShardUploads {
 
   private final PartitionTable table;
   private final Loop loop;
+  private final ShardFailures failures;
   private final TransferThrottles throttles;
   private final ShardAborts aborts;
   private final Uploader tier;
@@ -50,16 +52,23 @@ final class ShardUploads {
   ShardUploads(
       PartitionTable table,
       Loop loop,
+      ShardFailures failures,
       TransferThrottles throttles,
       ShardAborts aborts,
       Uploader tier,
       RandomGenerator random) {
     this.table = table;
     this.loop = loop;
+    this.failures = failures;
     this.throttles = throttles;
     this.aborts = aborts;
     this.tier = tier;
     this.random = random;
+  }
+
+  /** An upload could not read the local log. */
+  void onUnreadable(ShardPartition partition) {
+    failures.onSuspicion(partition);
   }
 
   void logLoss(TopicIdPartition id, String sentence) {

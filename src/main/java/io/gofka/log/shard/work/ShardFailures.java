@@ -1,13 +1,17 @@
 package io.gofka.log.shard.work;
 
 import io.gofka.common.Loggers;
+import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 
@@ -31,8 +35,14 @@ public final class ShardFailures {
 
     void onOffline(ShardPartition partition);
 
-    /** The partition is offline, because its log is too damaged to open. */
-    void onDamaged(ShardPartition partition);
+    /** The partition is offline, because its log is too damaged to open or to repair. */
+    void onDamaged(ShardPartition partition, SetAsideReason reason);
+
+    /** See {@link ShardFailures#onDamage}. */
+    void onDamagedRanges(ShardPartition partition, Segment segment, List<OffsetRange> ranges);
+
+    /** See {@link ShardFailures#onSuspicion}. */
+    void onSuspicion(ShardPartition partition);
   }
 
   private final Loop loop;
@@ -71,20 +81,40 @@ public final class ShardFailures {
     listener.onWritesRefused(partition);
   }
 
-  /**
-   * A read has failed. Nothing was changed, so reads continue; only with a {@link
-   * LogCorruptException} the partition goes offline.
-   */
+  /** A read has failed. Nothing was changed, so everything else continues. */
   public void onReadFailure(ShardPartition partition, Throwable failure) {
-    if (failure instanceof LogCorruptException) {
-      takeOffline(partition, failure.getMessage(), Optional.empty());
-    } else if (partition.isOpen() && partition.mustLogReadFailure(loop.nowMs())) {
+    if (partition.isOpen() && partition.mustLogReadFailure(loop.nowMs())) {
       LOG.error(
           "{}: a read in {} has failed: {}",
           partition.id(),
           partition.directoryName(),
           failure.toString());
     }
+    if (failure instanceof LogCorruptException) {
+      onSuspicion(partition);
+    }
+  }
+
+  /**
+   * A worker has checked a segment, which may no longer be part of the log.
+   *
+   * @param ranges what is damaged or unreadable; usually nothing
+   */
+  public void onDamage(ShardPartition partition, Segment segment, List<OffsetRange> ranges) {
+    if (!ranges.isEmpty()) {
+      listener.onDamagedRanges(partition, segment, ranges);
+    }
+  }
+
+  /** Work on the log has failed, perhaps because of damage at an unknown place. */
+  public void onSuspicion(ShardPartition partition) {
+    listener.onSuspicion(partition);
+  }
+
+  /** The log has to be set aside and copied again. Nothing may be writing to it. */
+  public void onBeyondRepair(ShardPartition partition, String why) {
+    takeOffline(partition, why, Optional.empty());
+    listener.onDamaged(partition, SetAsideReason.UNREPAIRED);
   }
 
   /** After an unexpected exception the state of the log is uncertain, in memory and on disk. */
@@ -98,7 +128,7 @@ public final class ShardFailures {
       onBug(partition, failure);
     } else if (failure instanceof LogCorruptException) {
       takeOffline(partition, failure.getMessage(), Optional.empty());
-      listener.onDamaged(partition);
+      listener.onDamaged(partition, SetAsideReason.DAMAGED);
     } else if (partition.state() == LogState.OPENING) {
       becomeUnopened(partition, failure);
       listener.onUnopened(partition);

@@ -18,6 +18,9 @@ public record ShardPools(Pool ordered, Pool reads, Pool writes) {
   /** Deletes files. A large file takes long, so no other work waits for this thread. */
   public static final Pool REMOVAL = Pool.background("log-removal", 1);
 
+  /** Writes damaged segments anew. */
+  public static final Pool REPAIR = Pool.parallel("log-repair", 2);
+
   /**
    * Syncs of several partitions at the same time share the commits of the file system's journal: on
    * ext4 with 16 files, one thread reached 2,500 syncs a second, 4 threads 10,000, and 8 threads no

@@ -83,10 +83,14 @@ final class CachedShard {
 
   TopicIdPartition fill(String topic, int batches) {
     TopicIdPartition partition = fixture.create(topic, Map.of());
+    fill(partition, batches);
+    return partition;
+  }
+
+  void fill(TopicIdPartition partition, int batches) {
     for (int i = 0; i < batches; i++) {
       assertEquals(ErrorCode.NONE, fixture.errorOfAppend(partition, VALUE));
     }
-    return partition;
   }
 
   /** Empties the page cache a minute after the last append. */

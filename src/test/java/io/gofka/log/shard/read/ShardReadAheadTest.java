@@ -85,8 +85,9 @@ class ShardReadAheadTest {
     }
     fetchTwice(partition);
     shard.host.runAll();
-    assertEquals(LogState.OFFLINE, shard.fixture.state(partition));
-    ReadResult result = shard.fetch(List.of(CachedShard.read(partition, 20)), MIB).get(0);
+    assertEquals(29, shard.fetch(partition, 20));
+    assertEquals(40, shard.fetch(partition, 30));
+    ReadResult result = shard.fetch(List.of(CachedShard.read(partition, 29)), MIB).get(0);
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, result.error());
   }
 
@@ -101,11 +102,11 @@ class ShardReadAheadTest {
   }
 
   @Test
-  void readAheadEndsAtRecordsThatAreInThePageCache() {
-    shard.consume(partition, 0, BATCHES);
-    shard.resetCounts();
-    shard.consume(partition, 0, BATCHES);
-    assertEquals(0, shard.counts.bytesReadByWorkers);
+  void readAheadEndsAtRecordsThatWereJustWritten() {
+    shard.fill(partition, 60);
+    shard.consume(partition, 0, BATCHES + 60);
+    long read = shard.counts.bytesReadByWorkers;
+    assertTrue(read < (BATCHES + 45L) * BATCH_BYTES, read + " bytes are read");
   }
 
   @Test

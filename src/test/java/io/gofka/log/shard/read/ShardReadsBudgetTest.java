@@ -58,14 +58,26 @@ class ShardReadsBudgetTest {
   }
 
   @Test
-  void recordsInThePageCacheNeedNoWorker() {
+  void recordsThatWereJustWrittenNeedNoWorker() {
+    TopicIdPartition partition = shard.fill("topic", 80);
+    int tasksBefore = shard.host.workerTasks();
+    int fetches = shard.consume(partition, 0, 80);
+    assertEquals(tasksBefore, shard.host.workerTasks());
+    assertEquals(0, shard.counts.residenceChecks);
+    assertAtMost(2L * fetches, shard.counts.readsOnLoop, "reads of headers");
+  }
+
+  @Test
+  void olderRecordsInThePageCacheAreVerifiedOnceForEachConsumer() {
     TopicIdPartition partition = shard.fill("topic", BATCHES);
     shard.host.elapse(60_000);
-    int tasksBefore = shard.host.workerTasks();
-    int fetches = shard.consume(partition, 0, BATCHES);
-    assertEquals(tasksBefore, shard.host.workerTasks());
-    assertAtMost(fetches, shard.counts.residenceChecks, "checks of the page cache");
-    assertAtMost(2L * fetches, shard.counts.readsOnLoop, "reads of headers");
+    for (int consumer = 0; consumer < 2; consumer++) {
+      shard.resetCounts();
+      shard.consume(partition, 0, BATCHES);
+      assertTrue(shard.counts.bytesReadByWorkers >= BYTES);
+      assertAtMost(BYTES + BYTES / 100, shard.counts.bytesReadByWorkers, "bytes read");
+      assertAtMost(2, shard.counts.fetchesThatWaited, "fetches have waited");
+    }
   }
 
   @Test

@@ -1,0 +1,71 @@
+package io.gofka.log.message;
+
+import io.gofka.common.TopicIdPartition;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+
+/**
+ * Asks a replica for batches that are damaged on the asking replica.
+ *
+ * @param endOffset the offset after the last damaged batch
+ * @param emptiesAborted whether batches of aborted transactions must come without their records.
+ *     The asking log may have compacted such records away, and forgotten their transaction.
+ */
+public record CopyBatches(
+    TopicIdPartition partition, long startOffset, long endOffset, boolean emptiesAborted) {
+
+  /** A copy ends after about so many bytes. */
+  public static final int USUAL_BYTES = 1 << 20;
+
+  /** A larger batch is not copied, because it wouldn't fit into a message between nodes. */
+  public static final int MAX_BYTES = 16 << 20;
+
+  public CopyBatches {
+    if (startOffset < 0 || endOffset <= startOffset) {
+      throw new IllegalArgumentException("no offsets from " + startOffset + " to " + endOffset);
+    }
+  }
+
+  /**
+   * All batches that the replica has between two offsets, verified.
+   *
+   * @param startOffset later than asked if the replica has deleted the first records; earlier
+   *     batches may be included
+   * @param endOffset earlier than asked if the copy is full, or the next batch is damaged or
+   *     missing; then it may be the start offset
+   * @param batches on the heap; they need no release
+   * @param leaderEpoch of the offset before {@link #provenEndOffset}; -1 if the replica lacks it
+   */
+  public record Copy(
+      long startOffset, long endOffset, ByteBuf batches, int leaderEpoch, Source source) {
+
+    /** The replica has none of the batches. */
+    public static Copy none(long offset, Source source) {
+      return new Copy(offset, offset, Unpooled.EMPTY_BUFFER, -1, source);
+    }
+
+    /** The copy is right for a log that has the same history up to this offset. */
+    public long provenEndOffset() {
+      return source.provenEndOffset(endOffset);
+    }
+  }
+
+  /**
+   * The state of the answering log. The offsets are those of its {@code CleanerCheckpoint}.
+   *
+   * @param isDamaged whether the log has known damage anywhere
+   */
+  public record Source(
+      long cleanOffset, long expiredEndOffset, long replacingEndOffset, boolean isDamaged) {
+    public static final Source UNCOMPACTED = new Source(0, 0, 0, false);
+
+    public Source withDamage(boolean now) {
+      return new Source(cleanOffset, expiredEndOffset, replacingEndOffset, now);
+    }
+
+    /** See {@link Copy#provenEndOffset}. */
+    public long provenEndOffset(long copyEndOffset) {
+      return Math.max(copyEndOffset, replacingEndOffset);
+    }
+  }
+}

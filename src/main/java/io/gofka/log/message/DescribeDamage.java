@@ -1,0 +1,63 @@
+package io.gofka.log.message;
+
+import io.gofka.common.TopicIdPartition;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks a shard which of its records are damaged, and how far its scrubs are. Needs no disk.
+ *
+ * @param topic empty for all topics
+ */
+public record DescribeDamage(Optional<String> topic) {
+  /** A report has at most this many entries in each list. */
+  public static final int MAX_LISTED = 1_000;
+
+  /**
+   * @param waitingLogs logs whose scrub was asked for with {@link ScrubLogs}, and hasn't ended
+   * @param waitingBytes what these scrubs have yet to read
+   * @param damagedLogs all logs with damage, also those beyond {@link #MAX_LISTED}
+   * @param damage the ranges that aren't repaired yet, by partition and offset
+   * @param unscrubbed logs that are offline, or whose last scrub has failed
+   */
+  public record Report(
+      int waitingLogs,
+      long waitingBytes,
+      Counts counts,
+      int damagedLogs,
+      List<Damage> damage,
+      List<Unscrubbed> unscrubbed) {}
+
+  /**
+   * Since the broker's start.
+   *
+   * @param scrubbedBytes read by all scrubs
+   * @param foundRanges damaged ranges that a read or a scrub has found
+   * @param repairedRanges damaged ranges that were replaced by good copies
+   */
+  public record Counts(long scrubbedBytes, long foundRanges, long repairedRanges) {
+    public static final Counts NONE = new Counts(0, 0, 0);
+
+    public Counts plus(Counts other) {
+      return new Counts(
+          scrubbedBytes + other.scrubbedBytes,
+          foundRanges + other.foundRanges,
+          repairedRanges + other.repairedRanges);
+    }
+  }
+
+  /**
+   * Records that this replica can't serve.
+   *
+   * @param endOffset the offset after the last damaged record
+   * @param problem why the log's last repair has failed, as a sentence; empty during the first
+   *     attempt. The broker keeps trying.
+   */
+  public record Damage(
+      TopicIdPartition partition, long startOffset, long endOffset, Optional<String> problem) {}
+
+  /**
+   * @param problem a sentence
+   */
+  public record Unscrubbed(TopicIdPartition partition, String problem) {}
+}

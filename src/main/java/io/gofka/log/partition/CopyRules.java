@@ -1,0 +1,77 @@
+package io.gofka.log.partition;
+
+import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.message.CopyBatches.Source;
+
+/**
+ * Decides whether a log may take another replica's batches in place of damaged batches, although
+ * each replica compacts on its own. For one repair, on the thread of the log's owner.
+ *
+ * <p>A mixture of two compacted logs has the right value for each key if three rules hold:
+ *
+ * <ol>
+ *   <li>This log has the records because of which the other log has removed records.
+ *   <li>If the copy may lack expired tombstones or markers, this log is compacted as far as the
+ *       other log. Otherwise it could keep a value without its tombstone, or a transaction's
+ *       records without their marker.
+ *   <li>If tombstones or markers may have expired in this log from the damage on, the other log is
+ *       compacted as far as this log. Otherwise the copy could bring such records back.
+ * </ol>
+ *
+ * <p>Logs that were never compacted pass the last two rules, and the first proves that they have
+ * the same history.
+ */
+public final class CopyRules {
+  private final PartitionLog log;
+  private long cleanOffset;
+  private Removals taken = Removals.NONE;
+
+  public CopyRules(PartitionLog log) {
+    this.log = log;
+    this.cleanOffset = log.compaction().firstDirtyOffset();
+  }
+
+  /** Where the copy may lack tombstones or markers; 0 if it has them all. */
+  public static long expiredEndOffset(long startOffset, Copy copy) {
+    long end = Math.min(copy.source().expiredEndOffset(), copy.endOffset());
+    return end > startOffset ? end : 0;
+  }
+
+  /**
+   * @param startOffset the first damaged offset
+   */
+  public boolean allow(long startOffset, Copy copy) {
+    long proven = copy.provenEndOffset();
+    long expiredEnd = expiredEndOffset(startOffset, copy);
+    Source other = copy.source();
+    Removals own = log.compaction().removals();
+    return proven <= log.logEndOffset()
+        && copy.leaderEpoch() != LeaderEpochs.NONE
+        && copy.leaderEpoch() == log.epochAt(proven - 1)
+        && (expiredEnd == 0 || cleanOffset >= Math.max(expiredEnd, other.replacingEndOffset()))
+        && (own.expiredEndOffset() <= startOffset
+            || other.cleanOffset() >= Math.max(own.expiredEndOffset(), own.replacingEndOffset()));
+  }
+
+  /** The repair has taken a copy that may differ from the damaged batches. */
+  public void onTaken(long startOffset, Copy copy) {
+    // The copy may have values that this log had removed. The next round removes them again.
+    cleanOffset = Math.min(cleanOffset, Math.max(startOffset, copy.source().cleanOffset()));
+    long replacingEnd = copy.source().replacingEndOffset();
+    taken =
+        taken.and(
+            new Removals(
+                expiredEndOffset(startOffset, copy),
+                replacingEnd > startOffset ? replacingEnd : 0));
+  }
+
+  /** Below it, the repaired log has each key at most once. */
+  long cleanOffset() {
+    return cleanOffset;
+  }
+
+  /** What the taken copies may lack. */
+  public Removals removals() {
+    return taken;
+  }
+}

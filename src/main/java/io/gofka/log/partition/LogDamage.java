@@ -1,0 +1,227 @@
+package io.gofka.log.partition;
+
+import io.gofka.log.disk.DiskTask;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.disk.Stamp;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentCheck;
+import io.gofka.log.segment.Span;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The damaged ranges of a log that wait for a repair, and how far its scrub is. Part of {@link
+ * PartitionLog}, on its thread. Reads don't rely on these ranges, since they verify what they
+ * return. So a lost or outdated file only delays a repair, or causes a needless repair.
+ *
+ * <p>{@code scrub-state} has {@link #scrubbedAtMs}, {@link #scrubOffset}, and then the start and
+ * end offset of each range: 8 bytes each, with a stamp.
+ */
+public final class LogDamage {
+  /** Beyond this number, the last two ranges are joined. */
+  static final int MAX_RANGES = 1_000;
+
+  private static final int PAIR_BYTES = 2 * Long.BYTES;
+  private static final int MAX_FILE_BYTES = (MAX_RANGES + 2) * PAIR_BYTES;
+
+  private final PartitionLog log;
+  private final Disk disk;
+  // Ascending, and not adjacent.
+  private List<OffsetRange> stored = List.of();
+  private long scrubbedAtMs;
+  private long scrubOffset;
+
+  LogDamage(PartitionLog log, Disk disk) {
+    this.log = log;
+    this.disk = disk;
+  }
+
+  /** Reads the file, before the log is used; for a worker. */
+  void restore() throws IOException {
+    Optional<ByteBuffer> content =
+        disk.readStart(LogFiles.in(log.folder(), LogFiles.SCRUB_STATE), MAX_FILE_BYTES)
+            .flatMap(file -> Stamp.fromBinary(log.partition(), LogFiles.SCRUB_STATE, file))
+            .filter(bytes -> bytes.length >= PAIR_BYTES && bytes.length % PAIR_BYTES == 0)
+            .map(ByteBuffer::wrap);
+    if (content.isEmpty()) {
+      return;
+    }
+    ByteBuffer in = content.get();
+    scrubbedAtMs = in.getLong();
+    scrubOffset = in.getLong();
+    stored = new ArrayList<>();
+    while (in.hasRemaining()) {
+      stored.add(new OffsetRange(in.getLong(), in.getLong()));
+    }
+    stored = ranges(); // Later records may get the offsets of records that were truncated.
+  }
+
+  private void store() {
+    ByteBuffer out = ByteBuffer.allocate((stored.size() + 1) * PAIR_BYTES);
+    out.putLong(scrubbedAtMs).putLong(scrubOffset);
+    stored.forEach(range -> out.putLong(range.startOffset()).putLong(range.endOffset()));
+    byte[] file = Stamp.binary(log.partition(), LogFiles.SCRUB_STATE, out.array());
+    log.addDiskTask(() -> disk.replace(LogFiles.in(log.folder(), LogFiles.SCRUB_STATE), file));
+  }
+
+  // ---- damaged ranges
+
+  /** Ascending, without records that were deleted since. */
+  public List<OffsetRange> ranges() {
+    return stored.isEmpty() ? List.of() : within(log.logStartOffset(), log.batchesEndOffset());
+  }
+
+  public boolean isEmpty() {
+    return ranges().isEmpty();
+  }
+
+  private List<OffsetRange> within(long startOffset, long endOffset) {
+    List<OffsetRange> found = new ArrayList<>();
+    for (OffsetRange range : stored) {
+      long start = Math.max(range.startOffset(), startOffset);
+      long end = Math.min(range.endOffset(), endOffset);
+      if (start < end) {
+        found.add(new OffsetRange(start, end));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Notes damage, and issues the disk task that stores it.
+   *
+   * @return the ranges that were not known yet
+   */
+  public List<OffsetRange> add(List<OffsetRange> found) {
+    List<OffsetRange> added = new ArrayList<>();
+    for (OffsetRange range : found) {
+      if (range.endOffset() > log.logStartOffset() && !isKnown(range)) {
+        insert(range);
+        added.add(range);
+      }
+    }
+    if (!added.isEmpty()) {
+      store();
+    }
+    return added;
+  }
+
+  private boolean isKnown(OffsetRange range) {
+    long start = Math.max(range.startOffset(), log.logStartOffset());
+    return stored.stream()
+        .anyMatch(each -> each.startOffset() <= start && range.endOffset() <= each.endOffset());
+  }
+
+  private void insert(OffsetRange range) {
+    long start = range.startOffset();
+    long end = range.endOffset();
+    for (OffsetRange each : stored) {
+      if (each.startOffset() <= range.endOffset() && range.startOffset() <= each.endOffset()) {
+        start = Math.min(start, each.startOffset());
+        end = Math.max(end, each.endOffset());
+      }
+    }
+    replace(start, end, List.of(new OffsetRange(start, end)));
+  }
+
+  private void replace(long startOffset, long endOffset, List<OffsetRange> between) {
+    List<OffsetRange> next = within(log.logStartOffset(), startOffset);
+    next.addAll(between);
+    next.addAll(within(endOffset, Long.MAX_VALUE));
+    if (next.size() > MAX_RANGES) {
+      long lastEnd = next.remove(MAX_RANGES).endOffset();
+      next.set(MAX_RANGES - 1, new OffsetRange(next.get(MAX_RANGES - 1).startOffset(), lastEnd));
+    }
+    stored = next;
+  }
+
+  /**
+   * These offsets were written anew. Issues the disk task that stores that.
+   *
+   * @return the ranges that are repaired by that
+   */
+  public List<OffsetRange> remove(OffsetRange repaired) {
+    List<OffsetRange> removed = within(repaired.startOffset(), repaired.endOffset());
+    replace(repaired.startOffset(), repaired.endOffset(), List.of());
+    store();
+    return removed;
+  }
+
+  // ---- truncation
+
+  /**
+   * The segment that a truncation at this offset cuts and scans. The scan would take damage for the
+   * log's end, and drop the committed records behind it.
+   */
+  private Optional<Segment> cutBy(long offset) {
+    return offset <= log.logStartOffset() || offset >= log.logEndOffset()
+        ? Optional.empty()
+        : log.segments().stream()
+            .filter(segment -> segment.baseOffset() < offset)
+            .reduce((earlier, later) -> later)
+            .filter(segment -> segment.sizeBytes() > 0);
+  }
+
+  /** Whether a truncation at this offset has to wait for a repair. */
+  public boolean preventsTruncationTo(long offset) {
+    return !stored.isEmpty()
+        && cutBy(offset).filter(cut -> !within(cut.baseOffset(), offset).isEmpty()).isPresent();
+  }
+
+  /**
+   * To be run before a truncation at this offset. It throws {@link DamagedRangesException} if the
+   * truncation has to wait for a repair.
+   */
+  public DiskTask checkBeforeTruncationTo(long offset) {
+    Optional<SegmentCheck> cut = cutBy(offset).map(log.reader()::check);
+    return () -> {
+      if (cut.isPresent()) {
+        requireIntactBefore(cut.get(), offset);
+      }
+    };
+  }
+
+  private void requireIntactBefore(SegmentCheck check, long offset) throws IOException {
+    Segment segment = check.segment();
+    try (DiskFile file = disk.open(segment.path())) {
+      var kept = new OffsetRange(segment.baseOffset(), offset);
+      List<OffsetRange> damage =
+          Span.damageOf(check.run(file, kept, Integer.MAX_VALUE)).stream()
+              .filter(range -> range.startOffset() < offset)
+              .toList();
+      if (!damage.isEmpty()) {
+        throw new DamagedRangesException(segment, damage);
+      }
+    }
+  }
+
+  // ---- the scrub
+
+  /** When the last complete scrub ended, by the wall clock; 0 for never. */
+  public long scrubbedAtMs() {
+    return scrubbedAtMs;
+  }
+
+  /** Where an interrupted scrub continues; 0 if there is none. */
+  public long scrubOffset() {
+    return scrubOffset;
+  }
+
+  /** Issues the disk task that stores the progress. */
+  public void onScrubbedUpTo(long offset) {
+    scrubOffset = offset;
+    store();
+  }
+
+  /** The same for the end of a scrub. */
+  public void onScrubbed(long timestampMs) {
+    scrubbedAtMs = timestampMs;
+    onScrubbedUpTo(0);
+  }
+}

@@ -1,0 +1,274 @@
+package io.gofka.log.partition;
+
+import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.partition.LogCleaning.Cleaned;
+import io.gofka.log.partition.LogCleaning.Replaced;
+import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.segment.HeaderHash;
+import io.gofka.log.segment.IndexFile.Indexed;
+import io.gofka.log.segment.LogSlice;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentCheck;
+import io.gofka.log.segment.SegmentScan;
+import io.gofka.log.segment.SegmentScan.Part;
+import io.gofka.log.segment.Span;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Writes a damaged segment anew: its intact batches from its own file, and the damaged batches from
+ * good copies. A new file avoids bad sectors, and a crash leaves either the old or the new segment.
+ *
+ * <p>The log's owner creates the rewrite while compaction and retention leave the segment alone.
+ * One worker at a time then calls {@link #copyIntact} and {@link #fill} until {@link #isAtEnd}, and
+ * {@link #complete}. The owner calls {@link #install}, or a worker {@link #discard}; then {@link
+ * #close}.
+ */
+public final class SegmentRewrite {
+  private static final int STEP_BYTES = 4 << 20;
+  private static final int BUFFER_BYTES = 256 << 10;
+
+  private final PartitionLog log;
+  private final SegmentCheck check;
+  private final CleanedSegment.Target target;
+  private final String path;
+  private final long nextBaseOffset;
+  private final AbortedLoad abortedLoad;
+  private final DiskFile file;
+  // Checked, and not written yet.
+  private final Deque<Span> spans = new ArrayDeque<>();
+  private Optional<CleanedSegment> output = Optional.empty();
+  private Optional<Indexed> old = Optional.empty();
+  private List<AbortedTransaction> aborted = List.of();
+  // Everything below it is written.
+  private long offset;
+
+  /** What {@link #fill} has made of a copy. */
+  public enum Filled {
+    /** The copy has the very batches that were damaged. */
+    SAME,
+    /** The copy may have other batches, because compaction has reached another state. */
+    EQUIVALENT,
+    REFUSED
+  }
+
+  SegmentRewrite(PartitionLog log, Disk disk, Segment segment, AbortedLoad abortedLoad)
+      throws IOException {
+    this.log = log;
+    this.check = log.reader().check(segment);
+    this.target =
+        new CleanedSegment.Target(
+            disk,
+            log.folder(),
+            log.partition(),
+            segment.baseOffset(),
+            log.config().indexIntervalBytes());
+    this.path = segment.path();
+    this.nextBaseOffset = log.compaction().nextBaseOffset(LogCompaction.shape(segment));
+    this.abortedLoad = abortedLoad;
+    this.offset = segment.baseOffset();
+    this.file = segment.file().retain();
+  }
+
+  /** The offsets up to the next segment. */
+  public OffsetRange offsets() {
+    return new OffsetRange(target.baseOffset(), nextBaseOffset);
+  }
+
+  public boolean isAtEnd() {
+    return offset >= check.summary().endOffset();
+  }
+
+  /**
+   * Copies a few megabytes.
+   *
+   * @return the damaged offsets at which it has stopped
+   */
+  public Optional<OffsetRange> copyIntact() throws IOException {
+    if (output.isEmpty()) {
+      old = Optional.of(check.indexed(file));
+      aborted = abortedLoad.load(target.baseOffset());
+      output =
+          Optional.of(
+              new CleanedSegment(target, target.create(), Unpooled.buffer(BUFFER_BYTES), n -> {}));
+    }
+    if (spans.isEmpty() && !isAtEnd()) {
+      var rest = new OffsetRange(offset, check.summary().endOffset());
+      spans.addAll(check.run(file, rest, STEP_BYTES));
+    }
+    while (!spans.isEmpty() && spans.element().isIntact()) {
+      Span span = spans.remove();
+      span.read(file, path, output.get()::add);
+      offset = span.offsets().endOffset();
+    }
+    return spans.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new OffsetRange(offset, spans.element().offsets().endOffset()));
+  }
+
+  /**
+   * Adds a copy of the beginning of the damaged offsets.
+   *
+   * @param mayDiffer whether the copy may be taken even if it has other batches, see {@link
+   *     CopyRules}
+   */
+  public Filled fill(Copy copy, boolean mayDiffer) throws IOException {
+    Span span = spans.element();
+    Optional<List<RecordBatch>> batches = batchesOf(copy, span);
+    if (batches.isEmpty()) {
+      return Filled.REFUSED;
+    }
+    boolean isSame = isSame(span, copy, batches.get());
+    if (!isSame && !(mayDiffer && hasAbortMarkers(copy, batches.get()))) {
+      return Filled.REFUSED;
+    }
+    for (RecordBatch batch : batches.get()) {
+      output.orElseThrow().add(batch);
+    }
+    offset = copy.endOffset();
+    if (offset == span.offsets().endOffset()) {
+      spans.remove();
+    }
+    return isSame ? Filled.SAME : Filled.EQUIVALENT;
+  }
+
+  /** Empty unless the copy has valid batches that continue the new segment. */
+  private Optional<List<RecordBatch>> batchesOf(Copy copy, Span span) {
+    if (copy.endOffset() <= offset || copy.endOffset() > span.offsets().endOffset()) {
+      return Optional.empty();
+    }
+    ByteBuf bytes = copy.batches();
+    List<RecordBatch> batches = new ArrayList<>();
+    long nextOffset = offset;
+    int position = bytes.readerIndex();
+    while (bytes.writerIndex() - position >= RecordBatch.HEADER_BYTES) {
+      RecordBatch batch = new RecordBatch(bytes, position);
+      if (batch.magic() != RecordBatch.MAGIC
+          || batch.sizeInBytes() < RecordBatch.HEADER_BYTES
+          || batch.sizeInBytes() > bytes.writerIndex() - position
+          || !batch.crcMatches()
+          || batch.baseOffset() < nextOffset
+          || batch.nextOffset() > copy.endOffset()) {
+        return Optional.empty();
+      }
+      batches.add(batch);
+      nextOffset = batch.nextOffset();
+      position += batch.sizeInBytes();
+    }
+    return position == bytes.writerIndex() ? Optional.of(batches) : Optional.empty();
+  }
+
+  /**
+   * The index proves the headers. It can't prove the records, since compaction may leave different
+   * records of equal size. But of each damaged batch, either the CRC or the rest is usually intact.
+   */
+  private boolean isSame(Span span, Copy copy, List<RecordBatch> batches) {
+    int length = span.to() - span.from();
+    int hash = span.hashBefore();
+    for (RecordBatch batch : batches) {
+      hash = HeaderHash.next(hash, batch);
+    }
+    if (offset != span.offsets().startOffset()
+        || copy.endOffset() != span.offsets().endOffset()
+        || copy.batches().readableBytes() != length
+        || hash != span.hashAfter()) {
+      return false;
+    }
+    ByteBuf damaged;
+    try {
+      damaged = LogSlice.read(file, span.from(), length, PooledByteBufAllocator.DEFAULT);
+    } catch (IOException unreadable) {
+      return false;
+    }
+    try {
+      int start = copy.batches().readerIndex();
+      return batches.stream().allMatch(batch -> matches(batch, damaged, batch.start() - start));
+    } finally {
+      damaged.release();
+    }
+  }
+
+  private static boolean matches(RecordBatch good, ByteBuf damaged, int position) {
+    int covered = good.sizeInBytes() - RecordBatch.ATTRIBUTES_AT;
+    return new RecordBatch(damaged, position).crc() == good.crc()
+        || damaged
+            .slice(position + RecordBatch.ATTRIBUTES_AT, covered)
+            .equals(good.bytes().slice(good.start() + RecordBatch.ATTRIBUTES_AT, covered));
+  }
+
+  /**
+   * Consumers skip the records of an aborted transaction's producer until they see the marker. So
+   * the marker must stay as long as this segment lists the transaction.
+   */
+  private boolean hasAbortMarkers(Copy copy, List<RecordBatch> batches) {
+    Set<Long> markers =
+        batches.stream()
+            .filter(batch -> batch.isControl() && batch.recordsCount() > 0)
+            .map(RecordBatch::baseOffset)
+            .collect(Collectors.toSet());
+    long from = Math.max(offset, copy.startOffset());
+    return aborted.stream()
+        .map(AbortedTransaction::lastOffset)
+        .filter(marker -> from <= marker && marker < copy.endOffset())
+        .allMatch(markers::contains);
+  }
+
+  /** Makes the new segment durable, and reads it back from the disk. */
+  public Indexed complete() throws IOException {
+    CleanedSegment written = output.orElseThrow();
+    written.complete(nextBaseOffset, aborted);
+    Indexed indexed = written.indexed();
+    try (DiskFile onDisk = target.disk().openUncached(target.path())) {
+      Part all = new Part(0, indexed.summary().sizeBytes());
+      SegmentScan.verify(onDisk, target.partition(), target.baseOffset(), indexed, all);
+    }
+    return indexed;
+  }
+
+  /**
+   * Issues the disk tasks that put the new segment in place.
+   *
+   * @param indexed the result of {@link #complete}
+   * @param rules have seen each {@link Filled#EQUIVALENT} copy
+   */
+  public void install(Indexed indexed, CopyRules rules) throws IOException {
+    boolean hasOtherBatches = indexed.summary().headerHash() != check.summary().headerHash();
+    if (hasOtherBatches
+        && rules.removals().equals(Removals.NONE)
+        && !log.compaction().mayHaveChanged(check.segment())
+        && log.logStartOffset() <= target.baseOffset()) {
+      throw new IOException("the copies differ from what " + path + " had");
+    }
+    // As in compaction, a record goes only when the record that replaces it is durable.
+    log.syncBefore(rules.removals().replacingEndOffset());
+    var replaced = new Replaced(target.baseOffset(), file.retain(), old.orElseThrow(), aborted);
+    var group = List.of(LogCompaction.shape(check.segment()));
+    var cleaned = new Cleaned(group, List.of(replaced), indexed, aborted, rules.removals(), true);
+    log.compaction().replace(cleaned, rules.cleanOffset(), hasOtherBatches ? nextBaseOffset : 0);
+  }
+
+  /** Removes the new segment. */
+  public void discard() throws IOException {
+    if (output.isPresent()) {
+      target.discard();
+    }
+  }
+
+  public void close() {
+    output.ifPresent(CleanedSegment::close);
+    file.release();
+  }
+}

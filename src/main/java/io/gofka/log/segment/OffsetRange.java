@@ -1,0 +1,18 @@
+package io.gofka.log.segment;
+
+/** The offsets from {@code startOffset} to before {@code endOffset}. */
+public record OffsetRange(long startOffset, long endOffset) {
+  public OffsetRange {
+    if (startOffset < 0 || endOffset <= startOffset) {
+      throw new IllegalArgumentException("no offsets from " + startOffset + " to " + endOffset);
+    }
+  }
+
+  /** For messages, which name the last offset instead of the end. */
+  @Override
+  public String toString() {
+    return endOffset - startOffset == 1
+        ? "offset " + startOffset
+        : "offsets " + startOffset + " to " + (endOffset - 1);
+  }
+}

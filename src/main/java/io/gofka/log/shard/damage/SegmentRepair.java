@@ -1,0 +1,274 @@
+package io.gofka.log.shard.damage;
+
+import io.gofka.log.message.CopyBatches;
+import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.message.CopyBatches.Source;
+import io.gofka.log.partition.CopyRules;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.partition.SegmentRewrite;
+import io.gofka.log.partition.SegmentRewrite.Filled;
+import io.gofka.log.segment.IndexFile.Indexed;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.cleaning.SegmentHolds;
+import io.gofka.log.shard.cleaning.SegmentHolds.Hold;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardPools;
+import io.gofka.log.shard.work.ShardWork;
+import io.gofka.platform.bus.Loop;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+
+/**
+ * One attempt to repair one segment: controls the steps of its {@link SegmentRewrite}, and asks the
+ * sources for each damaged range. The segment is replaced only if all its damage is repaired.
+ */
+final class SegmentRepair {
+  /** How an attempt has ended. */
+  sealed interface Outcome {}
+
+  record Repaired(OffsetRange offsets) implements Outcome {}
+
+  /** The log was needed for something else. */
+  record Interrupted() implements Outcome {}
+
+  record Failed(Throwable cause) implements Outcome {}
+
+  /**
+   * No source has a usable copy of the beginning of a range.
+   *
+   * @param silent the sources that didn't answer
+   * @param undamaged the sources that have answered, and know of no damage in their log
+   * @param unfitting the sources that have the offsets, but with another history or compaction
+   */
+  record Uncopied(
+      OffsetRange range, Set<Integer> silent, Set<Integer> undamaged, Set<Integer> unfitting)
+      implements Outcome {}
+
+  /** The parts of the shard that a repair uses. */
+  record Parts(
+      Loop loop, ShardWork work, ShardFailures failures, SegmentHolds holds, CopySources sources) {}
+
+  private final Parts parts;
+  private final ShardPartition partition;
+  private final PartitionLog log;
+  private final Segment segment;
+  private final SegmentRewrite rewrite;
+  private final CopyRules rules;
+  private final Consumer<Outcome> ended;
+  private final Hold hold;
+  private boolean isAsking;
+
+  /** Holds the log's segments until {@code ended} is called. */
+  SegmentRepair(Parts parts, ShardPartition partition, Segment segment, Consumer<Outcome> ended)
+      throws IOException {
+    this.parts = parts;
+    this.partition = partition;
+    this.log = partition.log();
+    this.segment = segment;
+    this.rewrite = log.compaction().rewrite(segment);
+    this.rules = new CopyRules(log);
+    this.ended = ended;
+    this.hold = parts.holds.hold(partition, () -> parts.loop.soon(this::stopAsking));
+  }
+
+  /**
+   * @param uncopied the range at which the last attempt has failed. The segment is written only if
+   *     a source offers that range now.
+   */
+  void start(Optional<OffsetRange> uncopied) {
+    uncopied
+        .filter(range -> range.endOffset() > log.logStartOffset())
+        .ifPresentOrElse(range -> new Search(range, this::probe).askNext(), this::copyIntact);
+  }
+
+  private void probe(Search search, Copy copy, boolean mayDiffer) {
+    if (mayDiffer || copy.endOffset() == search.range.endOffset()) {
+      copyIntact();
+    } else {
+      search.onUnfitting();
+    }
+  }
+
+  private void copyIntact() {
+    if (rewrite.isAtEnd()) {
+      onWorker(rewrite::complete, this::install);
+    } else {
+      onWorker(
+          rewrite::copyIntact, damage -> damage.ifPresentOrElse(this::onDamage, this::copyIntact));
+    }
+  }
+
+  private void onDamage(OffsetRange range) {
+    parts.failures.onDamage(partition, segment, List.of(range));
+    long end = range.endOffset();
+    if (end > log.logStartOffset()) {
+      new Search(range, this::fill).askNext();
+    } else { // The records are deleted anyway.
+      var nothing = new Copy(end, end, Unpooled.EMPTY_BUFFER, -1, Source.UNCOMPACTED);
+      onWorker(() -> rewrite.fill(nothing, true), filled -> copyIntact());
+    }
+  }
+
+  private void fill(Search search, Copy copy, boolean mayDiffer) {
+    onWorker(
+        () -> rewrite.fill(copy, mayDiffer),
+        filled -> {
+          if (filled == Filled.REFUSED) {
+            search.onUnfitting();
+            return;
+          }
+          if (filled == Filled.EQUIVALENT) {
+            rules.onTaken(search.range.startOffset(), copy);
+          }
+          copyIntact();
+        });
+  }
+
+  private void install(Indexed indexed) {
+    if (!parts.holds.tryExpire(partition, rules.removals().expiredEndOffset())) {
+      discard(new Interrupted());
+      return;
+    }
+    try {
+      rewrite.install(indexed, rules);
+    } catch (IOException failure) {
+      discard(new Failed(failure));
+      return;
+    }
+    parts.work.runDiskTasks(
+        partition,
+        () -> end(new Repaired(rewrite.offsets())),
+        () -> {
+          if (log.compaction().isSwapping()) {
+            // The swap is completed when the disk works again.
+            parts.loop.soon(() -> end(new Interrupted()));
+          } else {
+            discard(new Interrupted());
+          }
+        });
+  }
+
+  private <T> void onWorker(Callable<T> step, Consumer<T> done) {
+    parts.loop.work(
+        ShardPools.REPAIR,
+        step,
+        result -> {
+          if (hold.mustEnd()) {
+            discard(new Interrupted());
+          } else {
+            done.accept(result);
+          }
+        },
+        failure -> discard(hold.mustEnd() ? new Interrupted() : new Failed(failure)));
+  }
+
+  /** A truncation or the stop must not wait for a source. */
+  private void stopAsking() {
+    if (isAsking) {
+      isAsking = false;
+      discard(new Interrupted());
+    }
+  }
+
+  /** The next start removes a file that can't be removed now. */
+  private void discard(Outcome outcome) {
+    parts.loop.work(
+        ShardPools.REPAIR,
+        () -> {
+          rewrite.discard();
+          return true;
+        },
+        discarded -> end(outcome),
+        failure -> end(outcome));
+  }
+
+  private void end(Outcome outcome) {
+    rewrite.close();
+    ended.accept(outcome);
+    parts.holds.release(hold);
+  }
+
+  /** Gets a copy that begins at the right offset. */
+  private interface CopyHandler {
+    void onCopy(Search search, Copy copy, boolean mayDiffer);
+  }
+
+  /** Asks one source after the other for the beginning of a range. */
+  private final class Search {
+    private final OffsetRange range;
+    private final CopyHandler handler;
+    private final Iterator<Integer> remaining;
+    private final SortedSet<Integer> silent = new TreeSet<>();
+    private final SortedSet<Integer> undamaged = new TreeSet<>();
+    private final SortedSet<Integer> unfitting = new TreeSet<>();
+    private int source;
+
+    Search(OffsetRange range, CopyHandler handler) {
+      this.range = range;
+      this.handler = handler;
+      this.remaining = parts.sources.of(partition, range.startOffset()).iterator();
+    }
+
+    void askNext() {
+      if (!remaining.hasNext()) {
+        discard(new Uncopied(range, silent, undamaged, unfitting));
+        return;
+      }
+      source = remaining.next();
+      isAsking = true;
+      var request =
+          new CopyBatches(partition.id(), range.startOffset(), range.endOffset(), isCompacted());
+      parts.sources.ask(source, partition, request, this::onAnswer);
+    }
+
+    private boolean isCompacted() {
+      return log.compaction().removals().replacingEndOffset() > range.startOffset();
+    }
+
+    private void onAnswer(Optional<Copy> answer) {
+      if (hold.mustEnd()) {
+        stopAsking();
+        return;
+      }
+      isAsking = false;
+      if (answer.isEmpty()) {
+        silent.add(source);
+        askNext();
+        return;
+      }
+      Copy copy = answer.get();
+      if (!copy.source().isDamaged()) {
+        undamaged.add(source);
+      }
+      if (copy.endOffset() > Math.max(copy.startOffset(), range.startOffset())
+          && copy.startOffset() <= Math.max(range.startOffset(), log.logStartOffset())) {
+        handler.onCopy(this, copy, mayDiffer(copy));
+      } else {
+        askNext();
+      }
+    }
+
+    private boolean mayDiffer(Copy copy) {
+      long start = range.startOffset();
+      // The bucket doesn't tell how its records were compacted.
+      return !(source == CopySources.BUCKET && isCompacted())
+          && rules.allow(start, copy)
+          && !SegmentHolds.isReplicatingBelow(partition, CopyRules.expiredEndOffset(start, copy));
+    }
+
+    void onUnfitting() {
+      unfitting.add(source);
+      askNext();
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.gofka.log.shard.damage;
+
+import io.gofka.log.message.CopyBatches;
+import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.message.CopyBatches.Source;
+import io.gofka.log.partition.LeaderEpochs;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.partition.Removals;
+import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentCheck;
+import io.gofka.log.segment.Span;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardAborts;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardWork;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.BatchThinning;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Gives other replicas the batches that they need for a repair. Any readable replica answers,
+ * whatever its role: the asking replica checks that both have the same history.
+ */
+public final class ShardCopies {
+  /** A replica that can't tell must not pass for a replica without damage. */
+  private static final Source UNREADABLE = new Source(0, 0, 0, true);
+
+  private final PartitionTable table;
+  private final ShardWork work;
+  private final ShardFailures failures;
+  private final ShardAborts aborts;
+
+  ShardCopies(PartitionTable table, ShardWork work, ShardFailures failures, ShardAborts aborts) {
+    this.table = table;
+    this.work = work;
+    this.failures = failures;
+    this.aborts = aborts;
+  }
+
+  public void copy(CopyBatches request, Consumer<Copy> reply) {
+    Optional<ShardPartition> found = table.partition(request.partition()).filter(this::isReadable);
+    if (found.isEmpty()) {
+      reply.accept(Copy.none(request.startOffset(), UNREADABLE));
+    } else if (request.emptiesAborted()) {
+      long offset = Math.max(request.startOffset(), found.get().log().logStartOffset());
+      aborts.load(found.get(), offset, () -> read(found.get(), request, reply));
+    } else {
+      read(found.get(), request, reply);
+    }
+  }
+
+  private boolean isReadable(ShardPartition partition) {
+    return table.isReadable(partition) && !partition.isBeingTruncated();
+  }
+
+  private void read(ShardPartition partition, CopyBatches request, Consumer<Copy> reply) {
+    Runnable refuse = () -> reply.accept(Copy.none(request.startOffset(), UNREADABLE));
+    if (!isReadable(partition)) {
+      refuse.run();
+      return;
+    }
+    PartitionLog log = partition.log();
+    // Before the read: a later state could claim a compaction that the bytes haven't had.
+    Source source = sourceOf(log);
+    // Batches below the log start help as long as they exist, but some may be missing.
+    long first = Math.max(request.startOffset(), log.segments().get(0).baseOffset());
+    long start = Math.max(first, log.logStartOffset());
+    long available = request.emptiesAborted() ? log.lastStableOffset() : log.batchesEndOffset();
+    long end = Math.min(request.endOffset(), available);
+    if (end <= start) {
+      reply.accept(Copy.none(request.startOffset(), source));
+      return;
+    }
+    Segment segment = log.reader().segmentFor(start);
+    if (segment.baseOffset() >= end || segment.sizeBytes() == 0) {
+      reply.accept(copyOf(log, start, end, Unpooled.EMPTY_BUFFER, source));
+      return;
+    }
+    var offsets = new OffsetRange(first, Math.min(end, segment.endOffset()));
+    if (request.emptiesAborted()
+        && !log.reader().abortsToLoad(start, offsets.endOffset()).isEmpty()) {
+      refuse.run();
+      return;
+    }
+    List<AbortedTransaction> aborted =
+        request.emptiesAborted() ? log.reader().aborted(start, offsets.endOffset()) : List.of();
+    Reading reading;
+    try {
+      reading = new Reading(log.reader().check(segment), segment.file().retain(), offsets, aborted);
+    } catch (IOException failure) {
+      failures.onReadFailure(partition, failure);
+      refuse.run();
+      return;
+    }
+    work.unordered(
+        partition,
+        reading::run,
+        damage -> {
+          failures.onDamage(partition, segment, damage);
+          if (isReadable(partition) && partition.log() == log) {
+            Source now = source.withDamage(!log.damage().isEmpty());
+            reply.accept(copyOf(log, start, reading.endOffset, reading.batches, now));
+          } else {
+            refuse.run();
+          }
+        },
+        refuse);
+  }
+
+  private static Source sourceOf(PartitionLog log) {
+    Removals removals = log.compaction().removals();
+    return new Source(
+        log.compaction().firstDirtyOffset(),
+        removals.expiredEndOffset(),
+        removals.replacingEndOffset(),
+        !log.damage().isEmpty());
+  }
+
+  private static Copy copyOf(PartitionLog log, long start, long end, ByteBuf bytes, Source source) {
+    long proven = source.provenEndOffset(end);
+    int epoch = proven <= log.logEndOffset() ? log.epochAt(proven - 1) : LeaderEpochs.NONE;
+    return new Copy(start, end, bytes, epoch, source);
+  }
+
+  /** The work of a worker; it releases the file. */
+  private static final class Reading {
+    private final SegmentCheck check;
+    private final DiskFile file;
+    private final OffsetRange offsets;
+    private final List<AbortedTransaction> aborted;
+    private final ByteBuf batches = Unpooled.buffer();
+    private long endOffset;
+
+    Reading(
+        SegmentCheck check, DiskFile file, OffsetRange offsets, List<AbortedTransaction> aborted) {
+      this.check = check;
+      this.file = file;
+      this.offsets = offsets;
+      this.aborted = aborted;
+      this.endOffset = offsets.startOffset();
+    }
+
+    /** Returns the damage that it has met. */
+    List<OffsetRange> run() throws IOException {
+      try (file) {
+        List<Span> spans = check.run(file, offsets, CopyBatches.USUAL_BYTES);
+        Optional<Span> first =
+            spans.stream()
+                .filter(span -> span.offsets().endOffset() > offsets.startOffset())
+                .findFirst()
+                .filter(Span::isIntact);
+        if (first.isPresent()) {
+          endOffset = Math.min(offsets.endOffset(), first.get().offsets().endOffset());
+          first.get().read(file, check.segment().path(), this::add);
+        }
+        return Span.damageOf(spans);
+      }
+    }
+
+    private void add(RecordBatch batch) {
+      if (batch.nextOffset() <= offsets.startOffset() || batch.baseOffset() >= endOffset) {
+        return;
+      }
+      if (batch.nextOffset() > endOffset
+          || batch.sizeInBytes() > CopyBatches.MAX_BYTES - batches.readableBytes()) {
+        endOffset = Math.max(offsets.startOffset(), batch.baseOffset());
+      } else if (isAborted(batch)) {
+        BatchThinning.writeEmpty(batch, batches);
+      } else {
+        batches.writeBytes(batch.bytes(), batch.start(), batch.sizeInBytes());
+      }
+    }
+
+    private boolean isAborted(RecordBatch batch) {
+      return batch.isTransactional()
+          && !batch.isControl()
+          && aborted.stream()
+              .anyMatch(
+                  transaction ->
+                      transaction.producerId() == batch.producerId()
+                          && transaction.firstOffset() <= batch.lastOffset()
+                          && batch.lastOffset() < transaction.lastOffset());
+    }
+  }
+}

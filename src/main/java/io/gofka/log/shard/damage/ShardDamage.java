@@ -1,0 +1,172 @@
+package io.gofka.log.shard.damage;
+
+import io.gofka.common.Loggers;
+import io.gofka.log.message.DescribeDamage;
+import io.gofka.log.message.DescribeDamage.Counts;
+import io.gofka.log.message.DescribeDamage.Damage;
+import io.gofka.log.message.DescribeDamage.Report;
+import io.gofka.log.message.DescribeDamage.Unscrubbed;
+import io.gofka.log.message.ScrubLogs;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.cleaning.SegmentHolds;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.tier.ShardTier;
+import io.gofka.log.shard.work.ShardAborts;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardWork;
+import io.gofka.platform.bus.Loop;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+
+/** Takes a shard's findings of damage to its scrubs and repairs, and reports on both. */
+public final class ShardDamage {
+  private static final Logger LOG = Loggers.of(ShardDamage.class);
+
+  private final PartitionTable table;
+  private final ShardWork work;
+  private final DamageLedger ledger = new DamageLedger();
+  private final ShardScrubs scrubs;
+  private final ShardCopies copies;
+  private final ShardRepairs repairs;
+
+  public ShardDamage(
+      PartitionTable table,
+      Loop loop,
+      ShardWork work,
+      ShardFailures failures,
+      ShardAborts aborts,
+      ShardTier tier,
+      SegmentHolds holds) {
+    this.table = table;
+    this.work = work;
+    this.scrubs = new ShardScrubs(table, loop, work, failures, ledger);
+    this.copies = new ShardCopies(table, work, failures, aborts);
+    var sources = new CopySources(table, loop, tier, copies);
+    var parts = new SegmentRepair.Parts(loop, work, failures, holds, sources);
+    this.repairs = new ShardRepairs(table, parts, ledger);
+  }
+
+  public ShardCopies copies() {
+    return copies;
+  }
+
+  /** The logs are open. */
+  public void start() {
+    repairs.resume();
+  }
+
+  /** Before the logs are closed. */
+  public void stop() {
+    scrubs.storeProgress();
+  }
+
+  public void forget(ShardPartition partition) {
+    scrubs.forget(partition);
+    ledger.forget(partition);
+  }
+
+  // ---- findings
+
+  /** See {@link ShardFailures#onDamage}. */
+  public void onFound(ShardPartition partition, Segment segment, List<OffsetRange> ranges) {
+    if (!table.isReadable(partition) || !partition.log().reader().contains(segment)) {
+      return;
+    }
+    List<OffsetRange> added = partition.log().damage().add(ranges);
+    if (added.isEmpty()) {
+      return;
+    }
+    segment.distrust();
+    work.runDiskTasks(partition);
+    ledger.count(partition, new Counts(0, added.size(), 0));
+    // The first finding tells of the disk, and a dying disk has thousands.
+    if (partition.log().damage().ranges().size() <= added.size()) {
+      LOG.warn(
+          "{}: the disk has damaged {} in {}/{}. Reads of these records fail until they are"
+              + " repaired from another replica; everything else continues",
+          partition.id(),
+          describe(added),
+          partition.directoryName(),
+          segment.path());
+    }
+    scrubs.onDamageFound(partition);
+    repairs.onFound(partition, added.get(0).startOffset());
+  }
+
+  /** See {@link ShardFailures#onSuspicion}. */
+  public void onSuspicion(ShardPartition partition) {
+    scrubs.onSuspicion(partition);
+  }
+
+  static String describe(List<OffsetRange> ranges) {
+    if (ranges.size() <= 1) {
+      return ranges.isEmpty() ? "deleted records" : ranges.get(0).toString();
+    }
+    return ranges.get(0) + " and " + (ranges.size() - 1) + " more ranges";
+  }
+
+  // ---- scrubs
+
+  public void scrub(ScrubLogs request) {
+    partitionsOf(request.topic()).toList().forEach(scrubs::scrubNow);
+  }
+
+  /** To be called at the settings' check interval. */
+  public void scrubDueLogs(ScrubSettings settings) {
+    repairs.resume(); // A log may have been opened late.
+    scrubs.scrubDueLogs(settings);
+  }
+
+  // ---- the report
+
+  public Report describe(DescribeDamage request) {
+    Optional<String> topic = request.topic();
+    List<LogScrub> waiting =
+        scrubs.urgent().stream()
+            .filter(scrub -> scrub.partition().isOpen() && isOf(topic, scrub.partition()))
+            .toList();
+    List<ShardPartition> damaged =
+        partitionsOf(topic)
+            .filter(each -> each.isOpen() && !each.log().damage().isEmpty())
+            .sorted(Comparator.comparing(ShardPartition::id))
+            .toList();
+    return new Report(
+        waiting.size(),
+        waiting.stream().mapToLong(LogScrub::remainingBytes).sum(),
+        topic.isEmpty()
+            ? ledger.total()
+            : partitionsOf(topic).map(ledger::counts).reduce(Counts.NONE, Counts::plus),
+        damaged.size(),
+        damaged.stream().flatMap(this::damageOf).limit(DescribeDamage.MAX_LISTED).toList(),
+        partitionsOf(topic)
+            .flatMap(each -> unscrubbed(each).stream())
+            .sorted(Comparator.comparing(Unscrubbed::partition))
+            .limit(DescribeDamage.MAX_LISTED)
+            .toList());
+  }
+
+  private Stream<Damage> damageOf(ShardPartition partition) {
+    Optional<String> problem = ledger.repairProblem(partition);
+    return partition.log().damage().ranges().stream()
+        .map(range -> new Damage(partition.id(), range.startOffset(), range.endOffset(), problem));
+  }
+
+  private Optional<Unscrubbed> unscrubbed(ShardPartition partition) {
+    String closed = partition.isDown() ? "It is offline." : "It is being opened.";
+    return (partition.isOpen() ? ledger.scrubProblem(partition) : Optional.of(closed))
+        .map(problem -> new Unscrubbed(partition.id(), problem));
+  }
+
+  private Stream<ShardPartition> partitionsOf(Optional<String> topic) {
+    return table.partitions().stream().filter(partition -> isOf(topic, partition));
+  }
+
+  private static boolean isOf(Optional<String> topic, ShardPartition partition) {
+    return topic.isEmpty() || topic.get().equals(partition.id().topic());
+  }
+}

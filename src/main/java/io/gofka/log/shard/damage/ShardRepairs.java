@@ -1,0 +1,282 @@
+package io.gofka.log.shard.damage;
+
+import io.gofka.common.Backoff;
+import io.gofka.common.Loggers;
+import io.gofka.log.message.DescribeDamage.Counts;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.damage.SegmentRepair.Failed;
+import io.gofka.log.shard.damage.SegmentRepair.Outcome;
+import io.gofka.log.shard.damage.SegmentRepair.Parts;
+import io.gofka.log.shard.damage.SegmentRepair.Repaired;
+import io.gofka.log.shard.damage.SegmentRepair.Uncopied;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.bus.Loop;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+
+/**
+ * Decides when the damaged segments of a shard are repaired, one at a time. The segments of a log
+ * take turns, so a segment without a good copy doesn't hold up the others.
+ */
+final class ShardRepairs {
+  private static final Logger LOG = Loggers.of(ShardDamage.class);
+
+  private static final long FIRST_PAUSE_MS = 20;
+  static final long MAX_PAUSE_MS = 30_000;
+
+  /**
+   * A replica is copied again after its repair has lacked a copy for so long, multiplied by its
+   * place among the replicas. So two replicas don't leave the ISR at once.
+   */
+  static final long COPY_AGAIN_MS = 2 * MAX_PAUSE_MS;
+
+  /** The repair of one log. */
+  private static final class Plan {
+    private final ShardPartition partition;
+    private final Backoff backoff = Backoff.withoutJitter(FIRST_PAUSE_MS, MAX_PAUSE_MS);
+    // By the base offset of the segment.
+    private final Map<Long, Lack> lacks = new HashMap<>();
+    // The next attempt is for the first damage from this offset on.
+    private long nextOffset;
+    private long timer = -1;
+
+    Plan(ShardPartition partition) {
+      this.partition = partition;
+    }
+  }
+
+  /** The range for which a segment's last repair had no copy, and since when a copy is lacking. */
+  private record Lack(OffsetRange range, long sinceMs) {}
+
+  private final PartitionTable table;
+  private final Loop loop;
+  private final Parts parts;
+  private final DamageLedger ledger;
+  private final Map<ShardPartition, Plan> plans = new HashMap<>();
+  private final Set<Plan> due = new LinkedHashSet<>();
+  private Optional<Plan> running = Optional.empty();
+
+  ShardRepairs(PartitionTable table, Parts parts, DamageLedger ledger) {
+    this.table = table;
+    this.loop = parts.loop();
+    this.parts = parts;
+    this.ledger = ledger;
+  }
+
+  /** New damage is tried soon, even if older damage has no copy. */
+  void onFound(ShardPartition partition, long offset) {
+    Plan plan = plans.computeIfAbsent(partition, Plan::new);
+    ledger.clearRepairProblem(partition);
+    plan.nextOffset = offset;
+    plan.backoff.reset();
+    if (!due.contains(plan) && !running.equals(Optional.of(plan))) {
+      tryLater(plan);
+    }
+  }
+
+  /** Takes up the damage that logs had when they were opened. */
+  void resume() {
+    for (ShardPartition partition : table.partitions()) {
+      if (isDamaged(partition) && !plans.containsKey(partition)) {
+        onFound(partition, 0);
+      }
+    }
+  }
+
+  private boolean isDamaged(ShardPartition partition) {
+    return table.isReadable(partition) && !partition.log().damage().isEmpty();
+  }
+
+  private void tryLater(Plan plan) {
+    if (plan.timer >= 0) {
+      loop.cancel(plan.timer);
+    }
+    plan.timer =
+        loop.after(
+            plan.backoff.nextMs(),
+            () -> {
+              plan.timer = -1;
+              due.add(plan);
+              proceed();
+            });
+  }
+
+  private void proceed() {
+    if (running.isPresent() || due.isEmpty()) {
+      return;
+    }
+    Plan plan = due.iterator().next();
+    due.remove(plan);
+    running = Optional.of(plan);
+    ShardPartition partition = plan.partition;
+    parts
+        .holds()
+        .afterRelease(
+            partition.id(), () -> partition.appends().whenNotWriting(() -> attempt(plan)));
+  }
+
+  private void attempt(Plan plan) {
+    ShardPartition partition = plan.partition;
+    if (!isDamaged(partition)
+        || !parts.holds().mayHold(partition)
+        || partition.log().compaction().isSwapping()
+        || partition.appends().isWriting()) {
+      endAttempt(plan);
+      return;
+    }
+    PartitionLog log = partition.log();
+    long offset = nextDamagedOffset(plan);
+    Segment segment = log.reader().segmentFor(offset);
+    try {
+      if (segment == log.segments().get(log.segmentCount() - 1)) {
+        log.rollEarly(loop.timestampMs());
+        parts.work().runDiskTasks(partition);
+      }
+      if (segment.endOffset() > log.flushedOffset()
+          || segment == log.segments().get(log.segmentCount() - 1)) {
+        endAttempt(plan);
+        return;
+      }
+      Optional<Lack> lack = Optional.ofNullable(plan.lacks.get(segment.baseOffset()));
+      new SegmentRepair(
+              parts, partition, segment, outcome -> onEnded(plan, segment, offset, outcome))
+          .start(lack.map(Lack::range));
+    } catch (IOException failure) {
+      onEnded(plan, segment, offset, new Failed(failure));
+    }
+  }
+
+  private static long nextDamagedOffset(Plan plan) {
+    List<OffsetRange> ranges = plan.partition.log().damage().ranges();
+    return ranges.stream()
+        .filter(range -> range.endOffset() > plan.nextOffset)
+        .map(range -> Math.max(range.startOffset(), plan.nextOffset))
+        .findFirst()
+        .orElse(ranges.get(0).startOffset());
+  }
+
+  /**
+   * @param offset the damaged offset for which the segment was chosen, perhaps in a gap before it
+   */
+  private void onEnded(Plan plan, Segment segment, long offset, Outcome outcome) {
+    if (table.isReadable(plan.partition)) {
+      if (outcome instanceof Repaired repaired) {
+        long start = Math.min(offset, segment.baseOffset());
+        plan.lacks.remove(segment.baseOffset());
+        onRepaired(plan, new OffsetRange(start, repaired.offsets().endOffset()));
+      } else if (outcome instanceof Uncopied uncopied) {
+        plan.nextOffset = segment.endOffset();
+        onUncopied(plan, segment, uncopied);
+      } else if (outcome instanceof Failed failed) {
+        plan.nextOffset = segment.endOffset();
+        plan.backoff.useLongest(); // An attempt may fill the disk for a moment.
+        report(plan.partition, "Its segment can't be written anew: " + failed.cause() + ".");
+      }
+    }
+    endAttempt(plan);
+  }
+
+  private void onRepaired(Plan plan, OffsetRange written) {
+    ShardPartition partition = plan.partition;
+    PartitionLog log = partition.log();
+    List<OffsetRange> repaired = log.damage().remove(written);
+    log.compaction().failedUntil(Long.MIN_VALUE);
+    parts.work().runDiskTasks(partition);
+    plan.backoff.reset();
+    ledger.count(partition, new Counts(0, 0, repaired.size()));
+    LOG.info("{}: repaired {}", partition.id(), ShardDamage.describe(repaired));
+  }
+
+  private void onUncopied(Plan plan, Segment segment, Uncopied uncopied) {
+    ShardPartition partition = plan.partition;
+    plan.lacks.keySet().removeIf(base -> base < partition.log().segments().get(0).baseOffset());
+    Lack before = plan.lacks.get(segment.baseOffset());
+    long sinceMs = before == null ? loop.nowMs() : before.sinceMs;
+    plan.lacks.put(segment.baseOffset(), new Lack(uncopied.range(), sinceMs));
+    report(partition, problemOf(uncopied));
+    int place = partition.image().replicas().indexOf(table.brokerId()) + 1;
+    if (loop.nowMs() - sinceMs >= place * COPY_AGAIN_MS) {
+      PartitionLog log = partition.log();
+      // In a later turn, when the repair has released the log.
+      loop.soon(
+          () -> partition.appends().whenNotWriting(() -> maybeCopyAgain(partition, log, uncopied)));
+    }
+  }
+
+  private void maybeCopyAgain(ShardPartition partition, PartitionLog log, Uncopied uncopied) {
+    if (parts.holds().mayHold(partition)
+        && partition.log() == log
+        && !partition.appends().isWriting()
+        && isReplaceable(partition, uncopied.undamaged())) {
+      parts
+          .failures()
+          .onBeyondRepair(
+              partition, "no copy of " + uncopied.range() + " fits, so the log is copied again");
+    }
+  }
+
+  /** Whether writes go on without this replica, under a leader that knows of no damage. */
+  private boolean isReplaceable(ShardPartition partition, Set<Integer> undamaged) {
+    PartitionImage state = partition.image();
+    List<Integer> others = state.isr().stream().filter(id -> id != table.brokerId()).toList();
+    if (others.isEmpty()
+        || (others.size() < state.isr().size()
+            && others.size() < partition.config().minInsyncReplicas())) {
+      return false;
+    }
+    return partition.leads()
+        ? undamaged.containsAll(others)
+        : state.hasLeader() && undamaged.contains(state.leader());
+  }
+
+  private static String problemOf(Uncopied uncopied) {
+    return "There is no usable copy of "
+        + uncopied.range()
+        + "."
+        + sentence(" No answer came from %s.", uncopied.silent())
+        + sentence(" Compaction or an election has changed them on %s.", uncopied.unfitting());
+  }
+
+  private static String sentence(String format, Set<Integer> sources) {
+    return sources.isEmpty()
+        ? ""
+        : format.replace(
+            "%s",
+            sources.stream()
+                .map(source -> source == CopySources.BUCKET ? "the bucket" : "broker " + source)
+                .collect(Collectors.joining(" and ")));
+  }
+
+  /** Logs only the first problem, since the segments of a log take turns with theirs. */
+  private void report(ShardPartition partition, String problem) {
+    if (ledger.repairProblem(partition).isEmpty()) {
+      LOG.error(
+          "{}: a repair has failed, and is tried again. {} See `gofka doctor`.",
+          partition.id(),
+          problem);
+    }
+    ledger.onRepairFailed(partition, problem);
+  }
+
+  private void endAttempt(Plan plan) {
+    running = Optional.empty();
+    if (isDamaged(plan.partition)) {
+      tryLater(plan);
+    } else {
+      plans.remove(plan.partition);
+      ledger.clearRepairProblem(plan.partition);
+    }
+    loop.soon(this::proceed);
+  }
+}

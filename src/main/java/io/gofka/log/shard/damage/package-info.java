@@ -1,0 +1,17 @@
+/**
+ * Records that have rotted on the disk: how they are found and repaired. {@link ShardDamage}
+ * connects the parts.
+ *
+ * <ol>
+ *   <li>A read or one of the {@link ShardScrubs} finds damage. Work that only fails, such as
+ *       compaction, starts a scrub of its log. The log stores the damaged offsets.
+ *   <li>The replica keeps its role and its place in the ISR. Reads of the damaged offsets fail, and
+ *       compaction pauses.
+ *   <li>{@link ShardRepairs} starts a {@link SegmentRepair}, which writes the segment anew. It gets
+ *       the damaged batches from the {@link CopySources}: the {@link ShardCopies} of other
+ *       replicas, or the bucket. A damaged replica gives its intact batches too.
+ *   <li>A repair that finds no usable copy is tried again for as long as the damage exists. If the
+ *       leader has no damage, the replica is set aside after a while, and copied again.
+ * </ol>
+ */
+package io.gofka.log.shard.damage;

@@ -1,0 +1,292 @@
+package io.gofka.log.shard.damage;
+
+import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.log.Batches;
+import io.gofka.log.KeyValues;
+import io.gofka.log.message.AppendRecords;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.AppendRecords.PartitionAppend;
+import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.CleanLog;
+import io.gofka.log.partition.Cleanings;
+import io.gofka.log.shard.ManualShardHost;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatchBuilder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two replicas that have compacted differently. A damaged header costs a whole segment here, and
+ * with two replicas neither may leave the ISR to be copied again.
+ */
+class CompactedRepairTest {
+  private static final long RETENTION_MS = 10_000;
+  private static final int HEADER = RecordBatch.MAGIC_AT;
+
+  private RottingShards shards;
+  private int fillers;
+
+  @BeforeEach
+  void start() throws IOException {
+    shards =
+        new RottingShards(
+            2,
+            Map.of(
+                "cleanup.policy", "compact",
+                "index.interval.bytes", "4096",
+                "min.cleanable.dirty.ratio", "0",
+                "delete.retention.ms", String.valueOf(RETENTION_MS)));
+  }
+
+  @AfterEach
+  void stop() {
+    shards.cluster.stop();
+  }
+
+  private static RecordBatchBuilder batch(String key, Optional<String> value) {
+    var builder = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
+    builder.add(ManualShardHost.NOW, Optional.of(Batches.utf8(key)), value.map(Batches::utf8));
+    return builder;
+  }
+
+  private long append(ByteBuf built, Origin origin) {
+    var append = new PartitionAppend(shards.id, Unpooled.copiedBuffer(built));
+    built.release();
+    List<AppendResult> results = new ArrayList<>();
+    var request = new AppendRecords(List.of(append), origin, (short) 1, 1_000);
+    shards.broker(1).shard().appends().append(request, results::addAll);
+    shards.cluster.advance(100);
+    assertEquals(ErrorCode.NONE, results.get(0).error());
+    return results.get(0).baseOffset();
+  }
+
+  private long put(String key, String value) {
+    return append(batch(key, Optional.of(value)).build(), Origin.CLIENT);
+  }
+
+  private long delete(String key) {
+    return append(batch(key, Optional.empty()).build(), Origin.CLIENT);
+  }
+
+  /** Appends a record that no later record replaces. */
+  private long keep() {
+    return put("filler" + fillers++, "x".repeat(300));
+  }
+
+  /** Afterwards, earlier records are in complete segments that are too large to be joined. */
+  private void finishSegment() {
+    int count = shards.log(1).segmentCount();
+    while (shards.log(1).segmentCount() == count) {
+      keep();
+    }
+  }
+
+  private boolean compact(int broker) {
+    var request = new CleanLog(shards.id, Cleanings.UNLIMITED);
+    boolean hasBegun = shards.broker(broker).shard().cleanings().clean(request, ended -> {});
+    while (shards.broker(broker).host().runCleaning()) {
+      shards.cluster.settle();
+    }
+    return hasBegun;
+  }
+
+  private void compactUntilTombstonesExpire(int broker) {
+    assertTrue(compact(broker));
+    // A marker's time begins one round after its records are gone.
+    for (int round = 0; round < 2 && !hasExpired(broker); round++) {
+      shards.cluster.advance(2 * RETENTION_MS);
+      finishSegment();
+      assertTrue(compact(broker));
+    }
+    assertTrue(hasExpired(broker));
+  }
+
+  private boolean hasExpired(int broker) {
+    return shards.log(broker).compaction().removals().expiredEndOffset() > 0;
+  }
+
+  private List<RecordBatch> batches(int broker) throws IOException {
+    ByteBuf all = Unpooled.wrappedBuffer(shards.broker(broker).bytes(shards.id));
+    List<RecordBatch> batches = new ArrayList<>();
+    for (int at = 0; at < all.writerIndex(); at += new RecordBatch(all, at).sizeInBytes()) {
+      batches.add(new RecordBatch(all, at));
+    }
+    return batches;
+  }
+
+  private boolean hasRecordAt(int broker, long offset) throws IOException {
+    return batches(broker).stream()
+        .anyMatch(batch -> batch.baseOffset() == offset && batch.recordsCount() > 0);
+  }
+
+  private void damageAndRepair(int broker, long offset) {
+    shards.flip(broker, offset, HEADER);
+    shards.scrub(broker);
+    assertEquals(1, shards.damage(broker).size());
+    shards.cluster.advance(2_000);
+  }
+
+  private void assertSameTable() throws IOException {
+    shards.assertRepaired();
+    assertEquals(KeyValues.of(batches(1)), KeyValues.of(batches(2)));
+  }
+
+  @Test
+  void compactionFindsDamageAndGoesOnAfterTheRepair() throws IOException {
+    long old = put("key", "old");
+    put("key", "new");
+    finishSegment();
+    shards.flip(2, old, IN_RECORDS);
+
+    assertTrue(compact(2));
+    assertEquals(List.of("0-1"), shards.damage(2));
+    assertFalse(compact(2));
+
+    shards.cluster.advance(2_000);
+    assertTrue(compact(2));
+    assertFalse(hasRecordAt(2, old));
+    assertSameTable();
+  }
+
+  @Test
+  void replicasThatHaveCompactedDifferentlyRepairEachOther() throws IOException {
+    long old = put("key", "old");
+    long first = keep();
+    finishSegment();
+    long replaced = put("other", "old");
+    long second = keep();
+    finishSegment();
+    put("key", "new");
+    put("other", "new");
+    finishSegment();
+    assertTrue(compact(1));
+    shards.flip(1, first, HEADER);
+    shards.flip(2, second, HEADER);
+    shards.scrub(1);
+    shards.scrub(2);
+
+    shards.cluster.advance(2_000);
+
+    assertSameTable();
+    assertFalse(hasRecordAt(2, replaced));
+    assertTrue(hasRecordAt(1, old));
+    assertTrue(compact(1), "the copy is dirty");
+    assertFalse(hasRecordAt(1, old));
+  }
+
+  @Test
+  void valueThatARepairHasBroughtBackGoesBeforeItsTombstone() throws IOException {
+    put("key", "old");
+    long kept = keep();
+    finishSegment();
+    delete("key");
+    finishSegment();
+    assertTrue(compact(1));
+    damageAndRepair(1, kept);
+
+    compactUntilTombstonesExpire(1);
+
+    assertSameTable();
+  }
+
+  @Test
+  void copyWithAValueWhoseTombstoneHasExpiredHereIsRefused() throws IOException {
+    put("key", "old");
+    long kept = keep();
+    finishSegment();
+    delete("key");
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+
+    damageAndRepair(1, kept);
+    assertEquals(1, shards.damage(1).size());
+
+    assertTrue(compact(2));
+    shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
+    assertSameTable();
+  }
+
+  @Test
+  void copyWithoutATombstoneThatIsStillNeededHereIsRefused() {
+    put("key", "old");
+    finishSegment();
+    long tombstone = delete("key");
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+
+    damageAndRepair(2, tombstone);
+
+    String problem = shards.report(2).damage().get(0).problem().orElseThrow();
+    assertTrue(problem.endsWith("has changed them on broker 1."), problem);
+  }
+
+  @Test
+  void copyWithoutACommitMarkerThatIsStillNeededHereIsRefused() {
+    var committed = batch("key", Optional.of("old"));
+    committed.producer(7, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
+    append(committed.build(), Origin.COORDINATOR);
+    finishSegment();
+    long marker =
+        append(
+            Batches.marker(EndTxnMarker.Type.COMMIT, 7, 0, 0, ManualShardHost.NOW), Origin.MARKER);
+    finishSegment();
+    assertTrue(compact(2));
+    put("key", "new");
+    append(batch("next", Optional.of("v")).producer(7, (short) 1, 0).build(), Origin.CLIENT);
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+
+    damageAndRepair(2, marker);
+
+    assertEquals(1, shards.damage(2).size());
+  }
+
+  @Test
+  void identicalBatchIsTakenWhateverHasExpired() throws IOException {
+    put("key", "old");
+    long kept = keep();
+    finishSegment();
+    delete("key");
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+    shards.flip(2, kept, IN_RECORDS);
+    shards.scrub(2);
+
+    shards.cluster.advance(2_000);
+
+    assertSameTable();
+  }
+
+  @Test
+  void abortedRecordsThatCompactionHasRemovedDontComeBack() throws IOException {
+    var aborted = batch("key", Optional.of("aborted"));
+    aborted.producer(7, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
+    long offset = append(aborted.build(), Origin.COORDINATOR);
+    long kept = keep();
+    finishSegment();
+    append(Batches.marker(EndTxnMarker.Type.ABORT, 7, 0, 0, ManualShardHost.NOW), Origin.MARKER);
+    finishSegment();
+    assertTrue(compact(1));
+    assertFalse(hasRecordAt(1, offset));
+
+    damageAndRepair(1, kept);
+
+    assertFalse(hasRecordAt(1, offset));
+    assertSameTable();
+  }
+}

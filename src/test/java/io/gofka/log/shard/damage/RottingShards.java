@@ -1,0 +1,188 @@
+package io.gofka.log.shard.damage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.DescribeDamage;
+import io.gofka.log.message.DescribeDamage.Report;
+import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadRecords.IsolationLevel;
+import io.gofka.log.message.ReadRecords.PartitionRead;
+import io.gofka.log.message.ReadResult;
+import io.gofka.log.message.ScrubLogs;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.ReplicatedShards;
+import io.gofka.log.shard.ReplicatedShards.Broker;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A partition on all brokers, led by broker 1, whose bytes a test can damage. */
+final class RottingShards {
+  /** Within a batch, a byte that only the CRC protects. */
+  static final int IN_RECORDS = RecordBatch.HEADER_BYTES + 3;
+
+  final ReplicatedShards cluster;
+  final TopicIdPartition id;
+  private final int brokers;
+  private long nextReadId;
+
+  RottingShards(int brokers, Map<String, String> settings) throws IOException {
+    this.brokers = brokers;
+    cluster = new ReplicatedShards(brokers);
+    cluster.start();
+    var all =
+        new HashMap<>(Map.of("internal.segment.bytes", "1000", "index.interval.bytes", "300"));
+    all.put("min.insync.replicas", brokers == 1 ? "1" : "2");
+    all.putAll(settings);
+    cluster.configure("t", all);
+    id = cluster.lead("t", 1, 1, IntStream.rangeClosed(1, brokers).boxed().toArray(Integer[]::new));
+    connect();
+  }
+
+  void connect() {
+    for (int one = 1; one <= brokers; one++) {
+      for (int other = one + 1; other <= brokers; other++) {
+        cluster.connect(one, other);
+      }
+    }
+    cluster.advance(100);
+  }
+
+  void isolate(int broker) {
+    IntStream.rangeClosed(1, brokers)
+        .filter(other -> other != broker)
+        .forEach(other -> cluster.cut(broker, other));
+  }
+
+  Broker broker(int id) {
+    return cluster.broker(id);
+  }
+
+  PartitionLog log(int broker) {
+    return broker(broker).log(id);
+  }
+
+  /** Appends batches of one record. */
+  void append(int count) {
+    for (int i = 0; i < count; i++) {
+      var answer = cluster.append(id, 1, "v" + (100 + i));
+      cluster.settle();
+      assertEquals(ErrorCode.NONE, answer.get(0).error());
+    }
+  }
+
+  /** Afterwards no record counts as just written. */
+  void age() {
+    cluster.advance(20_000);
+  }
+
+  void flip(int broker, long offset, int byteOfBatch) {
+    broker(broker).disk().flip(segment(broker, offset).path(), at(broker, offset) + byteOfBatch, 0);
+  }
+
+  void makeUnreadable(int broker, long offset) {
+    broker(broker).disk().makeUnreadable(segment(broker, offset).path(), at(broker, offset));
+  }
+
+  private Segment segment(int broker, long offset) {
+    return log(broker).reader().segmentFor(offset);
+  }
+
+  int batchBytes(long offset) {
+    return new RecordBatch(written(1, offset), at(1, offset)).sizeInBytes();
+  }
+
+  private ByteBuf written(int broker, long offset) {
+    return Unpooled.wrappedBuffer(broker(broker).disk().content(segment(broker, offset).path()));
+  }
+
+  private int at(int broker, long offset) {
+    ByteBuf bytes = written(broker, offset);
+    var batch = new RecordBatch(bytes, 0);
+    while (batch.lastOffset() < offset) {
+      batch = new RecordBatch(bytes, batch.start() + batch.sizeInBytes());
+    }
+    assertTrue(batch.baseOffset() <= offset, "broker " + broker + " has no offset " + offset);
+    return batch.start();
+  }
+
+  /** What a consumer has got until the end or an error. */
+  record Consumed(ByteBuf bytes, long nextOffset, ErrorCode error) {
+    byte[] array() {
+      return ByteBufUtil.getBytes(bytes);
+    }
+  }
+
+  /** Reads from the leader. No time passes, so no repair begins. */
+  Consumed consume(long fromOffset) {
+    Broker leader = broker(cluster.state(id).leader());
+    ByteBuf all = Unpooled.buffer();
+    long offset = fromOffset;
+    while (offset < leader.log(id).highWatermark()) {
+      var request =
+          new ReadRecords(
+              nextReadId++,
+              List.of(new PartitionRead(id, offset, 500, -1, -1)),
+              1,
+              500,
+              0,
+              IsolationLevel.READ_UNCOMMITTED,
+              ReadRecords.Form.BUFFER);
+      List<ReadResult> results = new ArrayList<>();
+      leader.shard().reads().read(request, results::addAll);
+      cluster.work();
+      ReadResult result = results.get(0);
+      if (result.error() != ErrorCode.NONE) {
+        return new Consumed(all, offset, result.error());
+      }
+      int from = all.writerIndex();
+      all.writeBytes((ByteBuf) result.records().part());
+      result.records().release();
+      assertTrue(all.writerIndex() > from, "nothing at offset " + offset);
+      for (int at = from; at < all.writerIndex(); at += new RecordBatch(all, at).sizeInBytes()) {
+        offset = new RecordBatch(all, at).nextOffset();
+      }
+    }
+    return new Consumed(all, offset, ErrorCode.NONE);
+  }
+
+  void scrub(int broker) {
+    broker(broker).shard().damage().scrub(new ScrubLogs(Optional.of("t")));
+    cluster.settle();
+    assertEquals(0, report(broker).waitingLogs());
+  }
+
+  Report report(int broker) {
+    return broker(broker).shard().damage().describe(new DescribeDamage(Optional.empty()));
+  }
+
+  /** Start and end offset of each range. */
+  List<String> damage(int broker) {
+    return report(broker).damage().stream()
+        .map(range -> range.startOffset() + "-" + range.endOffset())
+        .toList();
+  }
+
+  /** A scrub of every replica finds nothing, and no file has damage. */
+  void assertRepaired() {
+    for (int broker = 1; broker <= brokers; broker++) {
+      scrub(broker);
+      assertEquals(List.of(), report(broker).damage(), "broker " + broker);
+      for (Segment segment : log(broker).segments()) {
+        assertTrue(!broker(broker).disk().hasRot(segment.path()), segment.path());
+      }
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.gofka.simulation;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * One seed of a cluster with {@link RottingDisks} among its other faults. Consumers and followers
+ * get no false byte, and in the end all damage is repaired.
+ */
+final class DamageSimulation {
+  /** Records must grow old before they can rot. */
+  private static final int FAULT_PHASES = 3;
+
+  /** Covers a replica that is copied again. */
+  private static final long REPAIR_MICROS = 300 * World.SECONDS;
+
+  /** Covers the longest pause between two attempts. */
+  private static final long ATTEMPT_MICROS = 40 * World.SECONDS;
+
+  private DamageSimulation() {}
+
+  /**
+   * @param isStuck whether some damage had no copy that fits the state of its compaction
+   */
+  record Result(
+      long seed,
+      long hash,
+      int strikes,
+      boolean isStuck,
+      Optional<Violation> violation,
+      String trace)
+      implements SeedResult {}
+
+  static Result run(long seed, boolean tracing) {
+    return run(seed, tracing, false);
+  }
+
+  /**
+   * Tombstones expire here before other replicas have compacted, so a repair may find no copy that
+   * fits. The disk then recovers. No repair may change the value of a key.
+   */
+  static Result runCompacted(long seed, boolean tracing) {
+    return run(seed, tracing, true);
+  }
+
+  private static Result run(long seed, boolean tracing, boolean isCompacted) {
+    var random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 59);
+    FaultMix mix = FaultMix.ofReplication(random, 1, isCompacted ? 1 : FAULT_PHASES);
+    World world = new World(seed, tracing, 3_000_000);
+    Cluster cluster =
+        isCompacted
+            ? new Cluster(world, mix, CompactionWorkload::new)
+            : new Cluster(world, mix, SmallSegments::new);
+    var rot = new RottingDisks((ReplicationWorkload) cluster.workload());
+    Optional<Violation> violation = Optional.empty();
+    boolean isStuck = false;
+    try {
+      isStuck = run(cluster, rot, isCompacted);
+    } catch (Violation found) {
+      violation = Optional.of(found);
+    } catch (RuntimeException thrown) {
+      violation = Optional.of(new Violation("simulation doesn't throw", thrown.toString(), thrown));
+    }
+    String trace = world.tracing() ? mix + "\n" + world.lastTrace() : "";
+    return new Result(seed, world.hash(), rot.strikes(), isStuck, violation, trace);
+  }
+
+  private static boolean run(Cluster cluster, RottingDisks rot, boolean isCompacted) {
+    World world = cluster.world();
+    ReplicationWorkload workload = (ReplicationWorkload) cluster.workload();
+    Nemesis nemesis = new Nemesis(cluster);
+    Liveness liveness = new Liveness(cluster);
+    cluster.nodes().forEach(SimulatedNode::start);
+    workload.start();
+    nemesis.start();
+    if (!workload.mayLoseLastCopies()) {
+      rot.start();
+    }
+    world.runUntil(cluster.mix().faultPhaseMicros());
+    world.trace("=== heal");
+    nemesis.stop();
+    liveness.healAll();
+    liveness.requireProgress("after healing");
+    world.runUntil(world.nowMicros() + 2 * workload.lagTimeMaxMs() * World.MILLIS);
+    workload.dataClients().stop();
+    workload.groupClients().stop();
+    boolean isStuck = isCompacted && !rot.awaitRepairs(ATTEMPT_MICROS);
+    if (isStuck) {
+      rot.end();
+    }
+    if (!rot.awaitRepairs(REPAIR_MICROS)) {
+      throw new Violation("all damage is repaired", rot.damage().toString());
+    }
+    liveness.requireConvergence("after the repairs");
+    rot.requireReadable();
+    workload.requireEqualLogs();
+    return isStuck;
+  }
+
+  /** Most records are in complete segments, which have an index. */
+  private static final class SmallSegments extends ReplicationWorkload {
+    SmallSegments(Cluster cluster) {
+      super(cluster);
+    }
+
+    @Override
+    Map<String, String> topicConfigs() {
+      var configs = new HashMap<>(super.topicConfigs());
+      configs.put("internal.segment.bytes", "3000");
+      configs.put("index.interval.bytes", "500");
+      return configs;
+    }
+  }
+}

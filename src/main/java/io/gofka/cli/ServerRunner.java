@@ -1,6 +1,7 @@
 package io.gofka.cli;
 
 import io.gofka.chaos.demo.PortTakenException;
+import io.gofka.common.FileDescriptors;
 import io.gofka.common.HeapShare;
 import io.gofka.common.Loggers;
 import io.gofka.node.CodecWarning;
@@ -125,6 +126,7 @@ public final class ServerRunner {
     config.notes().forEach(log::warn);
     MemoryLimit.OF_PROCESS.warning(HeapShare.HEAP_BYTES).ifPresent(log::warn);
     if (config.server().isBroker()) {
+      FileDescriptors.ofProcess().warning().ifPresent(log::warn);
       CodecWarning.find().ifPresent(log::warn);
     }
     config.interpretations().forEach(log::info);

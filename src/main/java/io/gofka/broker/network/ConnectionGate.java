@@ -9,6 +9,7 @@ import io.gofka.broker.network.ConnectionQuota.Queued;
 import io.gofka.broker.network.ConnectionQuota.Refused;
 import io.gofka.broker.network.ConnectionQuota.RoomWanted;
 import io.gofka.common.Clock;
+import io.gofka.common.FileDescriptors;
 import io.gofka.common.Loggers;
 import io.gofka.platform.quota.ClientQuotas;
 import io.netty.channel.Channel;
@@ -77,6 +78,7 @@ public final class ConnectionGate {
   private final Map<String, Set<Channel>> pausedAcceptors = new HashMap<>();
   private final Set<Server> servers = new LinkedHashSet<>();
   private final LogLimiter queues = new LogLimiter(LOG);
+  private ConnectionLimits limits = ConnectionLimits.NONE;
 
   /**
    * A gate that admits all connections until {@link #limit} is called.
@@ -95,8 +97,12 @@ public final class ConnectionGate {
   }
 
   /** Sets other limits, which also hold for connections that are waiting. */
-  public void limit(ConnectionLimits limits) {
-    perform(() -> quota.onLimits(limits));
+  public void limit(ConnectionLimits changed) {
+    perform(
+        () -> {
+          limits = changed;
+          return quota.onLimits(changed);
+        });
   }
 
   /** The id of another connection, unique in the process. */
@@ -202,12 +208,27 @@ public final class ConnectionGate {
     if (!pausedAcceptors.containsKey(listener)) {
       queues.info(
           Clock.SYSTEM.nowMs(),
-          "New connections to listener {} wait until others close: max.connections or the same of"
-              + " this listener is reached",
-          listener);
+          "New connections to listener {} wait until others close: {}",
+          listener,
+          reachedLimit(listener));
+    } else if (isLimitedByFiles(listener)) {
+      queued.refuse(reachedLimit(listener)); // It was accepted in a burst, and takes a spare file.
     }
     pausedAcceptors.computeIfAbsent(listener, first -> new HashSet<>()).add(queued.acceptor());
     queued.acceptor().config().setAutoRead(false);
+  }
+
+  private boolean isLimitedByFiles(String listener) {
+    return Math.min(limits.maxConnections(), limits.maxFor(listener))
+        == FileDescriptors.ofProcess().maxConnections();
+  }
+
+  private String reachedLimit(String listener) {
+    FileDescriptors files = FileDescriptors.ofProcess();
+    return isLimitedByFiles(listener)
+        ? "the limit of %s open files allows only %s connections"
+            .formatted(files.limit(), files.maxConnections())
+        : "max.connections or the same of this listener is reached";
   }
 
   private void accept(String listener) {

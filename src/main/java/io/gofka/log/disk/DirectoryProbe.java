@@ -26,13 +26,18 @@ public final class DirectoryProbe {
    */
   public record Verdict(Optional<IOException> failure, boolean broken, boolean takesSmallFiles) {}
 
-  public static Verdict verdict(Disk disk, String name) {
+  /** Empty if the process has too many open files to test the directory. */
+  public static Optional<Verdict> verdict(Disk disk, String name) {
     try {
       run(disk, name);
-      return new Verdict(Optional.empty(), false, true);
+      return Optional.of(new Verdict(Optional.empty(), false, true));
     } catch (IOException failure) {
+      if (disk.lacksFileDescriptors()) {
+        return Optional.empty();
+      }
       boolean broken = !disk.refusesWrites(PROBE_BYTES);
-      return new Verdict(Optional.of(failure), broken, !broken && takesSmallFiles(disk, name));
+      return Optional.of(
+          new Verdict(Optional.of(failure), broken, !broken && takesSmallFiles(disk, name)));
     }
   }
 

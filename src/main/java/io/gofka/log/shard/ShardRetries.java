@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.Backoff;
 import io.gofka.common.Loggers;
+import io.gofka.common.WarningInterval;
 import io.gofka.log.disk.DirectoryProbe;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
@@ -45,6 +46,8 @@ public final class ShardRetries {
    */
   public static final long STOP_AFTER_MS = 60_000;
 
+  private static final long SHORTAGE_WARNING_MS = 60_000;
+
   private static final String PROBE_FILE = ".probe-";
 
   /** With the name of a segment file, the test gets no more space than records do. */
@@ -63,6 +66,7 @@ public final class ShardRetries {
   private final DirectoryAnnouncements announcements;
   private final Set<ShardPartition> failed = new LinkedHashSet<>();
   private final Backoff backoff = Backoff.withoutJitter(FIRST_TRIAL_MS, MAX_TRIAL_MS);
+  private final WarningInterval shortageWarnings = new WarningInterval(SHORTAGE_WARNING_MS);
   private long servedAgainAtMs;
   private boolean trialDue;
   private int outstanding;
@@ -133,24 +137,38 @@ public final class ShardRetries {
     work.inOrder(
         () -> DirectoryProbe.verdict(directory.disk(), probeFile()),
         verdict -> {
-          if (verdict.failure().isPresent()) {
-            onUnusable(directory, verdict.failure().get(), verdict.broken());
-            if (!verdict.broken()) {
-              tidying.onFull(directory);
-            }
-            if (verdict.takesSmallFiles()) {
-              tryWithoutRoom(inIt);
-            }
-          } else {
-            onUsable(directory);
-            inIt.forEach(this::tryAgain);
-          }
+          verdict.ifPresentOrElse(
+              found -> onTested(directory, found, inIt), () -> onUntested(directory));
           triedOne();
         },
         bug -> {
           onUnusable(directory, bug, true);
           triedOne();
         });
+  }
+
+  private void onTested(
+      LogDirectory directory, DirectoryProbe.Verdict verdict, List<ShardPartition> inIt) {
+    if (verdict.failure().isPresent()) {
+      onUnusable(directory, verdict.failure().get(), verdict.broken());
+      if (!verdict.broken()) {
+        tidying.onFull(directory);
+      }
+      if (verdict.takesSmallFiles()) {
+        tryWithoutRoom(inIt);
+      }
+    } else {
+      onUsable(directory);
+      inIt.forEach(this::tryAgain);
+    }
+  }
+
+  private void onUntested(LogDirectory directory) {
+    if (shortageWarnings.tryBegin(loop.nowMs())) {
+      LOG.warn(
+          "The process has too many open files, so partitions in {} wait until files or connections are closed. Raise its limit on open files",
+          directory.name());
+    }
   }
 
   private String probeFile() {

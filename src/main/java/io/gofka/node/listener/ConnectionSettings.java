@@ -5,6 +5,7 @@ import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTIONS_PER_IP;
 import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES;
 
 import io.gofka.broker.network.ConnectionLimits;
+import io.gofka.common.FileDescriptors;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import java.net.InetAddress;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The connection limits of a configuration. */
+/** The connection limits of a configuration, within the limit on open files. */
 public final class ConnectionSettings {
   private ConnectionSettings() {}
 
@@ -26,12 +27,14 @@ public final class ConnectionSettings {
    */
   public static ConnectionLimits limits(BrokerConfig config, List<Listener> listeners)
       throws UnknownHostException {
+    int maxOfProcess = FileDescriptors.ofProcess().maxConnections();
     Map<String, Integer> perListener = new TreeMap<>();
     for (Listener listener : listeners) {
-      perListener.put(listener.name(), config.maxConnectionsOf(listener.name()));
+      perListener.put(
+          listener.name(), Math.min(config.maxConnectionsOf(listener.name()), maxOfProcess));
     }
     return new ConnectionLimits(
-        config.get(MAX_CONNECTIONS),
+        Math.min(config.get(MAX_CONNECTIONS), maxOfProcess),
         perListener,
         config.get(MAX_CONNECTIONS_PER_IP),
         resolve(config.get(MAX_CONNECTIONS_PER_IP_OVERRIDES)),

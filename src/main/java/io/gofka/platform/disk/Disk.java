@@ -139,6 +139,11 @@ public interface Disk {
     return false;
   }
 
+  /** Whether the process has too many open files. A failure then says nothing about the disk. */
+  default boolean lacksFileDescriptors() {
+    return false;
+  }
+
   /**
    * Whether the disk is full or nearly full, so that deleted files should be removed at once.
    * Accesses the disk, so it must not be called on an event loop.

@@ -1,5 +1,6 @@
 package io.gofka.platform.disk;
 
+import io.gofka.common.FileDescriptors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -443,6 +444,11 @@ public final class FileDisk implements Disk {
     } catch (IOException unknown) {
       return false; // The disk doesn't answer this either.
     }
+  }
+
+  @Override
+  public boolean lacksFileDescriptors() {
+    return FileDescriptors.areUsedUp();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.gofka.platform.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -47,6 +48,10 @@ public final class FileReserve {
   private static final long FULL_BYTES = 128 * 1024;
 
   private final Optional<Path> file;
+
+  /** Present with the file. Kept, because each search for it needs a file descriptor. */
+  private final Optional<FileStore> store;
+
   private volatile boolean used;
 
   /** An operation on the disk; it may be run twice. */
@@ -54,13 +59,14 @@ public final class FileReserve {
     T run() throws IOException;
   }
 
-  private FileReserve(Optional<Path> file) {
+  private FileReserve(Optional<Path> file, Optional<FileStore> store) {
     this.file = file;
+    this.store = store;
   }
 
   /** No reserve: writes fail when the disk is full. */
   public static FileReserve none() {
-    return new FileReserve(Optional.empty());
+    return new FileReserve(Optional.empty(), Optional.empty());
   }
 
   /**
@@ -69,12 +75,13 @@ public final class FileReserve {
    * their size have no reserve, because it could not be determined when they have space again.
    */
   public static FileReserve in(Path directory) {
-    if (!tellsSize(directory)) {
+    Optional<FileStore> store = storeWithSize(directory);
+    if (store.isEmpty()) {
       return none();
     }
     Path file = directory.resolve(NAME);
-    FileReserve reserve = new FileReserve(Optional.of(file));
-    reserve.used = !isThere(file) && !hasRoom(file);
+    FileReserve reserve = new FileReserve(Optional.of(file), store);
+    reserve.used = !reserve.isThere(file) && !reserve.hasRoom();
     return reserve;
   }
 
@@ -82,36 +89,37 @@ public final class FileReserve {
    * In a chroot Java doesn't find the file system, and some in-memory file systems report a size of
    * 0.
    */
-  private static boolean tellsSize(Path directory) {
+  private static Optional<FileStore> storeWithSize(Path directory) {
     try {
-      return Files.getFileStore(directory).getTotalSpace() > 0;
+      FileStore store = Files.getFileStore(directory);
+      return store.getTotalSpace() > 0 ? Optional.of(store) : Optional.empty();
     } catch (IOException unknown) {
-      return false;
+      return Optional.empty();
     }
   }
 
-  private static boolean isThere(Path file) {
+  private boolean isThere(Path path) {
     try {
-      return Files.size(file) >= sizeBytes(file);
+      return Files.size(path) >= sizeBytes();
     } catch (IOException missing) {
       return false;
     }
   }
 
-  private static boolean hasRoom(Path file) {
+  private boolean hasRoom() {
     try {
-      return usableBytes(file) >= sizeBytes(file) + ROOM_BYTES;
+      return usableBytes() >= sizeBytes() + ROOM_BYTES;
     } catch (IOException unknown) {
       return true; // The next write will show.
     }
   }
 
-  private static long sizeBytes(Path file) throws IOException {
-    return Math.min(MAX_BYTES, Files.getFileStore(file.getParent()).getTotalSpace() / PART_OF_DISK);
+  private long sizeBytes() throws IOException {
+    return Math.min(MAX_BYTES, store.orElseThrow().getTotalSpace() / PART_OF_DISK);
   }
 
-  private static long usableBytes(Path file) throws IOException {
-    return Files.getFileStore(file.getParent()).getUsableSpace();
+  private long usableBytes() throws IOException {
+    return store.orElseThrow().getUsableSpace();
   }
 
   /** For log lines: the state of the disk while the reserve is used. */
@@ -137,7 +145,7 @@ public final class FileReserve {
    */
   public boolean isRoomShort() {
     try {
-      return used || (file.isPresent() && usableBytes(file.get()) < sizeBytes(file.get()));
+      return used || (file.isPresent() && usableBytes() < sizeBytes());
     } catch (IOException unknown) {
       return false;
     }
@@ -149,7 +157,7 @@ public final class FileReserve {
    */
   public boolean isHalfLeft() {
     try {
-      return file.isPresent() && usableBytes(file.get()) >= sizeBytes(file.get()) / 2;
+      return file.isPresent() && usableBytes() >= sizeBytes() / 2;
     } catch (IOException unknown) {
       return false;
     }
@@ -178,7 +186,7 @@ public final class FileReserve {
       return text.contains("no space left")
           || text.contains("not enough space")
           || text.contains("quota exceeded")
-          || usableBytes(file.get()) < FULL_BYTES;
+          || usableBytes() < FULL_BYTES;
     } catch (IOException unknown) {
       return false;
     }
@@ -201,10 +209,10 @@ public final class FileReserve {
     Path path = file.get();
     try {
       if (!isThere(path)) {
-        if (!hasRoom(path)) {
+        if (!hasRoom()) {
           throw new IOException(
               "No space left on device: records are accepted again when "
-                  + ((sizeBytes(path) + ROOM_BYTES) / MIB + 1)
+                  + ((sizeBytes() + ROOM_BYTES) / MIB + 1)
                   + " MiB are free in "
                   + path.getParent());
         }
@@ -221,7 +229,7 @@ public final class FileReserve {
    * Random bytes, because some file systems compress data, or store equal blocks once. A new number
    * in each sector makes blocks differ, for a small part of the work of new bytes.
    */
-  private static void make(Path path) throws IOException {
+  private void make(Path path) throws IOException {
     byte[] bytes = new byte[MIB];
     SplittableRandom random = new SplittableRandom();
     random.nextBytes(bytes);
@@ -231,7 +239,7 @@ public final class FileReserve {
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
-      long left = sizeBytes(path);
+      long left = sizeBytes();
       while (left > 0) {
         ByteBuffer part = ByteBuffer.wrap(bytes);
         for (int sector = 0; sector < bytes.length; sector += SECTOR_BYTES) {

@@ -120,6 +120,11 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public boolean lacksFileDescriptors() {
+    return disk.lacksFileDescriptors();
+  }
+
+  @Override
   public boolean isFull() {
     return disk.isFull();
   }

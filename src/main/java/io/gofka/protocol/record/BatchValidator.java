@@ -1,5 +1,6 @@
 package io.gofka.protocol.record;
 
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.record.RecordsRefusedException.Fault;
 import io.gofka.protocol.record.compression.Codec;
@@ -145,6 +146,12 @@ public final class BatchValidator {
               + " needs "
               + codec.missingLibrary().get()
               + " on the class path of the broker");
+    }
+    if (codec != Codec.NONE && codec.waitsForFileDescriptors()) {
+      // No refusal of the records: the producer sends them again, before its later batches.
+      throw new ApiException(
+          ErrorCode.KAFKA_STORAGE_ERROR,
+          "the broker has too many open files to load the library of " + codec.configName());
     }
     if (codec != Codec.NONE && codec.nativeFailure().isPresent()) {
       throw refused(

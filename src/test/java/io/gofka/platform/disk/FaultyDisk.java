@@ -54,6 +54,7 @@ public final class FaultyDisk implements Disk {
   private long operations;
   private long failAt = Long.MAX_VALUE;
   private boolean lasting;
+  private boolean lacksFileDescriptors;
   private boolean met;
   private boolean metByWrite;
   private String toDamage = "";
@@ -187,6 +188,16 @@ public final class FaultyDisk implements Disk {
   @Override
   public boolean isFolder(String path) {
     return disk.isFolder(path);
+  }
+
+  /** Whether the disk's failures come from the process's limit on open files. */
+  public void lackFileDescriptors(boolean lacks) {
+    lacksFileDescriptors = lacks;
+  }
+
+  @Override
+  public boolean lacksFileDescriptors() {
+    return lacksFileDescriptors;
   }
 
   @Override

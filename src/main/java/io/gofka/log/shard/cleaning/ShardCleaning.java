@@ -264,7 +264,10 @@ public final class ShardCleaning {
   private void fail(Run run, Throwable failure) {
     boolean mayBeDamaged = !run.hold.mustEnd() && failure instanceof IOException;
     if (!run.hold.mustEnd()) {
-      boolean mayPass = failure instanceof IOException || failure instanceof VirtualMachineError;
+      boolean mayPass =
+          failure instanceof IOException
+              || failure instanceof UnsatisfiedLinkError // A codec waits for file descriptors.
+              || failure instanceof VirtualMachineError;
       run.log.compaction().failedUntil(mayPass ? loop.timestampMs() + RETRY_MS : Long.MAX_VALUE);
       LOG.error(
           "{}: compaction has failed in {}, {}; everything else continues: {}",

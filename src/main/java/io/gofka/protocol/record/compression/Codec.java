@@ -57,6 +57,20 @@ public enum Codec {
     return CodecLibrary.missingFor(this);
   }
 
+  /** Whether the native library can't be loaded until the process has closed some files. */
+  public boolean waitsForFileDescriptors() {
+    return CodecLibrary.isPostponed(this);
+  }
+
+  /** An Error, because callers take an exception for a sign of invalid bytes. */
+  private void requireFileDescriptors() {
+    if (waitsForFileDescriptors()) {
+      throw new UnsatisfiedLinkError(
+          "the library of %s can't be loaded now: %s"
+              .formatted(configName, CodecLibrary.TOO_MANY_FILES));
+    }
+  }
+
   /** Why the codec's native library can't be loaded. The first call loads it. */
   public Optional<String> nativeFailure() {
     return CodecLibrary.nativeFailureOf(this);
@@ -69,6 +83,7 @@ public enum Codec {
    * @throws IOException here or while reading, when the bytes are not of this codec
    */
   public InflatedPieces inflating(ByteBuffer compressed) throws IOException {
+    requireFileDescriptors();
     return switch (this) {
       case NONE -> throw new IllegalArgumentException("there is nothing to inflate");
       case GZIP -> new GzipPieces(compressed);
@@ -83,6 +98,7 @@ public enum Codec {
 
   /** Compresses what is written; the output is complete when the stream is closed. */
   OutputStream deflating(OutputStream plain, int level) throws IOException {
+    requireFileDescriptors();
     return switch (this) {
       case NONE -> plain;
       case GZIP -> new LevelledGzip(plain, level);

@@ -1,13 +1,19 @@
 package io.gofka.protocol.record.compression;
 
+import io.gofka.common.FileDescriptors;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** Which codecs lack their library. */
 final class CodecLibrary {
+  static final String TOO_MANY_FILES = "too many open files";
+
   /** Looked up once, with the first compressed batch. */
   private static final Map<Codec, String> MISSING = new EnumMap<>(Codec.class);
+
+  private static volatile boolean mayLoadSnappy;
+  private static volatile boolean mayLoadZstd;
 
   static {
     look(Codec.SNAPPY, "org.xerial.snappy.Snappy", "org.xerial.snappy:snappy-java");
@@ -25,8 +31,30 @@ final class CodecLibrary {
     }
   }
 
+  /**
+   * Whether a native library must not be loaded yet, because the process lacks file descriptors. A
+   * class whose initializer has failed once stays unusable until the JVM ends.
+   */
+  static boolean isPostponed(Codec codec) {
+    if (codec == Codec.SNAPPY && !mayLoadSnappy) {
+      if (FileDescriptors.areUsedUp()) {
+        return true;
+      }
+      mayLoadSnappy = true;
+    } else if (codec == Codec.ZSTD && !mayLoadZstd) {
+      if (FileDescriptors.areUsedUp()) {
+        return true;
+      }
+      mayLoadZstd = true;
+    }
+    return false;
+  }
+
   /** lz4 is left out: its library falls back on Java code. */
   static Optional<String> nativeFailureOf(Codec codec) {
+    if (isPostponed(codec)) {
+      return Optional.of(TOO_MANY_FILES);
+    }
     return switch (codec) {
       case SNAPPY -> Snappy.FAILURE;
       case ZSTD -> Zstd.FAILURE;

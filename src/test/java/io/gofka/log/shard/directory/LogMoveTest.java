@@ -462,6 +462,24 @@ class LogMoveTest extends TwoDirectories {
   }
 
   @Test
+  void nodeWithTooManyOpenFilesWaitsAndThenTakesRecordsAgain() throws IOException {
+    restart(List.of(a), new TreeMap<>());
+    appendMany(0, 1);
+    a.lackFileDescriptors(true);
+    a.fail(Fault.EIO, 1, true);
+    failFor(2 * ShardRetries.STOP_AFTER_MS);
+    assertTrue(host.brokenDirectories().isEmpty());
+
+    a.lackFileDescriptors(false);
+    a.heal();
+    host.advance(ShardRetries.MAX_TRIAL_MS);
+    host.runAll();
+    append("later");
+    host.runAll();
+    assertEquals(List.of("v0", "later"), values());
+  }
+
+  @Test
   void nodeWithAFullDiskGoesOnServingReads() throws IOException {
     restart(List.of(a), new TreeMap<>());
     appendMany(0, 1);

@@ -1,0 +1,148 @@
+package io.gofka.system;
+
+import static io.gofka.support.Hang.LIMIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.support.InCi;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
+import io.gofka.support.WireClient;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.GofkaProcess;
+import io.gofka.system.process.Hosts;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+
+/** A node with a limit of 1,024 open files. */
+@InCi
+@Needs({Need.GOFKA_AS_BROKER, Need.LINUX})
+class OpenFilesIT {
+  private static final int MAX_FILES = 1_024;
+  private static final List<Compression> NATIVE_CODECS =
+      List.of(Compression.zstd().build(), Compression.snappy().build());
+
+  private static final Hosts WITH_LOW_LIMIT =
+      new Hosts() {
+        @Override
+        public String address(int nodeId) {
+          return Hosts.LOOPBACK.address(nodeId);
+        }
+
+        @Override
+        public List<String> on(int nodeId, List<String> command) {
+          return Stream.concat(Stream.of("prlimit", "--nofile=" + MAX_FILES), command.stream())
+              .toList();
+        }
+      };
+
+  private static Cluster oneNode(BrokerSettings settings) {
+    return Cluster.combined(1, settings, GofkaProcess::new, WITH_LOW_LIMIT);
+  }
+
+  private static TopicPartition createTopic(Broker broker, String topic) throws Exception {
+    try (Admin admin = KafkaClients.admin(broker.bootstrap())) {
+      return KafkaClients.createTopic(admin, topic, 1, Map.of());
+    }
+  }
+
+  private static Errors produce(WireClient client, TopicPartition to, Compression codec)
+      throws Exception {
+    var records = MemoryRecords.withRecords(codec, new SimpleRecord(KafkaClients.bytes("v")));
+    return Errors.forCode(client.produce(to, records).errorCode());
+  }
+
+  private static void setSoftLimit(Broker broker, int files) {
+    var command = List.of("prlimit", "--pid", "" + broker.pid(), "--nofile=" + files + ":");
+    var result = ForkedProcess.run(command, LIMIT);
+    assertEquals(0, result.exitCode(), result::all);
+  }
+
+  @Test
+  void leakedConnectionsLeaveFilesForLogsAndCodecs() throws Exception {
+    List<SocketChannel> leaked = new ArrayList<>();
+    var settings =
+        BrokerSettings.ofCluster("leak", "256m")
+            .with("socket.listen.backlog.size", "1024")
+            .allowingInLog("Too many open files"); // For a moment, after a burst of connections.
+    try (var cluster = oneNode(settings)) {
+      cluster.start();
+      Broker broker = cluster.node(1);
+      assertTrue(broker.log().contains("may have only 1024 open files"));
+      TopicPartition orders = createTopic(broker, "orders");
+      try (var client = new WireClient(broker.bootstrap())) {
+        client.apiVersions();
+        try {
+          while (leaked.size() < MAX_FILES) {
+            leaked.add(
+                SocketChannel.open(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), broker.port())));
+          }
+          Await.until(
+              "the log names the limit",
+              () -> broker.log().contains("1024 open files allows only 768 connections"));
+          for (Compression codec : NATIVE_CODECS) {
+            Await.until("records are taken", () -> produce(client, orders, codec) == Errors.NONE);
+          }
+        } finally {
+          for (SocketChannel socket : leaked) {
+            socket.close();
+          }
+        }
+      }
+      KafkaClients.send(broker.bootstrap(), orders, List.of("after the leak"));
+    }
+  }
+
+  @Test
+  void codecsAndPartitionsWorkAfterAShortageWhoseCauseTheLogNames() throws Exception {
+    var settings =
+        BrokerSettings.ofCluster("shortage", "256m").allowingInLog("Too many open files");
+    try (var cluster = oneNode(settings)) {
+      cluster.start();
+      Broker broker = cluster.node(1);
+      TopicPartition used = createTopic(broker, "used");
+      TopicPartition unused = createTopic(broker, "unused");
+      try (var client = new WireClient(broker.bootstrap())) {
+        assertEquals(Errors.NONE, produce(client, used, Compression.NONE));
+
+        setSoftLimit(broker, 3);
+        for (Compression codec : NATIVE_CODECS) {
+          assertEquals(Errors.KAFKA_STORAGE_ERROR, produce(client, used, codec));
+        }
+        assertNotEquals(Errors.NONE, produce(client, unused, Compression.NONE));
+        Await.until("the cause", () -> broker.log().contains("has too many open files"));
+        Await.until(
+            "records for an open segment",
+            () -> produce(client, used, Compression.NONE) == Errors.NONE);
+
+        setSoftLimit(broker, MAX_FILES);
+        for (Compression codec : NATIVE_CODECS) {
+          assertEquals(Errors.NONE, produce(client, used, codec));
+        }
+        Await.until(
+            "records for a new segment",
+            () -> produce(client, unused, Compression.NONE) == Errors.NONE);
+      }
+      assertFalse(broker.log().matches("(?s).*(No space left|is full|accepts no writes).*"));
+    }
+  }
+}

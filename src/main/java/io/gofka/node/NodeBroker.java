@@ -157,6 +157,7 @@ final class NodeBroker {
                   .map(registration::asStartException)
                   .onSuccess(refusal -> node.broken().tryComplete(refusal.getMessage()));
               return startParts(brokerId, broker.registration().brokerEpoch())
+                  .compose(opened -> clients.watchLeaderships().map(opened))
                   .compose(opened -> broker.serve(registration.endpoints(opened), security(opened)))
                   .onSuccess(serving -> warnOfMinIsr(brokerId))
                   .compose(serving -> applyClusterFile(brokerId));

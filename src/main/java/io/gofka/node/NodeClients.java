@@ -15,6 +15,7 @@ import io.gofka.node.config.NodeConfig;
 import io.gofka.node.listener.BrokerListeners;
 import io.gofka.node.listener.ConnectionSettings;
 import io.gofka.node.listener.KafkaListeners;
+import io.gofka.node.listener.LeadershipWatchVerticle;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.listener.QuotaVerticle;
 import io.gofka.node.listener.StalledBrokerVerticle;
@@ -133,6 +134,11 @@ final class NodeClients {
     return config.opensNodePort()
         ? node.stages().control(new StalledBrokerVerticle(node.bus(), listeners.gate()))
         : Future.succeededFuture();
+  }
+
+  /** Sends clients to other brokers if these take over. Called when the broker listens. */
+  Future<Void> watchLeaderships() {
+    return node.stages().control(new LeadershipWatchVerticle(node.bus(), ofBroker.gate()));
   }
 
   /** Warns about open listeners: these of the broker, and the controller's. */

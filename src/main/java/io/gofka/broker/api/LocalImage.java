@@ -2,6 +2,7 @@ package io.gofka.broker.api;
 
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageShell;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -15,14 +16,19 @@ import io.vertx.core.Future;
  * <p>Confined to its loop.
  */
 public final class LocalImage {
+  private final Bus bus;
+  private final int brokerId;
   private final ImageShell metadata;
   private final EffectiveConfigs configs;
   private BrokerConfig config;
+  private boolean isReplaced;
 
   /**
    * @param config what this node is configured with before its start
    */
   public LocalImage(Bus bus, int brokerId, BrokerConfig config) {
+    this.bus = bus;
+    this.brokerId = brokerId;
     this.metadata = new ImageShell(bus);
     this.configs = new EffectiveConfigs(config, brokerId);
     this.config = config;
@@ -30,11 +36,14 @@ public final class LocalImage {
 
   /** Begins to follow the metadata; completes when there is an image. Call it on the loop. */
   public Future<Void> follow() {
-    return metadata.follow(image -> config = configs.broker(image)).mapEmpty();
+    return bus.listen(ImageAddresses.BROKER_REPLACED, replaced -> isReplaced = replaced)
+        .compose(listening -> metadata.follow(image -> config = configs.broker(image)))
+        .mapEmpty();
   }
 
+  /** A broker that is known to be replaced is fenced in it, so that clients ask other brokers. */
   public ClusterImage image() {
-    return metadata.image();
+    return isReplaced ? metadata.image().withFenced(brokerId) : metadata.image();
   }
 
   public BrokerConfig config() {

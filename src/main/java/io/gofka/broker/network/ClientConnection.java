@@ -13,6 +13,7 @@ import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.ReadableRegion;
 import io.gofka.platform.quota.RequestQuota;
+import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.ThrottledResponse;
 import io.gofka.protocol.Wire;
@@ -80,6 +81,7 @@ final class ClientConnection implements RequestMemory.Reader, FrameDecoder.Owner
   private final long sinceMs;
   private String clientId = "";
   private String software = "";
+  private boolean carriesRecords;
   private long receivedBytes;
   private long sentBytes;
   private long unsentBytes;
@@ -171,11 +173,17 @@ final class ClientConnection implements RequestMemory.Reader, FrameDecoder.Owner
   /** Remembers what the client tells about itself. */
   private void received(PendingRequest pending) {
     receivedBytes += pending.frameBytes;
+    carriesRecords |= pending.key == ApiKey.PRODUCE || pending.key == ApiKey.FETCH;
     clientId = ClientName.shown(pending.clientId());
     if (pending.request instanceof ApiVersionsRequest hello) {
       String name = hello.clientSoftwareName() + " " + hello.clientSoftwareVersion();
       software = ClientName.shown(name.strip());
     }
+  }
+
+  /** Whether the client has produced or fetched. */
+  boolean carriesRecords() {
+    return carriesRecords;
   }
 
   /** For people. */

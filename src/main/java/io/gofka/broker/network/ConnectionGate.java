@@ -61,6 +61,8 @@ public final class ConnectionGate {
 
     /** The one that was silent for longest, if there is any. */
     Future<Optional<Idlest>> idlest();
+
+    void disconnectProducersAndConsumers(String why);
   }
 
   /**
@@ -103,6 +105,11 @@ public final class ConnectionGate {
           limits = changed;
           return quota.onLimits(changed);
         });
+  }
+
+  /** Closes the connections that have produced or fetched. Their clients then ask for metadata. */
+  public void disconnectProducersAndConsumers(String why) {
+    context.runOnContext(now -> servers.forEach(it -> it.disconnectProducersAndConsumers(why)));
   }
 
   /** The id of another connection, unique in the process. */

@@ -296,6 +296,16 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     return found.future();
   }
 
+  @Override
+  public void disconnectProducersAndConsumers(String why) {
+    context.runOnContext(
+        now ->
+            connections.stream()
+                .filter(ClientConnection::carriesRecords)
+                .toList()
+                .forEach(connection -> connection.close(why)));
+  }
+
   private Future<Void> closeForRoom(ClientConnection idlest) {
     Promise<Void> closed = Promise.promise();
     context.runOnContext(

@@ -104,28 +104,40 @@ public record ClusterImage(
 
   /** A copy with another active controller. */
   public ClusterImage withControllerId(int brokerId) {
-    return with(brokerId, tiers, deletedTopicIds, quorumHistory);
+    return with(brokerId, brokers, tiers, deletedTopicIds, quorumHistory);
   }
 
   public ClusterImage withTiers(TiersImage other) {
-    return with(controllerId, other, deletedTopicIds, quorumHistory);
+    return with(controllerId, brokers, other, deletedTopicIds, quorumHistory);
   }
 
   public ClusterImage withDeletedTopicIds(List<UUID> ids) {
-    return with(controllerId, tiers, TreePVector.from(ids), quorumHistory);
+    return with(controllerId, brokers, tiers, TreePVector.from(ids), quorumHistory);
   }
 
   public ClusterImage withQuorumHistory(QuorumHistory history) {
-    return with(controllerId, tiers, deletedTopicIds, history);
+    return with(controllerId, brokers, tiers, deletedTopicIds, history);
+  }
+
+  /** A copy in which this broker is fenced; its partitions are unchanged. */
+  public ClusterImage withFenced(int brokerId) {
+    return broker(brokerId)
+        .map(broker -> brokers.plus(brokerId, broker.with(true, false)))
+        .map(changed -> with(controllerId, changed, tiers, deletedTopicIds, quorumHistory))
+        .orElse(this);
   }
 
   private ClusterImage with(
-      int brokerId, TiersImage otherTiers, PVector<UUID> deleted, QuorumHistory history) {
+      int brokerId,
+      PSortedMap<Integer, BrokerImage> otherBrokers,
+      TiersImage otherTiers,
+      PVector<UUID> deleted,
+      QuorumHistory history) {
     return new ClusterImage(
         clusterId,
         metadataOffset,
         brokerId,
-        brokers,
+        otherBrokers,
         topicsByName,
         topicsById,
         configs,

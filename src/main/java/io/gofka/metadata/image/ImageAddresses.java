@@ -30,6 +30,13 @@ public final class ImageAddresses {
   public static final Announcement<BrokerLease> BROKER_LEASE =
       new Announcement<>("metadata.broker-lease");
 
+  /**
+   * Whether other brokers have taken over partitions that this broker still leads according to its
+   * image. Announced by LeadershipWatchVerticle at each change.
+   */
+  public static final Announcement<Boolean> BROKER_REPLACED =
+      new Announcement<>("metadata.broker-replaced");
+
   private ImageAddresses() {}
 
   /** Request for {@link #METADATA_IMAGE}. */

@@ -71,6 +71,11 @@ class ConnectionGateTest {
             askedNs.add(System.nanoTime());
             return Future.succeededFuture(Optional.empty());
           }
+
+          @Override
+          public void disconnectProducersAndConsumers(String why) {
+            throw new AssertionError(why);
+          }
         });
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
     gate.arrive(new Admitted(new Connection(ConnectionGate.nextId(), "CLIENTS", address, address)));

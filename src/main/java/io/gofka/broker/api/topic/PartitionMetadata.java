@@ -70,7 +70,7 @@ final class PartitionMetadata {
   private static Optional<ErrorCode> leaderError(
       PartitionImage partition, ClusterImage image, Connection connection, short version) {
     Optional<BrokerImage> leader = image.broker(partition.leader());
-    if (leader.isEmpty()) {
+    if (leader.isEmpty() || leader.get().fenced()) {
       return Optional.of(ErrorCode.LEADER_NOT_AVAILABLE);
     }
     if (leader.get().endpoints().stream()

@@ -48,6 +48,7 @@ public final class LogRecovery {
   private CleanerCheckpoint cleaned = CleanerCheckpoint.NEVER_CLEANED;
   private boolean identified;
   private boolean hasScrubState;
+  private long minLogStart;
 
   LogRecovery(
       Disk disk,
@@ -122,6 +123,24 @@ public final class LogRecovery {
     return recovery.openLog(jitter, memory);
   }
 
+  /** For {@link MissingStart}: the records before {@code logStartOffset} count as deleted. */
+  public static PartitionLog openFrom(
+      long logStartOffset,
+      Disk disk,
+      String folder,
+      TopicIdPartition partition,
+      LogConfig config,
+      long timestampMs,
+      double jitter,
+      ProducerMemory memory)
+      throws IOException {
+    LogRecovery recovery =
+        new LogRecovery(
+            disk, folder, partition, config, timestampMs, RecoveryPoint.Thresholds.DEFAULT);
+    recovery.minLogStart = logStartOffset;
+    return recovery.openLog(jitter, memory);
+  }
+
   PartitionLog openLog(double jitter, ProducerMemory memory) throws IOException {
     RecoveredLog recovered = recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
@@ -163,6 +182,7 @@ public final class LogRecovery {
     // The start file may be missing: the first epoch begins where the log began when the epochs
     // were stored.
     long knownLogStart = Math.max(storedLogStart, stored.map(LeaderEpochs::firstOffset).orElse(0L));
+    knownLogStart = Math.max(knownLogStart, minLogStart);
     SegmentRecovery.Result found =
         new SegmentRecovery(
                 disk, folder, partition, config, timestampMs, cleaned, deletedOffsets, aborted)

@@ -3,9 +3,11 @@ package io.gofka.log.shard;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.LogState;
+import io.gofka.log.partition.MissingStart;
 import io.gofka.log.partition.MoveCount;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.PartitionMetadata;
@@ -25,6 +27,7 @@ import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -208,13 +211,44 @@ final class ShardOpening {
     for (ToOpen next : toOpen) {
       ShardPartition partition = next.partition();
       try {
-        outcomes.add(new Opened(partition, Optional.of(open(next, memory)), Optional.empty()));
+        outcomes.add(
+            new Opened(partition, Optional.of(openWhatIsLeft(next, memory)), Optional.empty()));
       } catch (IOException | RuntimeException failure) {
         outcomes.add(new Opened(partition, Optional.empty(), Optional.of(failure)));
       }
     }
     ShardMemory.warnOfForgotten(table.shard(), memory.takeForgottenEarly());
     return outcomes;
+  }
+
+  private PartitionLog openWhatIsLeft(ToOpen next, ProducerMemory memory) throws IOException {
+    ShardPartition partition = next.partition();
+    try {
+      return open(next, memory);
+    } catch (LogCorruptException damage) {
+      if (!partition.hasSingleReplica()) {
+        throw damage;
+      }
+      Disk disk = partition.directory().disk();
+      TopicIdPartition id = partition.id();
+      String folder = LogDirectory.folderOf(id);
+      return MissingStart.open(
+          disk,
+          folder,
+          id,
+          partition.config(),
+          damage,
+          start ->
+              LogRecovery.openFrom(
+                  start,
+                  disk,
+                  folder,
+                  id,
+                  partition.config(),
+                  loop.timestampMs(),
+                  partition.jitter(),
+                  memory));
+    }
   }
 
   /**

@@ -21,6 +21,7 @@ import java.util.Map;
  * @param brokers the running brokers
  * @param addingReplicas of each partition that is being reassigned
  * @param elections of the partitions without a leader; none if the controller doesn't explain them
+ * @param offlineLogs the partitions whose leader can't open its log
  * @param recoveryHold one item, or none: whether the hold after a recovery is set
  * @param nodes also the nodes that haven't answered, with their errors
  * @param accessRules one item; none without an authorizer
@@ -32,6 +33,7 @@ public record ClusterFacts(
     Known<TopicLayout> topics,
     Map<TopicPartition, List<Integer>> addingReplicas,
     Known<Election> elections,
+    List<TopicPartition> offlineLogs,
     Known<TopicRules> rules,
     Known<LogDirectory> directories,
     Known<BrokerFolder> setAside,

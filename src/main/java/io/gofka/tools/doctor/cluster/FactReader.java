@@ -58,8 +58,10 @@ public final class FactReader {
 
   private record Access(Known<DescribedNode> nodes, Known<AccessRules> rules) {}
 
-  private record PendingChanges(
-      Map<TopicPartition, List<Integer>> addingReplicas, Known<Election> elections) {}
+  private record OfPartitions(
+      Map<TopicPartition, List<Integer>> addingReplicas,
+      Known<Election> elections,
+      List<TopicPartition> offlineLogs) {}
 
   private final Tools tools;
   private final Duration limit;
@@ -87,8 +89,9 @@ public final class FactReader {
                 .all()
                 .unis(
                     topics.chain(this::addingReplicas),
-                    Uni.combine().all().unis(quorum, topics).withUni(this::elections))
-                .with(PendingChanges::new),
+                    Uni.combine().all().unis(quorum, topics).withUni(this::elections),
+                    topics.chain(known -> OfflineLogs.find(tools, known.items(), limit)))
+                .with(OfPartitions::new),
             topics.chain(this::rules),
             Uni.combine()
                 .all()
@@ -98,14 +101,15 @@ public final class FactReader {
             topics.chain(this::transactions),
             Uni.combine().all().unis(nodes(), accessRules()).with(Access::new))
         .with(
-            (cluster, running, layouts, pending, rules, disks, hold, open, access) ->
+            (cluster, running, layouts, partitions, rules, disks, hold, open, access) ->
                 new ClusterFacts(
                     Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()),
                     cluster,
                     running,
                     layouts,
-                    pending.addingReplicas(),
-                    pending.elections(),
+                    partitions.addingReplicas(),
+                    partitions.elections(),
+                    partitions.offlineLogs(),
                     rules,
                     disks.directories(),
                     disks.setAside(),

@@ -34,6 +34,18 @@ final class ReplicaChecks {
     Verdict verdict = new Verdict(Check.REPLICAS);
     List<TopicLayout> topics = verdict.use(facts.topics());
     judgeLeaders(facts, topics, verdict);
+    List<PartitionLayout> offline =
+        partitions(topics, it -> facts.offlineLogs().contains(it.partition()));
+    if (!offline.isEmpty()) {
+      verdict.fail(
+          Cause.LOG_OFFLINE,
+          "The leader can't open its log, so no records are read or written: "
+              + names(offline)
+              + ".",
+          "The output of %s names the cause. Repair the disk, or put missing files back, and restart. To give all records of a partition up, stop the broker and remove the partition's folder."
+              .formatted(
+                  Words.named("broker", replicasOf(offline, (it, id) -> id == it.leaderId()))));
+    }
     List<PartitionLayout> behind =
         partitions(topics, it -> health(it, facts) == PartitionHealth.BEHIND);
     if (!behind.isEmpty()) {

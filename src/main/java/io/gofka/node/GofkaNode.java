@@ -207,7 +207,10 @@ public final class GofkaNode implements RunningNode {
         .recover(
             cause ->
                 node.stop()
-                    .transform(stopped -> Future.failedFuture(directories.asStartFailure(cause))));
+                    .transform(
+                        stopped ->
+                            Future.failedFuture(
+                                directories.asStartFailure(cause, config.server()))));
   }
 
   private Future<Void> startAll() {

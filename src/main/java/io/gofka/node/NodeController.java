@@ -8,6 +8,8 @@ import io.gofka.common.Loggers;
 import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.controller.ControllerVerticle;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.node.FileVoteRenewal;
+import io.gofka.metadata.node.VoteRenewalVerticle;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.core.RaftSettings;
@@ -97,7 +99,26 @@ final class NodeController {
                 node.stages()
                     .control(
                         new ControllerVerticle(
-                            node.bus(), replicatedLog(identity), config.kafka(), settings())));
+                            node.bus(), replicatedLog(identity), config.kafka(), settings()))
+                    .compose(started -> maybeRenewVote(identity)));
+  }
+
+  /** Only a directory that has joined a quorum can be the replacement of a damaged directory. */
+  private Future<Void> maybeRenewVote(ReplicaIdentity identity) {
+    if (identity.firstVoters().isPresent()) {
+      return Future.succeededFuture();
+    }
+    var self = new ReplicaKey(config.server().nodeId(), identity.directoryId());
+    return node.vertx()
+        .executeBlocking(() -> FileVoteRenewal.read(metadata.disk()))
+        .compose(
+            stage ->
+                stage.isEmpty()
+                    ? Future.succeededFuture()
+                    : node.stages()
+                        .control(
+                            new VoteRenewalVerticle(
+                                node.bus(), metadata.disk(), self, stage.get())));
   }
 
   private ControllerSettings settings() {

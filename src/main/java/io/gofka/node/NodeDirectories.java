@@ -15,6 +15,7 @@ import io.gofka.node.listener.ListenerTls;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.listener.PortCheck;
 import io.gofka.node.recovery.FileRecoveryMarks;
+import io.gofka.node.recovery.FileRejoin;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFaults;
 import io.gofka.platform.disk.Disks;
@@ -116,9 +117,15 @@ final class NodeDirectories implements AutoCloseable {
           server.nodeId(),
           server.hostPort(),
           forms);
+    } catch (LogDamagedException damaged) {
+      throw withRemedy("The metadata directory can't be used", damaged, server);
     } catch (IOException failure) {
       throw new StartException("The metadata directory can't be used: " + failure.getMessage());
     }
+  }
+
+  private static StartException withRemedy(String what, Throwable damage, ServerSettings server) {
+    return new StartException(what + ": " + damage.getMessage() + ". " + FileRejoin.remedy(server));
   }
 
   /** A new cluster would know none of the partitions that the node has, and set them aside. */
@@ -203,9 +210,9 @@ final class NodeDirectories implements AutoCloseable {
   }
 
   /** Says what the user can do, if a start has failed because of the directories. */
-  Throwable asStartFailure(Throwable cause) {
+  Throwable asStartFailure(Throwable cause, ServerSettings server) {
     if (cause instanceof LogDamagedException) {
-      return new StartException("The metadata log can't be used: " + cause.getMessage());
+      return withRemedy("The metadata log can't be used", cause, server);
     }
     return data.reserve().isForLackOfRoom(cause)
         ? new StartException(

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       PlanRecovery.class,
       RecoverNode.class,
       EndHold.class,
+      RejoinQuorum.class,
       HelpCommand.class
     },
     footer = {
@@ -23,7 +24,8 @@ import picocli.CommandLine.Command;
       "  gofka metadata inspect node1.inspection --config node1.yaml",
       "  gofka metadata plan node1.inspection node2.inspection --out cluster.plan",
       "  gofka metadata recover cluster.plan --config node1.yaml",
-      "  gofka metadata end-hold"
+      "  gofka metadata end-hold",
+      "  gofka metadata rejoin --config node3.yaml"
     })
 public final class MetadataCommand {
   public static final String SUMMARY = "Export the metadata, and recover from lost controllers.";

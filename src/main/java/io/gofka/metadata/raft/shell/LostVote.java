@@ -14,6 +14,7 @@ final class LostVote {
     return "For a new vote: 'gofka cluster remove-controller %1$s', then 'gofka cluster add-controller %1$s'"
             .formatted(number)
         + (numericId.isPresent() ? "" : ", with the number N that 'gofka cluster' shows for it")
-        + ". Both need a quorum; if the majority of the controllers is lost, see docs/disaster-recovery.md";
+        + ". Both need a quorum; if the majority of the controllers is lost, see docs/disaster-recovery.md."
+        + " After 'gofka metadata rejoin', the node renews its vote by itself";
   }
 }

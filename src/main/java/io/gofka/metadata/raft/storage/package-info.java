@@ -24,7 +24,8 @@
  *
  * <p>A broker without the log has the file {@code copy} ({@link
  * io.gofka.metadata.recovery.MetadataExport}). A node whose quorum was replaced has the file {@code
- * replaced}, with the message that refuses its start.
+ * replaced}, with the message that refuses its start. A directory that replaces a damaged directory
+ * has the file {@code vote-renewal} until it has a vote.
  *
  * <p>The last four of the list are replaced atomically and begin with eight bytes for their kind
  * and version, a CRC-32C and a length ({@link io.gofka.metadata.raft.storage.SealedFile}). Names

@@ -27,6 +27,7 @@ import io.gofka.cli.profile.LogoutCommand;
 import io.gofka.cli.profile.ProfilesCommand;
 import io.gofka.cli.record.ProduceCommand;
 import io.gofka.cli.schema.SchemasCommand;
+import io.gofka.cli.scrub.ScrubCommand;
 import io.gofka.cli.streams.StreamsCommand;
 import io.gofka.cli.tiered.TieredCommand;
 import io.gofka.cli.topic.RecordsCommand;
@@ -73,6 +74,7 @@ enum CommandList {
   DOCTOR(DoctorCommand.class, DoctorCommand.SUMMARY),
   METADATA(MetadataCommand.class, MetadataCommand.SUMMARY),
   SET_ASIDE(SetAsideCommand.class, SetAsideCommand.SUMMARY),
+  SCRUB(ScrubCommand.class, ScrubCommand.SUMMARY),
   CERTS(CertsCommand.class, CertsCommand.SUMMARY),
   KUBERNETES(KubernetesCommand.class, KubernetesCommand.SUMMARY),
   DEMO(DemoCommand.class, DemoCommand.SUMMARY),

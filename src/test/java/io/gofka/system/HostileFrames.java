@@ -6,6 +6,7 @@ import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterUserGroupsRequest;
 import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.DeleteSetAsideRequest;
+import io.gofka.protocol.message.DescribeDamageRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeNodesRequest;
 import io.gofka.protocol.message.DescribeTiersRequest;
@@ -17,6 +18,7 @@ import io.gofka.protocol.message.ListSetAsideRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.ReadSetAsideRequest;
 import io.gofka.protocol.message.RestoreTopicRequest;
+import io.gofka.protocol.message.ScrubLogsRequest;
 import io.gofka.protocol.message.VerifyTierRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -166,6 +168,8 @@ final class HostileFrames {
             Map.entry(ApiKey.LIST_SET_ASIDE, new ListSetAsideRequest().after(name).timeoutMs(step)),
             Map.entry(ApiKey.READ_SET_ASIDE, new ReadSetAsideRequest().folder(name).position(step)),
             Map.entry(ApiKey.DELETE_SET_ASIDE, new DeleteSetAsideRequest().folder(name)),
+            Map.entry(ApiKey.SCRUB_LOGS, new ScrubLogsRequest().topic(name)),
+            Map.entry(ApiKey.DESCRIBE_DAMAGE, new DescribeDamageRequest().topic(name)),
             Map.entry(ApiKey.EXPORT_METADATA, new ExportMetadataRequest()),
             Map.entry(
                 ApiKey.DESCRIBE_NODES, new DescribeNodesRequest().detailsOf(name).timeoutMs(step)),

@@ -35,6 +35,8 @@ import io.gofka.broker.api.group.OffsetDeleteHandler;
 import io.gofka.broker.api.group.OffsetFetchHandler;
 import io.gofka.broker.api.group.SyncGroupHandler;
 import io.gofka.broker.api.group.TxnOffsetCommitHandler;
+import io.gofka.broker.api.scrub.DescribeDamageHandler;
+import io.gofka.broker.api.scrub.ScrubLogsHandler;
 import io.gofka.broker.api.share.AlterShareGroupOffsetsHandler;
 import io.gofka.broker.api.share.DeleteShareGroupOffsetsHandler;
 import io.gofka.broker.api.share.DeleteShareGroupStateHandler;
@@ -139,6 +141,9 @@ public final class BrokerApis {
     apis.register(ApiKey.READ_SET_ASIDE, new LazyHandler<>(() -> new ReadSetAsideHandler(broker)));
     apis.register(
         ApiKey.DELETE_SET_ASIDE, new LazyHandler<>(() -> new DeleteSetAsideHandler(broker)));
+    apis.register(ApiKey.SCRUB_LOGS, new LazyHandler<>(() -> new ScrubLogsHandler(broker)));
+    apis.register(
+        ApiKey.DESCRIBE_DAMAGE, new LazyHandler<>(() -> new DescribeDamageHandler(broker)));
     ControllerApis.register(apis, broker, ControllerApis.loggers());
     registerGroups(apis, broker);
     return apis;

@@ -17,11 +17,11 @@
  * <ol>
  *   <li>Write an {@link ApiHandler} in the folder that fits ({@code data}, {@code group}, {@code
  *       topic}, {@code transaction}, {@code share}, {@code streams}, {@code user}, {@code acl},
- *       {@code quota}, {@code telemetry} or {@code cluster}). The request and response classes are
- *       generated already. {@code ListPartitionReassignmentsHandler} is a small example that
- *       answers from the metadata, {@code CreatePartitionsHandler} one that asks the active
- *       controller. An API that only checks a permission on the cluster before that is one more
- *       method of {@link ForwardingHandler}.
+ *       {@code quota}, {@code telemetry}, {@code scrub} or {@code cluster}). The request and
+ *       response classes are generated already. {@code ListPartitionReassignmentsHandler} is a
+ *       small example that answers from the metadata, {@code CreatePartitionsHandler} one that asks
+ *       the active controller. An API that only checks a permission on the cluster before that is
+ *       one more method of {@link ForwardingHandler}.
  *   <li>Register it in {@link BrokerApis}, or in {@link ControllerApis} if a controller's own
  *       listener offers it, too.
  *   <li>If it changes the cluster, add it to {@code AdminRequests} in {@code audit}.

@@ -1,6 +1,7 @@
 package io.gofka.log.message;
 
 import io.gofka.common.TopicIdPartition;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +27,27 @@ public record DescribeDamage(Optional<String> topic) {
       Counts counts,
       int damagedLogs,
       List<Damage> damage,
-      List<Unscrubbed> unscrubbed) {}
+      List<Unscrubbed> unscrubbed) {
+
+    /** The report of a broker, from the reports of its shards. */
+    public static Report ofAll(List<Report> shards) {
+      return new Report(
+          shards.stream().mapToInt(Report::waitingLogs).sum(),
+          shards.stream().mapToLong(Report::waitingBytes).sum(),
+          shards.stream().map(Report::counts).reduce(Counts.NONE, Counts::plus),
+          shards.stream().mapToInt(Report::damagedLogs).sum(),
+          shards.stream()
+              .flatMap(shard -> shard.damage().stream())
+              .sorted(Comparator.comparing(Damage::partition))
+              .limit(MAX_LISTED)
+              .toList(),
+          shards.stream()
+              .flatMap(shard -> shard.unscrubbed().stream())
+              .sorted(Comparator.comparing(Unscrubbed::partition))
+              .limit(MAX_LISTED)
+              .toList());
+    }
+  }
 
   /**
    * Since the broker's start.

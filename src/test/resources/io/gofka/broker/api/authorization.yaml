@@ -608,6 +608,16 @@ DeleteSetAside:
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+ScrubLogs:
+  request: {topic: none}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+DescribeDamage:
+  request: {topic: none}
+  asks: [DESCRIBE CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 DescribeNodes:
   request: {}
   asks: [DESCRIBE_CONFIGS CLUSTER kafka-cluster]

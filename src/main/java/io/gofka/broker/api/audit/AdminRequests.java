@@ -40,6 +40,7 @@ import io.gofka.protocol.message.OffsetDeleteRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RestoreTopicRequest;
+import io.gofka.protocol.message.ScrubLogsRequest;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterControllerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
@@ -119,6 +120,8 @@ final class AdminRequests {
           case PROMOTE_MIRROR -> promotion((PromoteMirrorRequest) request);
           case CLAIM_BUCKET, EXPORT_METADATA -> "";
           case DELETE_SET_ASIDE -> ((DeleteSetAsideRequest) request).folder();
+          case SCRUB_LOGS ->
+              Objects.requireNonNullElse(((ScrubLogsRequest) request).topic(), "all topics");
           case RESTORE_TOPIC -> restore((RestoreTopicRequest) request);
           default -> null;
         });

@@ -1,0 +1,117 @@
+package io.gofka.cli.scrub;
+
+import io.gofka.cli.ConnectionOptions;
+import io.gofka.cli.text.Bytes;
+import io.gofka.cli.text.Printable;
+import io.gofka.cli.text.TextTable;
+import io.gofka.common.Counts;
+import io.gofka.common.TopicPartition;
+import io.gofka.tools.scrub.BrokerDamage;
+import io.gofka.tools.scrub.BrokerDamage.UnscrubbedReplica;
+import io.gofka.tools.scrub.DamagedRange;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** The output of {@code gofka scrub}, for people and for programs. */
+record ScrubReport(List<BrokerDamage> brokers) {
+  boolean hasProblems() {
+    return sum(it -> it.damagedReplicas() + it.unscrubbed().size()) > 0;
+  }
+
+  String progress() {
+    return "Still to read: %s of %s. Being repaired: %s."
+        .formatted(
+            Bytes.text(sum(BrokerDamage::waitingBytes)),
+            Counts.of(sum(BrokerDamage::waitingReplicas), "replica"),
+            Counts.of(sum(BrokerDamage::repairingRanges), "range"));
+  }
+
+  private long sum(ToLongFunction<BrokerDamage> amount) {
+    return brokers.stream().mapToLong(amount).sum();
+  }
+
+  void print(ConnectionOptions options) {
+    PrintWriter out = options.out();
+    if (brokers.isEmpty()) {
+      out.println("No broker has reported.");
+      return;
+    }
+    table().print(out);
+    out.println();
+    brokers.forEach(broker -> printProblems(broker, out));
+    brokers.stream()
+        .flatMap(broker -> broker.ranges().stream())
+        .filter(range -> range.problem().isPresent())
+        .findFirst()
+        .ifPresent(range -> out.println(Printable.of(options.withClusterOptions(range.remedy()))));
+    if (!hasProblems()) {
+      out.println(
+          options.isComplete()
+              ? "No damage is known."
+              : "The brokers in the table know of no damage.");
+    }
+  }
+
+  private TextTable table() {
+    var table =
+        new TextTable("BROKER", "SCRUBBED", "TO READ", "FOUND", "REPAIRED", "DAMAGED REPLICAS")
+            .numbers("SCRUBBED", "TO READ", "FOUND", "REPAIRED", "DAMAGED REPLICAS");
+    for (BrokerDamage broker : brokers) {
+      table.add(
+          broker.brokerId(),
+          Bytes.text(broker.counts().scrubbedBytes()),
+          Bytes.text(broker.waitingBytes()),
+          broker.counts().foundRanges(),
+          broker.counts().repairedRanges(),
+          broker.damagedReplicas());
+    }
+    return table;
+  }
+
+  private static void printProblems(BrokerDamage broker, PrintWriter out) {
+    for (DamagedRange range : broker.ranges()) {
+      String state = range.problem().orElse("The repair is under way.");
+      out.println(Printable.of("Damaged: " + range.place() + ". " + state));
+    }
+    long listed = broker.ranges().stream().map(DamagedRange::partition).distinct().count();
+    if (broker.damagedReplicas() > listed) {
+      out.printf(
+          "Damaged: %s on broker %s. Give a topic to list its ranges.%n",
+          Counts.of(broker.damagedReplicas() - listed, "more replica"), broker.brokerId());
+    }
+    broker.unscrubbed().forEach(replica -> out.println(Printable.of(replica.sentence())));
+  }
+
+  static JsonObject json(BrokerDamage broker) {
+    return new JsonObject()
+        .put("broker", broker.brokerId())
+        .put("scrubbedBytes", broker.counts().scrubbedBytes())
+        .put("foundRanges", broker.counts().foundRanges())
+        .put("repairedRanges", broker.counts().repairedRanges())
+        .put("waitingReplicas", broker.waitingReplicas())
+        .put("waitingBytes", broker.waitingBytes())
+        .put("damagedReplicas", broker.damagedReplicas())
+        .put("damage", new JsonArray(broker.ranges().stream().map(ScrubReport::range).toList()))
+        .put(
+            "unscrubbed",
+            new JsonArray(broker.unscrubbed().stream().map(ScrubReport::replica).toList()));
+  }
+
+  private static JsonObject range(DamagedRange range) {
+    return partition(range.partition())
+        .put("startOffset", range.startOffset())
+        .put("endOffset", range.endOffset())
+        .put("problem", range.problem().orElse(null));
+  }
+
+  private static JsonObject replica(UnscrubbedReplica replica) {
+    return partition(replica.partition()).put("problem", replica.problem());
+  }
+
+  private static JsonObject partition(TopicPartition partition) {
+    return new JsonObject().put("topic", partition.topic()).put("partition", partition.partition());
+  }
+}

@@ -1,0 +1,36 @@
+package io.gofka.tools.scrub;
+
+import io.gofka.common.TopicPartition;
+import java.util.Optional;
+
+/**
+ * Records that one replica can't serve.
+ *
+ * @param endOffset the offset after the last damaged record
+ * @param problem why the last repair has failed, as a sentence; empty during the first attempt
+ */
+public record DamagedRange(
+    int brokerId,
+    TopicPartition partition,
+    long startOffset,
+    long endOffset,
+    Optional<String> problem) {
+
+  /** Such as {@code orders-0 on broker 1, offsets 10 to 19}. */
+  public String place() {
+    String offsets =
+        endOffset - startOffset == 1
+            ? "offset " + startOffset
+            : "offsets " + startOffset + " to " + (endOffset - 1);
+    return partition + " on broker " + brokerId + ", " + offsets;
+  }
+
+  /** For a range whose repair has failed. */
+  public String remedy() {
+    return ("Start the brokers of the other replicas; the repair is then automatic."
+            + " If no replica has a good copy, move consumers past the range."
+            + " Unless the topic is compacted, internal or mirrored, you can also delete"
+            + " the range and all older records with 'gofka records delete %s --partition %s --before %s'.")
+        .formatted(partition.topic(), partition.partition(), endOffset);
+  }
+}

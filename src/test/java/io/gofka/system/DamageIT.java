@@ -1,0 +1,221 @@
+package io.gofka.system;
+
+import static io.gofka.system.KafkaClients.get;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
+import io.gofka.system.process.ApacheKafkaProcess;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.EarlierRelease;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.GofkaProcess;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.record.internal.FileRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.junit.jupiter.api.Test;
+
+/** Bits flip in the segments of running nodes, which Kafka's clients use. */
+@InCi
+class DamageIT {
+  private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+  private static final int BATCH_RECORDS = 10;
+
+  /** A segment holds about three batches. */
+  private static final List<String> VALUES =
+      IntStream.range(0, 300).mapToObj(i -> "<" + i + ">" + "x".repeat(1_000)).toList();
+
+  private static final String FAILED_REPAIR = "orders-0: a repair has failed";
+
+  private static String gofka(Broker at, int exitCode, String line) {
+    String[] words = (line + " --timeout 600 -b " + at.bootstrap()).split(" ");
+    var result = ForkedProcess.run(GofkaProcess.shortLived("64m", List.of(), words), Hang.LIMIT);
+    assertEquals(exitCode, result.exitCode(), result.all());
+    return result.all();
+  }
+
+  private static void assertHas(String part, String text) {
+    assertTrue(text.replaceAll(" +", " ").contains(part), text);
+  }
+
+  /** Returns each broker's report. */
+  private static List<JsonObject> scrub(Broker at, int exitCode) {
+    return new JsonObject(gofka(at, exitCode, "scrub orders --json"))
+        .getJsonArray("brokers").stream().map(JsonObject.class::cast).toList();
+  }
+
+  private static List<Integer> field(List<JsonObject> brokers, String name) {
+    return brokers.stream().map(broker -> broker.getInteger(name)).toList();
+  }
+
+  /** The restart makes the brokers verify these records, which they trust just after a write. */
+  private static void writeAndRestart(Cluster cluster, List<Integer> replicas) throws Exception {
+    cluster.start();
+    try (Admin admin = KafkaClients.admin(cluster.bootstrap());
+        var producer = KafkaClients.producer(cluster.bootstrap(), Map.of("linger.ms", "60000"))) {
+      var topic =
+          new NewTopic(ORDERS.topic(), Map.of(0, replicas))
+              .configs(Map.of("internal.segment.bytes", "32768"));
+      get(admin.createTopics(List.of(topic)).all());
+      for (int first = 0; first < VALUES.size(); first += BATCH_RECORDS) {
+        KafkaClients.send(producer, ORDERS, VALUES.subList(first, first + BATCH_RECORDS));
+      }
+    }
+    cluster.stop();
+    cluster.start();
+    try (Admin admin = KafkaClients.admin(cluster.bootstrap())) {
+      Await.until(
+          "broker 1 leads, and all replicas are in sync",
+          () -> {
+            admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
+            TopicPartitionInfo partition =
+                get(admin.describeTopics(List.of(ORDERS.topic())).allTopicNames())
+                    .get(ORDERS.topic())
+                    .partitions()
+                    .get(0);
+            return partition.isr().size() == replicas.size() && partition.leader().id() == 1;
+          });
+    }
+  }
+
+  private static List<Path> segments(Broker node) throws IOException {
+    try (var files = Files.list(node.dataDir().resolve("logs").resolve(ORDERS.toString()))) {
+      return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
+    }
+  }
+
+  /** Flips one bit in the value of a record. */
+  private static void damage(Broker node, int offset) throws IOException {
+    for (Path segment : segments(node)) {
+      int position = Files.readString(segment, ISO_8859_1).indexOf("<" + offset + ">x");
+      if (position >= 0) {
+        try (var file = new RandomAccessFile(segment.toFile(), "rw")) {
+          file.seek(position + 100);
+          file.write('x' ^ 1);
+        }
+        return;
+      }
+    }
+    throw new AssertionError("no segment has the record " + offset);
+  }
+
+  /** Like librdkafka by default, this consumer would accept a false value. */
+  private static List<String> read(String bootstrap, int fromOffset, int count) {
+    try (var consumer = KafkaClients.consumer(bootstrap, Map.of("check.crcs", "false"))) {
+      consumer.assign(List.of(ORDERS));
+      consumer.seek(ORDERS, fromOffset);
+      return KafkaClients.valuesOf(KafkaClients.read(consumer, count));
+    }
+  }
+
+  /** Kafka's classes check each batch's CRC. */
+  private static List<String> valuesOnDisk(Broker node) throws IOException {
+    List<String> values = new ArrayList<>();
+    for (Path segment : segments(node)) {
+      try (FileRecords records = FileRecords.open(segment.toFile(), false)) {
+        for (RecordBatch batch : records.batches()) {
+          batch.ensureValid();
+          for (Record record : batch) {
+            assertEquals(values.size(), record.offset());
+            values.add(UTF_8.decode(record.value()).toString());
+          }
+        }
+      }
+    }
+    return values;
+  }
+
+  @Test
+  void replicasThatAreDamagedAtDifferentPlacesRepairEachOther() throws Exception {
+    var settings = BrokerSettings.ofCluster("damage", "128m");
+    try (Cluster cluster = Cluster.combined(3, settings)) {
+      writeAndRestart(cluster, List.of(1, 2, 3));
+      Broker leader = cluster.node(1);
+      damage(leader, 15);
+      damage(leader, 205);
+      damage(cluster.node(2), 75);
+      damage(cluster.node(2), 205); // Only broker 3 has a good copy of this record.
+      damage(cluster.node(3), 145);
+
+      List<String> expected = new ArrayList<>(VALUES);
+      assertEquals(expected, read(cluster.bootstrap(), 0, expected.size()));
+      KafkaClients.send(cluster.bootstrap(), ORDERS, List.of("after"));
+      expected.add("after");
+
+      List<JsonObject> first = scrub(leader, 0);
+      assertEquals(List.of(0, 0, 0), field(first, "damagedReplicas"));
+      assertEquals(1, first.get(2).getInteger("repairedRanges"), first::toString);
+      List<JsonObject> second = scrub(leader, 0);
+      assertEquals(List.of(0, 0, 0), field(second, "foundRanges"));
+      assertTrue(
+          field(second, "scrubbedBytes").stream().allMatch(bytes -> bytes > 300_000),
+          second::toString);
+      assertEquals(expected, read(cluster.bootstrap(), 0, expected.size()));
+
+      cluster.stop();
+      for (Broker node : cluster.nodes()) {
+        assertEquals(expected, valuesOnDisk(node));
+      }
+    }
+  }
+
+  @Test
+  void rangeWithoutAGoodCopyIsNamedUntilItIsDeleted() throws Exception {
+    var settings = BrokerSettings.ofCluster("damage-alone", "128m").allowingInLog(FAILED_REPAIR);
+    try (Cluster cluster = Cluster.combined(1, settings)) {
+      writeAndRestart(cluster, List.of(1));
+      Broker node = cluster.node(1);
+      damage(node, 45);
+      String range = "orders-0 on broker 1, offsets 40 to 49";
+      String remedy = "records delete orders --partition 0 --before 50";
+
+      String scrubbed = gofka(node, 1, "scrub orders");
+      assertHas("Damaged: " + range, scrubbed);
+      assertHas(remedy, scrubbed);
+
+      cluster.stop();
+      cluster.start();
+      assertHas("Damaged: " + range, gofka(node, 1, "scrub --status"));
+      assertEquals(VALUES.subList(0, 40), read(node.bootstrap(), 0, 40));
+      assertEquals(VALUES.subList(50, 300), read(node.bootstrap(), 50, 250));
+      KafkaClients.send(node.bootstrap(), ORDERS, List.of("after"));
+
+      gofka(node, 0, remedy + " --yes");
+      assertHas("No damage is known.", gofka(node, 0, "scrub"));
+    }
+  }
+
+  @InLongRuns
+  @Test
+  void brokerThatCannotScrubIsNamed() throws Exception {
+    try (var earlier = new GofkaProcess(BrokerSettings.named("scrub-earlier"));
+        var kafka = new ApacheKafkaProcess(BrokerSettings.named("scrub-kafka"))) {
+      earlier.replaceJar(EarlierRelease.V0_3_0.jar());
+      for (Broker broker : List.of(earlier, kafka)) {
+        broker.start();
+        assertHas("Apache Kafka and Gofka up to 0.3.0 neither scrub", gofka(broker, 1, "scrub"));
+      }
+    }
+  }
+}

@@ -36,6 +36,7 @@ const remedies = {
   min_insync_replicas: manual('durability#what-acknowledged-means'),
   disks: manual('durability#when-a-disk-fails'),
   set_aside: manual('durability#records-that-are-set-aside'),
+  damage: manual('durability#when-a-disk-fails'),
   certificates: manual('security#tls'),
   transactions: manual('command-line#find-and-end-a-hanging-transaction'),
   versions: manual('upgrade'),

@@ -56,7 +56,7 @@ class DamageIT {
   }
 
   private static void assertHas(String part, String text) {
-    assertTrue(text.replaceAll(" +", " ").contains(part), text);
+    assertTrue(text.replaceAll("\\s+", " ").contains(part), text);
   }
 
   /** Returns each broker's report. */
@@ -197,6 +197,10 @@ class DamageIT {
       cluster.stop();
       cluster.start();
       assertHas("Damaged: " + range, gofka(node, 1, "scrub --status"));
+      assertHas(range, gofka(node, 1, "scrub orders")); // Waits for the repair to fail.
+      String diagnosis = gofka(node, 3, "doctor");
+      assertHas("FAILURE Damage Damaged on disk, and not repaired: " + range, diagnosis);
+      assertHas(remedy, diagnosis);
       assertEquals(VALUES.subList(0, 40), read(node.bootstrap(), 0, 40));
       assertEquals(VALUES.subList(50, 300), read(node.bootstrap(), 50, 250));
       KafkaClients.send(node.bootstrap(), ORDERS, List.of("after"));

@@ -44,7 +44,15 @@ class DoctorKafkaIT extends ConnectionScenario {
   @Test
   void checksThatNeedGofkaAreReportedAsNotChecked() {
     assertEquals(
-        List.of("racks", "disks", "set_aside", "certificates", "clocks", "versions", "access"),
+        List.of(
+            "racks",
+            "disks",
+            "set_aside",
+            "damage",
+            "certificates",
+            "clocks",
+            "versions",
+            "access"),
         notChecked());
   }
 

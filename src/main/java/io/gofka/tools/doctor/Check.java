@@ -16,6 +16,7 @@ public enum Check {
   MIN_INSYNC_REPLICAS("min.insync.replicas"),
   DISKS("Disks"),
   SET_ASIDE("Set aside"),
+  DAMAGE("Damage"),
   CERTIFICATES("Certificates"),
   CLOCKS("Clocks"),
   TRANSACTIONS("Transactions"),

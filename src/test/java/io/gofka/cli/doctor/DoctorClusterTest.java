@@ -144,6 +144,7 @@ class DoctorClusterTest {
             "min_insync_replicas warning MIN_ISR_TOO_HIGH",
             "disks not_checked",
             "set_aside not_checked",
+            "damage not_checked",
             "certificates not_checked",
             "clocks not_checked",
             "versions not_checked",

@@ -22,6 +22,7 @@ public final class ClusterChecks {
             ReplicaChecks.minInsyncReplicas(facts),
             DiskChecks.disks(facts),
             DiskChecks.setAside(facts),
+            DamageChecks.damage(facts),
             NodeChecks.certificates(facts),
             NodeChecks.clocks(facts),
             transactions(facts),

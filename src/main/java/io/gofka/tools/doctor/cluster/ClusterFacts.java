@@ -9,6 +9,7 @@ import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.aside.BrokerFolder;
 import io.gofka.tools.election.Election;
+import io.gofka.tools.scrub.BrokerDamage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ public record ClusterFacts(
     Known<TopicRules> rules,
     Known<LogDirectory> directories,
     Known<BrokerFolder> setAside,
+    Known<BrokerDamage> damage,
     Known<Boolean> recoveryHold,
     Known<OpenTransaction> transactions,
     Known<DescribedNode> nodes,

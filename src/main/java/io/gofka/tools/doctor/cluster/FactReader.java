@@ -37,6 +37,8 @@ import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
 import io.gofka.tools.election.Election;
 import io.gofka.tools.election.ElectionAdmin;
+import io.gofka.tools.scrub.BrokerDamage;
+import io.gofka.tools.scrub.ScrubAdmin;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -54,7 +56,8 @@ public final class FactReader {
   private static final String MIN_ISR = "min.insync.replicas";
   private static final String UNCLEAN = "unclean.leader.election.enable";
 
-  private record OnDisks(Known<LogDirectory> directories, Known<BrokerFolder> setAside) {}
+  private record OnDisks(
+      Known<LogDirectory> directories, Known<BrokerFolder> setAside, Known<BrokerDamage> damage) {}
 
   private record Access(Known<DescribedNode> nodes, Known<AccessRules> rules) {}
 
@@ -95,7 +98,7 @@ public final class FactReader {
             topics.chain(this::rules),
             Uni.combine()
                 .all()
-                .unis(brokers.chain(this::directories), setAside())
+                .unis(brokers.chain(this::directories), setAside(), damage())
                 .with(OnDisks::new),
             recoveryHold(),
             topics.chain(this::transactions),
@@ -113,6 +116,7 @@ public final class FactReader {
                     rules,
                     disks.directories(),
                     disks.setAside(),
+                    disks.damage(),
                     hold,
                     open,
                     access.nodes(),
@@ -270,10 +274,17 @@ public final class FactReader {
     return known(
         "The set-aside folders",
         "Describe on the cluster",
-        new SetAsideAdmin(tools).list(Optional.empty()).map(FactReader::foldersIn));
+        new SetAsideAdmin(tools).list(Optional.empty()).map(FactReader::withGaps));
   }
 
-  private static Known<BrokerFolder> foldersIn(Partial<List<BrokerFolder>> listed) {
+  private Uni<Known<BrokerDamage>> damage() {
+    return known(
+        "The brokers' reports of damage",
+        "Describe on the cluster",
+        new ScrubAdmin(tools, Optional.empty()).describe().map(FactReader::withGaps));
+  }
+
+  private static <T> Known<T> withGaps(Partial<List<T>> listed) {
     return new Known<>(
         listed.value(),
         listed.faults().stream()

@@ -9,6 +9,9 @@ import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.DiskHealth;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.protocol.message.DescribeDamageResponse;
+import io.gofka.protocol.message.DescribeDamageResponse.ListedRange;
+import io.gofka.protocol.message.DescribeDamageResponse.ListedReplica;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
@@ -26,6 +29,7 @@ import io.gofka.tools.doctor.Finding.Status;
 import io.gofka.tools.doctor.PortKind;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
+import io.gofka.tools.scrub.BrokerDamage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +56,7 @@ class ClusterChecksTest {
   private final List<Node> voters = new ArrayList<>();
   private final List<LogDirectory> directories = new ArrayList<>();
   private final List<OpenTransaction> transactions = new ArrayList<>();
+  private final DescribeDamageResponse damage = new DescribeDamageResponse();
   private Quorum quorum = new Quorum(OptionalInt.of(1), 1, 1);
   private PartitionLayout partition = layout(1, List.of(1, 2, 3), List.of(1, 2, 3));
   private Map<TopicPartition, List<Integer>> adding = Map.of();
@@ -92,6 +97,7 @@ class ClusterChecksTest {
             Known.all(List.of(rules)),
             Known.all(directories),
             Known.all(List.of()),
+            Known.all(List.of(BrokerDamage.of(1, damage))),
             Known.all(List.of(false)),
             Known.all(transactions),
             Known.all(nodes),
@@ -132,10 +138,26 @@ class ClusterChecksTest {
             Known.none("g"),
             Known.none("h"),
             Known.none("i"),
-            Known.none("j"));
+            Known.none("j"),
+            Known.none("k"));
     assertEquals(
         Collections.nCopies(findings().size(), Status.NOT_CHECKED),
         ClusterChecks.of(facts).stream().map(Finding::status).toList());
+  }
+
+  @Test
+  void damageWarnsDuringItsRepairAndFailsAfterAFailedRepair() {
+    var range = new ListedRange().topic("orders").startOffset(10).endOffset(20);
+    damage.damagedReplicas(1).damage(List.of(range));
+    assertProblems("WARNING RECORDS_IN_REPAIR");
+    range.problem("No other replica runs.");
+    assertProblems("FAILURE RECORDS_DAMAGED");
+  }
+
+  @Test
+  void replicaThatIsNotScrubbedDoesNotCountAsUndamaged() {
+    damage.unscrubbed(List.of(new ListedReplica().topic("orders").problem("It is offline.")));
+    assertProblems("NOT_CHECKED DAMAGE");
   }
 
   @Test

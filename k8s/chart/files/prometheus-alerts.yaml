@@ -92,6 +92,21 @@ groups:
         annotations:
           summary: "{{ $labels.directory }} on {{ $labels.instance }} has set-aside records, which may be the last copy of committed records."
           description: "'gofka set-aside' lists the folders. Save what you need with 'gofka set-aside print', then run 'gofka set-aside delete'."
+      # A repair from another replica takes seconds.
+      - alert: GofkaRecordsDamaged
+        expr: gofka_log_damaged_partitions > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has damaged records that it can't repair."
+          description: "Start the brokers of the other replicas. 'gofka scrub --status' names the offsets, the cause and other remedies."
+      - alert: GofkaDamageRepeats
+        expr: increase(gofka_log_damage_found_total[24h]) >= 3
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found damaged records at least three times within a day."
+          description: "Its disk or its memory may be failing. Run 'gofka scrub', and check the hardware."
       - alert: GofkaCertificateExpiring
         expr: gofka_certificate_expiry_timestamp_seconds < time() + 14 * 86400
         for: 5m

@@ -47,6 +47,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="GofkaRecordsSetAside",directory="/unclean"}', value: 1}
 
+  - name: damaged records
+    interval: 1m
+    input_series:
+      - {series: 'gofka_log_damaged_partitions{instance="repaired"}', values: 0x27 1x2}
+      - {series: 'gofka_log_damaged_partitions{instance="alone"}', values: 1x30}
+      - {series: 'gofka_log_damage_found_total{instance="once"}', values: 0x10 1x19}
+      - {series: 'gofka_log_damage_found_total{instance="long ago"}', values: 9x30}
+      - {series: 'gofka_log_damage_found_total{instance="failing"}', values: 0x4 1x4 2x4 3x15}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GofkaRecordsDamaged",instance="alone"}', value: 1}
+          - {labels: '{alertname="GofkaDamageRepeats",instance="failing"}', value: 1}
+
   # The clock begins at 0, and a day has 86400 seconds.
   - name: certificates
     interval: 1m

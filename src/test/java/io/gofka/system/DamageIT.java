@@ -20,6 +20,7 @@ import io.gofka.system.process.GofkaProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,6 +58,12 @@ class DamageIT {
 
   private static void assertHas(String part, String text) {
     assertTrue(text.replaceAll("\\s+", " ").contains(part), text);
+  }
+
+  private static String fetch(Broker node, String path) throws IOException {
+    try (var body = URI.create(node.httpAddress() + path).toURL().openStream()) {
+      return new String(body.readAllBytes(), UTF_8);
+    }
   }
 
   /** Returns each broker's report. */
@@ -193,6 +200,10 @@ class DamageIT {
       String scrubbed = gofka(node, 1, "scrub orders");
       assertHas("Damaged: " + range, scrubbed);
       assertHas(remedy, scrubbed);
+      String metrics = fetch(node, "/metrics");
+      assertHas("gofka_log_damaged_partitions 1 ", metrics);
+      assertHas("gofka_log_damage_found_total 1 ", metrics);
+      assertHas("gofka_log_damage_repaired_total 0 ", metrics);
 
       cluster.stop();
       cluster.start();

@@ -16,6 +16,7 @@ import io.gofka.coordinator.share.partition.message.MeasureShares;
 import io.gofka.coordinator.transaction.MeasureTransactions;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.log.aside.SetAsideAddresses;
+import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.message.FindOpenTransactions;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureLogs;
@@ -64,6 +65,7 @@ public final class ScrapeShell {
             resources(),
             stalls.states().map(DiskMetrics::text),
             setAside(),
+            damage(),
             image.compose(this::controller),
             image.compose(this::topics),
             image.compose(this::validation),
@@ -105,6 +107,13 @@ public final class ScrapeShell {
   private Future<String> setAside() {
     return bus.request(SetAsideAddresses.SET_ASIDE_LIST, SetAsideMetrics.QUESTION)
         .map(SetAsideMetrics::text)
+        .otherwise("");
+  }
+
+  /** Empty on a node that isn't a broker. */
+  private Future<String> damage() {
+    return askShards(LogAddresses.LOG_DESCRIBE_DAMAGE, new DescribeDamage(Optional.empty()))
+        .map(all -> all.isEmpty() ? "" : DamageMetrics.text(DescribeDamage.Report.ofAll(all)))
         .otherwise("");
   }
 

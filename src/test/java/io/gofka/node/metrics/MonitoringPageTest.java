@@ -11,6 +11,7 @@ import io.gofka.broker.validation.ValidationCounts;
 import io.gofka.common.DiskHealth;
 import io.gofka.docs.MarkdownTable;
 import io.gofka.log.aside.SetAsideAddresses.DirectoryListing;
+import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
@@ -66,6 +67,7 @@ class MonitoringPageTest {
                     new DiskStates(new TreeMap<>(Map.of("/a", DiskHealth.QUICK)), "/a"))
                 + SetAsideMetrics.text(
                     List.of(new DirectoryListing("/a", List.of(), Optional.empty())))
+                + DamageMetrics.text(DescribeDamage.Report.ofAll(List.of()))
                 + ControllerMetricsTest.text(Role.LEADER)
                 + TopicMetricsTest.example()
                 + validation()

@@ -58,12 +58,19 @@ function role(node) {
 
 const fact = (name, value) => value === undefined || value === '' ? nothing : html`<dt>${name}</dt><dd>${value}</dd>`;
 
+function damage(report) {
+  if (!report) return 'unknown: the broker does not report it';
+  if (report.replicas) return html`${state('bad', `in ${plural(report.replicas, 'replica')}`)} <span class="code">gofka scrub --status</span> names the offsets.`;
+  return report.repaired ? `none known; ${plural(report.repaired, 'range')} repaired since the start` : 'none known';
+}
+
 const facts = (name, node) => html`<dl class="facts">
   ${fact('Role', role(node))}${fact('Name', name)}${fact('For clients', node.address?.replace(/^:/, `${location.hostname}:`))}${fact('For nodes', node.peers)}
   ${fact('Version', node.version && `Gofka ${node.version}`)}${fact('Process', node.pid && String(node.pid))}${fact('Up for', node.startedAt && upFor(node))}
   ${fact('Processors', node.cpu === undefined ? undefined : `${node.cpu.toFixed(2)} in use`)}${fact('Heap', node.heapMax && `${size(node.heapUsed)} of ${size(node.heapMax)}`)}
   ${Object.entries(node.disks).map(([path, disk]) => html`<dt>Data</dt><dd><span class="code">${path}</span><br>${disk.offline ? state('bad', 'offline') : `${size(disk.used)} of records; ${size(disk.free)} of ${size(disk.size)} free`}</dd>`)}
   ${node.broker ? fact('Set aside', setAsideSummary(node.setAside)) : nothing}
+  ${node.broker ? fact('Damage', damage(node.damage)) : nothing}
   ${node.lost ? html`<dt>No news</dt><dd>${node.lost}</dd>` : nothing}</dl>`;
 
 function connections(clients) {

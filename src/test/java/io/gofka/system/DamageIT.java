@@ -204,6 +204,9 @@ class DamageIT {
       assertHas("gofka_log_damaged_partitions 1 ", metrics);
       assertHas("gofka_log_damage_found_total 1 ", metrics);
       assertHas("gofka_log_damage_repaired_total 0 ", metrics);
+      Await.until(
+          "the dashboard has an event",
+          () -> fetch(node, "/api/v1/views/events").contains("has damaged records in 1 replica"));
 
       cluster.stop();
       cluster.start();

@@ -39,6 +39,8 @@ public record ClusterEvent(
     DATA_LOST,
     /** A disk has stalled, or has recovered. */
     DISK_CHANGED,
+    RECORDS_DAMAGED,
+    RECORDS_REPAIRED,
     /** Partitions have other leaders; one event for all that moved at the same time. */
     LEADERS_MOVED,
     LEADERS_LOST,

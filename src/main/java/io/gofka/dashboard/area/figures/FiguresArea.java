@@ -4,17 +4,22 @@ import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.report.ReportedDamage;
 import io.gofka.dashboard.report.ReportedSetAside;
 import io.gofka.log.aside.SetAsideAddresses;
 import io.gofka.log.aside.SetAsideAddresses.ListFolders;
+import io.gofka.log.message.DescribeDamage;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Optional;
 
 /** What a node measures of itself while somebody looks: the sections of its report. */
 public final class FiguresArea implements Area {
   private static final long SET_ASIDE_EVERY_MS = 5_000;
+  private static final long DAMAGE_EVERY_MS = 2_000;
   private static final long DISK_TIMEOUT_MS = 1_000;
 
   private final List<ReportSource<?>> sources;
@@ -30,11 +35,16 @@ public final class FiguresArea implements Area {
     NodePartsShell parts = new NodePartsShell(bus);
     ShardsShell shards = new ShardsShell(bus, parts);
     TrafficShell traffic = new TrafficShell(bus, parts, shards);
+    DamageEvents events = new DamageEvents(cluster);
     sources =
         List.of(
             new ProcessShell(),
             new DisksShell(vertx, shards),
             ReportSource.of(ReportedSetAside.SECTION, SET_ASIDE_EVERY_MS, () -> setAside(bus)),
+            ReportSource.of(
+                ReportedDamage.SECTION,
+                DAMAGE_EVERY_MS,
+                () -> damage(shards).onSuccess(events::onReport)),
             traffic,
             traffic.requests(),
             new ConnectionsShell(bus, parts),
@@ -50,6 +60,13 @@ public final class FiguresArea implements Area {
     return bus.request(SetAsideAddresses.SET_ASIDE_LIST, new ListFolders(DISK_TIMEOUT_MS))
         .map(ReportedSetAside::of)
         .otherwise(new ReportedSetAside(0, 0, 0, List.of(), List.of("the broker hasn't started")));
+  }
+
+  private static Future<ReportedDamage> damage(ShardsShell shards) {
+    return shards
+        .ask(LogAddresses.LOG_DESCRIBE_DAMAGE, new DescribeDamage(Optional.empty()))
+        .map(DescribeDamage.Report::ofAll)
+        .map(all -> new ReportedDamage(all.damagedLogs(), all.counts().repairedRanges()));
   }
 
   @Override

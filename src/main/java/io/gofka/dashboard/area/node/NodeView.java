@@ -7,6 +7,7 @@ import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.ReportedConnection;
+import io.gofka.dashboard.report.ReportedDamage;
 import io.gofka.dashboard.report.ReportedDisk;
 import io.gofka.dashboard.report.ReportedProcess;
 import io.gofka.dashboard.report.ReportedPush;
@@ -21,8 +22,8 @@ import java.util.function.Function;
 
 /**
  * One node: its row (see {@link NodeFigures#row}) and {@code {leads, follows, address, version,
- * cpu, disks, setAside, requests, clients, pushed, term, leader}}. {@code known} is false when
- * there is no such node.
+ * cpu, disks, setAside, damage, requests, clients, pushed, term, leader}}. {@code known} is false
+ * when there is no such node.
  */
 final class NodeView implements View {
   private static final int MOST_CONNECTIONS = 50;
@@ -90,6 +91,7 @@ final class NodeView implements View {
       if (shown.containsKey("broker")) {
         node.find(ReportedSetAside.SECTION)
             .ifPresent(it -> shown.put("setAside", RecordJson.of(it)));
+        node.find(ReportedDamage.SECTION).ifPresent(it -> shown.put("damage", RecordJson.of(it)));
       }
     } else {
       shown.put("lost", node.lost().get().why());

@@ -27,6 +27,12 @@ class DamageSimulationTest {
         COMPACTED_SEEDS, SeedResult.checkAll(COMPACTED_SEEDS, DamageSimulation::runCompacted));
   }
 
+  @Test
+  void seedsThatFailedOnceDoSoNoMore() {
+    SeedResult.checkAll(Seeds.kept("damage-seeds.txt"), DamageSimulation::run);
+    SeedResult.checkAll(Seeds.kept("compacted-damage-seeds.txt"), DamageSimulation::runCompacted);
+  }
+
   private static void requireRot(Seeds seeds, List<Result> results) {
     int strikes = results.stream().mapToInt(Result::strikes).sum();
     System.out.printf(

@@ -28,6 +28,7 @@ final class LogTruncation {
   private final TopicIdPartition partition;
   private final CleanerCheckpoint cleaned;
   private final boolean hasDeletedSegments;
+  private final boolean hasScrubState;
   private final List<Long> baseOffsets = new ArrayList<>();
   private final List<Long> indexOffsets = new ArrayList<>();
   private final List<Long> snapshotOffsets = new ArrayList<>();
@@ -39,6 +40,7 @@ final class LogTruncation {
     this.cleaned = CleanerCheckpoint.read(disk, folder, partition);
     List<String> names = disk.list(folder);
     this.hasDeletedSegments = names.stream().anyMatch(name -> name.endsWith(LogFiles.DELETED));
+    this.hasScrubState = names.contains(LogFiles.SCRUB_STATE);
     for (String name : names) {
       LogFiles.offset(name, LogFiles.SEGMENT).ifPresent(baseOffsets::add);
       LogFiles.offset(name, LogFiles.INDEX).ifPresent(indexOffsets::add);
@@ -177,6 +179,9 @@ final class LogTruncation {
     deleteLastFirst(baseOffsets);
     disk.delete(LogFiles.in(folder, LogFiles.CLEANER_OFFSET));
     disk.delete(LogFiles.in(folder, LogFiles.CLEANER_REMOVALS));
+    if (hasScrubState) {
+      disk.delete(LogFiles.in(folder, LogFiles.SCRUB_STATE));
+    }
     if (producerState.isPresent()) {
       String name = LogFiles.name(offset, LogFiles.PRODUCERS);
       disk.replace(LogFiles.in(folder, name), Stamp.binary(partition, name, producerState.get()));

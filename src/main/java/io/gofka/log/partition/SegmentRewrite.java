@@ -101,9 +101,7 @@ public final class SegmentRewrite {
     if (output.isEmpty()) {
       old = Optional.of(check.indexed(file));
       aborted = abortedLoad.load(target.baseOffset());
-      output =
-          Optional.of(
-              new CleanedSegment(target, target.create(), Unpooled.buffer(BUFFER_BYTES), n -> {}));
+      beginOutput();
     }
     if (spans.isEmpty() && !isAtEnd()) {
       var rest = new OffsetRange(offset, check.summary().endOffset());
@@ -117,6 +115,14 @@ public final class SegmentRewrite {
     return spans.isEmpty()
         ? Optional.empty()
         : Optional.of(new OffsetRange(offset, spans.element().offsets().endOffset()));
+  }
+
+  private void beginOutput() throws IOException {
+    output.ifPresent(CleanedSegment::close);
+    output = Optional.empty();
+    output =
+        Optional.of(
+            new CleanedSegment(target, target.create(), Unpooled.buffer(BUFFER_BYTES), n -> {}));
   }
 
   /**
@@ -134,6 +140,11 @@ public final class SegmentRewrite {
     boolean isSame = isSame(span, copy, batches.get());
     if (!isSame && !(mayDiffer && hasAbortMarkers(copy, batches.get()))) {
       return Filled.REFUSED;
+    }
+    if (!isSame
+        && copy.startOffset() > offset
+        && batches.get().stream().noneMatch(batch -> batch.baseOffset() == offset)) {
+      beginOutput(); // Deleted records are missing. Earlier records go too, so no hole remains.
     }
     for (RecordBatch batch : batches.get()) {
       output.orElseThrow().add(batch);
@@ -262,7 +273,7 @@ public final class SegmentRewrite {
 
   /** Removes the new segment. */
   public void discard() throws IOException {
-    if (output.isPresent()) {
+    if (old.isPresent()) {
       target.discard();
     }
   }

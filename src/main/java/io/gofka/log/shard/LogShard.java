@@ -399,7 +399,6 @@ public final class LogShard {
                 () -> {
                   announcements.announce();
                   expiry.start();
-                  damage.start();
                   started.run();
                 },
                 failure),
@@ -641,6 +640,11 @@ public final class LogShard {
     public void onDamagedRanges(
         ShardPartition partition, Segment segment, List<OffsetRange> ranges) {
       damage.onFound(partition, segment, ranges);
+    }
+
+    @Override
+    public void onStoredDamage(ShardPartition partition) {
+      damage.onStored(partition);
     }
 
     @Override

@@ -305,6 +305,7 @@ final class ShardOpening {
     replication.update(partition);
     runFiles.onOpened(partition);
     reports.update(partition);
+    failures.onOpened(partition);
     moves.proceed();
   }
 

@@ -55,11 +55,6 @@ public final class ShardDamage {
     return copies;
   }
 
-  /** The logs are open. */
-  public void start() {
-    repairs.resume();
-  }
-
   /** Before the logs are closed. */
   public void stop() {
     scrubs.storeProgress();
@@ -98,6 +93,11 @@ public final class ShardDamage {
     repairs.onFound(partition, added.get(0).startOffset());
   }
 
+  /** A log was opened that has stored damage. */
+  public void onStored(ShardPartition partition) {
+    repairs.onFound(partition, 0);
+  }
+
   /** See {@link ShardFailures#onSuspicion}. */
   public void onSuspicion(ShardPartition partition) {
     scrubs.onSuspicion(partition);
@@ -118,7 +118,6 @@ public final class ShardDamage {
 
   /** To be called at the settings' check interval. */
   public void scrubDueLogs(ScrubSettings settings) {
-    repairs.resume(); // A log may have been opened late.
     scrubs.scrubDueLogs(settings);
   }
 

@@ -85,15 +85,6 @@ final class ShardRepairs {
     }
   }
 
-  /** Takes up the damage that logs had when they were opened. */
-  void resume() {
-    for (ShardPartition partition : table.partitions()) {
-      if (isDamaged(partition) && !plans.containsKey(partition)) {
-        onFound(partition, 0);
-      }
-    }
-  }
-
   private boolean isDamaged(ShardPartition partition) {
     return table.isReadable(partition) && !partition.log().damage().isEmpty();
   }

@@ -572,6 +572,7 @@ public final class LogMove {
     long startOffset = log.logStartOffset();
     log.takeDiskTasks().forEach(DiskTask::discard);
     partition.replaceLog(opened);
+    failures.onOpened(partition);
     if (startOffset > opened.logStartOffset()) {
       opened.deleteBefore(startOffset);
     }

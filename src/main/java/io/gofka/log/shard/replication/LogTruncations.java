@@ -293,6 +293,7 @@ public final class LogTruncations {
           if (left != log) {
             forgetDiskTasks(partition, log);
             partition.replaceLog(left);
+            failures.onOpened(partition);
           }
           goOn(partition, done, true);
         },

@@ -41,6 +41,9 @@ public final class ShardFailures {
     /** See {@link ShardFailures#onDamage}. */
     void onDamagedRanges(ShardPartition partition, Segment segment, List<OffsetRange> ranges);
 
+    /** A log was opened that has stored damage. */
+    void onStoredDamage(ShardPartition partition);
+
     /** See {@link ShardFailures#onSuspicion}. */
     void onSuspicion(ShardPartition partition);
   }
@@ -103,6 +106,13 @@ public final class ShardFailures {
   public void onDamage(ShardPartition partition, Segment segment, List<OffsetRange> ranges) {
     if (!ranges.isEmpty()) {
       listener.onDamagedRanges(partition, segment, ranges);
+    }
+  }
+
+  /** The partition's log was read from its folder: at the start, after a truncation or a move. */
+  public void onOpened(ShardPartition partition) {
+    if (!partition.log().damage().isEmpty()) {
+      listener.onStoredDamage(partition);
     }
   }
 

@@ -68,6 +68,8 @@
  *   <tr><td>{@code *.cleaned}, {@code <base offset>.swap}</td>
  *       <td>a segment with its index that compaction or a repair has written, and the list of segments that it
  *           replaces: see below</td></tr>
+ *   <tr><td>{@code <offset>.missing}</td>
+ *       <td>empty; the log has gone on without the segments before that offset</td></tr>
  *   <tr><td>{@code *.damaged}</td>
  *       <td>segments that recovery could not use, kept for a manual inspection</td></tr>
  * </table>

@@ -20,6 +20,9 @@ public final class LogFiles {
   /** Distinguishes a segment replaced by compaction from one deleted at the log's start. */
   public static final String REPLACED = ".replaced" + DELETED;
 
+  /** An empty file: the segments before the offset in its name were missing at a start. */
+  public static final String MISSING = ".missing";
+
   public static final String CLEANED = ".cleaned";
   public static final String SWAP = ".swap";
   public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";

@@ -49,6 +49,7 @@ public final class LogRecovery {
   private boolean identified;
   private boolean hasScrubState;
   private long minLogStart;
+  private long missingEndOffset;
 
   LogRecovery(
       Disk disk,
@@ -166,6 +167,7 @@ public final class LogRecovery {
       LogFiles.offset(name, LogFiles.INDEX).ifPresent(indexOffsets::add);
       LogFiles.offset(name, LogFiles.PRODUCERS).ifPresent(snapshotOffsets::add);
       LogFiles.offset(name, LogFiles.SEGMENT + LogFiles.DELETED).ifPresent(deletedOffsets::add);
+      missingEndOffset = LogFiles.offset(name, LogFiles.MISSING).orElse(missingEndOffset);
       if (name.endsWith(LogFiles.DELETED) || name.endsWith(LogFiles.TEMPORARY)) {
         leftovers.add(name);
       }
@@ -408,7 +410,16 @@ public final class LogRecovery {
     }
     for (long baseOffset : gone) {
       disk.delete(LogFiles.index(folder, baseOffset));
-      disk.delete(LogFiles.segment(folder, baseOffset));
+      String segment = LogFiles.segment(folder, baseOffset);
+      if (baseOffset < missingEndOffset && baseOffsets.contains(baseOffset)) {
+        disk.rename(segment, segment + LogFiles.DAMAGED);
+        LOG.warn(
+            "{}: the log has gone on without the segment that was put back; it is kept as {}",
+            partition,
+            segment + LogFiles.DAMAGED);
+      } else {
+        disk.delete(segment);
+      }
     }
     if (!gone.isEmpty()) {
       LOG.info("{}: removed the files of deleted segments at {}", partition, gone);

@@ -58,6 +58,12 @@ public final class MissingStart {
                       folder, LogFiles.name(start - 1, LogFiles.SEGMENT + LogFiles.DELETED))));
     }
     PartitionLog log = opener.openFrom(start);
+    try {
+      disk.replace(LogFiles.in(folder, LogFiles.name(start, LogFiles.MISSING)), new byte[0]);
+    } catch (IOException failure) {
+      LOG.warn(
+          "{}: a start would delete segments that are put back: {}", partition, failure.toString());
+    }
     LOG.error(
         "{}: the segments with the offsets {} to {} are missing, and the partition has no other replica. They count as deleted, and the log begins at offset {}. To free space, use 'gofka records delete'",
         partition,

@@ -90,8 +90,9 @@ final class ShardOpening {
 
   /**
    * @param identified whether the partition's topic id was just read in its folder
+   * @param isImageCurrent whether the partition's replicas and settings are known for certain
    */
-  private record ToOpen(ShardPartition partition, boolean identified) {}
+  private record ToOpen(ShardPartition partition, boolean identified, boolean isImageCurrent) {}
 
   /** The result of opening a partition: a log or a failure. */
   private record Opened(
@@ -131,8 +132,8 @@ final class ShardOpening {
         place(partition, places.get(0).directory());
         if (isNewestKnown(places)) {
           superseded.addAll(places.subList(1, places.size()));
-          toOpen.add(
-              new ToOpen(partition, !own.isEmpty() && own.get(0).folder().topicId().isPresent()));
+          boolean identified = !own.isEmpty() && own.get(0).folder().topicId().isPresent();
+          toOpen.add(new ToOpen(partition, identified, table.isRegistered()));
         } else {
           failures.onLocationUnknown(
               partition,
@@ -238,16 +239,21 @@ final class ShardOpening {
           id,
           partition.config(),
           damage,
-          start ->
-              LogRecovery.openFrom(
-                  start,
-                  disk,
-                  folder,
-                  id,
-                  partition.config(),
-                  loop.timestampMs(),
-                  partition.jitter(),
-                  memory));
+          start -> {
+            if (!next.isImageCurrent()) {
+              // Other replicas would delete their copies if this log began later.
+              throw new IOException("segments are missing, and other replicas may have them");
+            }
+            return LogRecovery.openFrom(
+                start,
+                disk,
+                folder,
+                id,
+                partition.config(),
+                loop.timestampMs(),
+                partition.jitter(),
+                memory);
+          });
     }
   }
 
@@ -336,7 +342,7 @@ final class ShardOpening {
         () -> {
           PartitionMetadata.createFolder(
               partition.directory().disk(), LogDirectory.folderOf(partition.id()), partition.id());
-          return openAll(List.of(new ToOpen(partition, false))).get(0);
+          return openAll(List.of(new ToOpen(partition, false, false))).get(0);
         },
         outcome -> {
           if (partition.state() == LogState.OPENING) {
@@ -359,8 +365,9 @@ final class ShardOpening {
       tried.run(); // It is opened when its folder name is free, or its directory available again.
       return;
     }
+    var toOpen = new ToOpen(partition, false, table.isRegistered());
     work.inOrder(
-        () -> openAll(List.of(new ToOpen(partition, false))).get(0),
+        () -> openAll(List.of(toOpen)).get(0),
         outcome -> {
           if (partition.state() == LogState.UNOPENED) {
             opened(outcome);

@@ -75,6 +75,8 @@ public final class GofkaNode implements RunningNode {
   /** Time between checks whether a full disk has free space again. */
   private static final long RESERVE_INTERVAL_MS = 5_000;
 
+  private static final String KILLED = "The node was killed";
+
   private final MachineRun run;
   private final NodeContext context;
   private final NodeConfig config;
@@ -88,6 +90,7 @@ public final class GofkaNode implements RunningNode {
   private final NodeBroker broker;
   private final NodeHttp http;
   private volatile Optional<URI> page = Optional.empty();
+  private volatile boolean isKilled;
   private final NodeStop ending;
   private boolean isStopping;
   private final Runnable ignoreClock;
@@ -198,7 +201,11 @@ public final class GofkaNode implements RunningNode {
             vertx.isPresent() ? vertx.get().get() : makeVertx(run));
     machine.onStarting(node);
     Promise<Void> started = Promise.promise();
-    node.startAll().onComplete(started::tryComplete, started::tryFail);
+    // The stop after a kill refuses the next stage, perhaps before the node counts as broken.
+    node.startAll()
+        .onComplete(
+            started::tryComplete,
+            cause -> started.tryFail(node.isKilled ? new StartException(KILLED) : cause));
     // Otherwise the start would wait for a controller for ever.
     node.broken().onComplete(why -> started.tryFail(new StartException(why)), started::tryFail);
     return started
@@ -438,10 +445,11 @@ public final class GofkaNode implements RunningNode {
    * tests.
    */
   public synchronized Future<Void> kill() {
+    isKilled = true;
     Future<Void> cut = run.cut();
     // The rest is about memory and threads: nobody outside notices it.
     Future<Void> ended = stopAfter(() -> cut.map(OptionalLong.empty()));
-    context.broken().tryComplete("The node was killed"); // A start waits for that.
+    context.broken().tryComplete(KILLED); // A start waits for that.
     return ended;
   }
 }

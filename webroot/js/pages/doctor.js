@@ -36,7 +36,7 @@ const remedies = {
   min_insync_replicas: manual('durability#what-acknowledged-means'),
   disks: manual('durability#when-a-disk-fails'),
   set_aside: manual('durability#records-that-are-set-aside'),
-  damage: manual('durability#when-a-disk-fails'),
+  damage: manual('durability#damaged-records'),
   certificates: manual('security#tls'),
   transactions: manual('command-line#find-and-end-a-hanging-transaction'),
   versions: manual('upgrade'),

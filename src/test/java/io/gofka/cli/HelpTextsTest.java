@@ -62,7 +62,10 @@ public class HelpTextsTest {
       boolean aboutProfiles =
           command.getCommandSpec().qualifiedName().matches("gofka (profiles.*|login|logout)");
       boolean isOffline =
-          command.getCommandSpec().qualifiedName().matches("gofka metadata (inspect|plan|recover)");
+          command
+              .getCommandSpec()
+              .qualifiedName()
+              .matches("gofka metadata (inspect|plan|recover|rejoin)");
       boolean isForPods = command.getCommandSpec().qualifiedName().startsWith("gofka kubernetes");
       if (!LOCAL.contains(command.getCommandName())
           && !isForPods

@@ -8,7 +8,7 @@ import { css, glyph, manual, note, ring, sentences, toast } from '../parts.js';
 
 export const title = 'Chaos';
 
-/** Kinds of faults: name, the command for a node, and what happens. `needs` is what a node must have for it. */
+/** Kinds of faults: name, the command for a node, and what happens. `needs` is what a node must have for it; `destroys` limits it to a demo's brokers. */
 const kinds = {
   kill: { name: 'Kill', say: node => `Kill ${node}`, what: 'SIGKILL: memory is lost, then it starts again from its disk.', needs: 'processes', out: true },
   pause: { name: 'Pause', say: node => `Pause ${node}`, what: 'The process stops answering and keeps its memory.', needs: 'processes', out: true },
@@ -17,6 +17,9 @@ const kinds = {
   'slow-link': { name: 'Slow links', say: node => `Slow the links of ${node}`, what: 'Everything between it and the other nodes is 200 ms late.', link: true },
   'slow-disk': { name: 'Slow disk', say: node => `Slow the disk of ${node}`, what: 'Each write takes 300 ms longer.' },
   'full-disk': { name: 'Fill disk', say: node => `Fill the disk of ${node}`, what: 'New records are refused as if no space were left.' },
+  'hang-disk': { name: 'Hang disk', say: node => `Hang the disk of ${node}`, what: 'Writes and syncs block. The node notices that after 15 s, and recovers a minute after the fault.', out: true, usualSeconds: 30 },
+  'lose-disk': { name: 'Lose disk', say: node => `Lose the disk of ${node}`, what: 'The broker is killed, and its files are deleted. It starts empty, and copies its replicas again.', expect: 'Records without another replica are lost.', needs: 'processes', destroys: true },
+  'damage-record': { name: 'Damage record', say: node => `Damage a record of ${node}`, what: 'A bit flips in a segment file. A scrub finds the batch, and the broker repairs it from another replica.', needs: 'processes', destroys: true, once: true },
   election: { name: 'Force election', say: () => 'Force an election', what: 'The controllers’ leader steps down; the others vote.', needs: 'active', once: true },
 };
 const durations = [[5, '5 s'], [10, '10 s'], [30, '30 s'], [60, '1 min'], [0, 'Until undo']];
@@ -25,7 +28,7 @@ const lower = name => name[0].toLowerCase() + name.slice(1);
 
 export function open(main, { query }) {
   let state, scenarios = [], failure = '', refused = '', busy = false, table = query.table !== undefined;
-  let node = query.node, kind = query.kind in kinds ? query.kind : 'kill', seconds = 10, other = '', way = 'both';
+  let node = query.node, kind = query.kind in kinds ? query.kind : 'kill', seconds = kinds[kind].usualSeconds ?? 10, other = '', way = 'both';
 
   const stop = watch('chaos', { story: query.story }, now => { state = now; draw(); }, cause => { failure = cause.message; draw(); });
   const timer = setInterval(() => state && Object.keys(chaos.faults).length && draw(), DRAW_MS);
@@ -45,7 +48,7 @@ export function open(main, { query }) {
     const all = nodes();
     return all.find(([name, one]) => name === node || String(one.id) === node) ?? [...all].sort(([, a], [, b]) => b.leads - a.leads)[0];
   };
-  const can = (id, one) => !one.lost && (kinds[id].needs ? one[kinds[id].needs] : true) && (kinds[id].needs === 'processes' || one.allowed);
+  const can = (id, one) => !one.lost && (!kinds[id].destroys || one.role === 'broker') && (kinds[id].needs ? one[kinds[id].needs] : true) && (kinds[id].needs === 'processes' || one.allowed);
 
   function chosenKind(one) {
     return can(kind, one) ? kind : Object.keys(kinds).find(id => can(id, one)) ?? kind;
@@ -64,11 +67,11 @@ export function open(main, { query }) {
       <fieldset><legend>What</legend><div class="targets">${nodes().sort(([, a], [, b]) => (a.role === b.role ? a.id - b.id : a.role === 'controller' ? -1 : 1)).map(([value, each]) => html`
         <label class="pick ${each.role === 'controller' ? 'ctlr' : 'brk'}"><input type="radio" name="node" .checked=${value === name} ?disabled=${Boolean(each.lost)} @change=${() => { node = value; refused = ''; draw(); }}><span><b>${each.name}</b><small>${small(each)}</small></span></label>`)}</div></fieldset>
       <fieldset><legend>How</legend><div class="kinds">${Object.entries(kinds).map(([value, each]) => html`
-        <label class="pick"><input type="radio" name="kind" .checked=${value === id} ?disabled=${!can(value, one)} @change=${() => { kind = value; refused = ''; draw(); }}><span><b>${each.name}</b></span></label>`)}</div>
-        <div class="explain" role="status"><p>${refused ? note('bad', ...sentences(refused)) : html`${chosen.what} ${chosen.link ? nothing : usual}`}</p>${chosen.link && !refused ? links(name) : nothing}</div></fieldset>
+        <label class="pick"><input type="radio" name="kind" .checked=${value === id} ?disabled=${!can(value, one)} @change=${() => { kind = value; seconds = each.usualSeconds ?? seconds; refused = ''; draw(); }}><span><b>${each.name}</b></span></label>`)}</div>
+        <div class="explain" role="status"><p>${refused ? note('bad', ...sentences(refused)) : html`${chosen.what} ${chosen.link ? nothing : chosen.expect ?? usual}`}</p>${chosen.link && !refused ? links(name) : nothing}</div></fieldset>
       ${chosen.once ? nothing : html`<fieldset><legend>For how long</legend><div class="seg fill" role="group" aria-label="For how long">${durations.map(([value, text]) => html`<button type="button" aria-pressed=${value === seconds} @click=${() => { seconds = value; draw(); }}>${text}</button>`)}</div></fieldset>`}
       <button class="btn break main" id="go" ?disabled=${busy || !possible || !connection.live}>${chosen.say(label)}${long}</button>
-      ${nodes().some(([, each]) => each.processes) ? nothing : html`<p class="small quiet">Killing and pausing need <code>gofka demo</code>.</p>`}</div></form>`;
+      ${nodes().some(([, each]) => each.processes) ? nothing : html`<p class="small quiet">Killing, pausing and destroying data need <code>gofka demo</code>.</p>`}</div></form>`;
   }
 
   const links = name => html`<label class="field tinyfield"><span>To</span><select aria-label="Links to" @change=${event => { other = event.target.value; }}><option value="">all nodes</option>${nodes().filter(([value]) => value !== name).map(([value, each]) => html`<option value=${value} ?selected=${value === other}>${lower(each.name)}</option>`)}</select></label>

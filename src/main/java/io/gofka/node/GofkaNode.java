@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.chaos.demo.DemoNode;
 import io.gofka.chaos.demo.Processes;
 import io.gofka.chaos.fault.FaultVerticle;
 import io.gofka.cluster.rpc.report.PassedCall;
@@ -9,6 +10,7 @@ import io.gofka.common.MovableClock;
 import io.gofka.common.internals.Contexts;
 import io.gofka.common.tls.FileTls;
 import io.gofka.log.message.CleanLog;
+import io.gofka.log.message.DamageBatch;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.command.AskToStop;
@@ -25,6 +27,7 @@ import io.gofka.node.login.LoginVerticle;
 import io.gofka.node.metrics.ResourcesVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.disk.DiskFaults;
 import io.gofka.platform.disk.watch.DiskWatchVerticle;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Registry;
@@ -333,7 +336,12 @@ public final class GofkaNode implements RunningNode {
   /** Last, because faults end when this verticle stops, and the others need working disks then. */
   private Future<Void> allowFaults() {
     return directories.faults().isPresent()
-        ? stages.control(new FaultVerticle(context.bus(), directories.faults().get()))
+        ? stages.control(
+            new FaultVerticle(
+                context.bus(),
+                directories.faults().get(),
+                context.shards(),
+                DemoNode.isThisProcess()))
         : Future.succeededFuture();
   }
 
@@ -351,6 +359,15 @@ public final class GofkaNode implements RunningNode {
     return isBroker()
         ? told.compose(v -> bus().request(LogAddresses.LOG_AWAIT_CLEAN, new CleanLog.AwaitAll()))
         : told;
+  }
+
+  /** Only for a {@link Machine} of a test. */
+  Future<Boolean> damage(DamageBatch.Target target) {
+    int shard = shards().of(target.partition().topic(), target.partition().partition());
+    var request = new DamageBatch(Optional.of(target));
+    return ending
+        .unlessStopped(() -> bus().request(LogAddresses.LOG_DAMAGE_BATCH.at(shard), request))
+        .map(Optional::isPresent);
   }
 
   /** Asks the dashboard, as the page of another node does. */
@@ -408,6 +425,7 @@ public final class GofkaNode implements RunningNode {
 
   @Override
   public synchronized Future<Void> awaitTurnToStop() {
+    directories.faults().ifPresent(DiskFaults::onStopping);
     if (isStopping || broken().isComplete()) {
       return Future.succeededFuture();
     }
@@ -429,6 +447,7 @@ public final class GofkaNode implements RunningNode {
     if (!isStopping) {
       isStopping = true;
       ignoreClock.run();
+      directories.faults().ifPresent(DiskFaults::onStopping);
       departure.get().onComplete(ending::begin, cause -> ending.begin(OptionalLong.empty()));
     }
     return ending.ended();

@@ -1,12 +1,19 @@
 package io.gofka.node;
 
+import io.gofka.chaos.fault.Fault;
 import io.gofka.common.Clock;
 import io.gofka.common.MovableClock;
+import io.gofka.common.TopicPartition;
+import io.gofka.log.message.DamageBatch;
+import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.Disks;
 import io.gofka.platform.disk.FileDisks;
+import io.gofka.platform.disk.FileReserve;
 import io.gofka.platform.disk.KillableDisks;
 import io.gofka.platform.disk.memory.MemoryDisks;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -97,6 +104,31 @@ public final class Machine implements AutoCloseable {
     memory
         .orElseThrow(() -> new IllegalStateException("only files in memory can lose their power"))
         .losePower();
+  }
+
+  /**
+   * Flips a bit of the batch with this offset. Completes with false if the running broker has no
+   * such batch, or the batch is damaged already.
+   */
+  public synchronized Future<Boolean> damageRecord(TopicPartition partition, long offset) {
+    requireMachineOfTest("damage-record");
+    return running.orElseThrow().damage(new DamageBatch.Target(partition, offset));
+  }
+
+  /** Deletes all files of the node, which must have ended. */
+  public void loseDisk(Path dataDir) throws IOException {
+    requireMachineOfTest("lose-disk");
+    memory.ifPresent(MemoryDisks::clear);
+    Disk data = disks.disk(dataDir.toAbsolutePath().toString(), FileReserve.none());
+    for (String name : data.list(Disk.ROOT)) {
+      data.delete(name);
+    }
+  }
+
+  private void requireMachineOfTest(String fault) {
+    if (this == REAL) {
+      throw new IllegalStateException(Fault.refusalOutsideDemo(fault));
+    }
   }
 
   /** Frees the memory of the files. The node must have ended. */

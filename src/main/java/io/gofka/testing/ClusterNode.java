@@ -1,10 +1,12 @@
 package io.gofka.testing;
 
+import io.gofka.common.TopicPartition;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.Machine;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.schema.Registry;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -96,6 +98,16 @@ final class ClusterNode {
     return begun
         .handle((start, failed) -> ending.get().toCompletionStage())
         .thenCompose(ended -> ended);
+  }
+
+  /** Completes with whether the node had the record intact. The node must be running. */
+  CompletableFuture<Boolean> damageRecord(TopicPartition partition, long offset) {
+    return machine.damageRecord(partition, offset).toCompletionStage().toCompletableFuture();
+  }
+
+  /** The node must have ended. */
+  void loseDisk() throws IOException {
+    machine.loseDisk(config.server().dataDir());
   }
 
   /** Forgets its files, if they are in memory. It must have ended. */

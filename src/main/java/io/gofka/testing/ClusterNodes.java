@@ -203,6 +203,17 @@ final class ClusterNodes {
     return broker;
   }
 
+  /** Kills a broker, and deletes its files. */
+  void loseDisk(int id) throws IOException {
+    ClusterNode broker = broker(id);
+    if (!plan.hasController()) {
+      throw new IllegalStateException(
+          "The only node has the metadata too, so it can't lose its disk. Use nodes(2) or more");
+    }
+    Waiting.finish(broker.kill());
+    broker.loseDisk();
+  }
+
   /** The numbers of those that are not killed. */
   List<Integer> running() {
     return brokers.keySet().stream().filter(id -> brokers.get(id).isRunning()).toList();

@@ -199,6 +199,28 @@ public interface GofkaCluster extends AutoCloseable {
   void restart(int node);
 
   /**
+   * Kills a node, and deletes all its files. After {@link #restart}, the node copies its replicas
+   * from the leaders. Records without another replica are lost.
+   *
+   * @throws IllegalStateException when the cluster has only one node
+   */
+  default void loseDisk(int node) {
+    throw new UnsupportedOperationException("this cluster loses no disks");
+  }
+
+  /**
+   * Flips a bit in the checksum of a record's batch, in one node's replica. The node finds the
+   * damage, and repairs the batch from another replica. Until then, reads of the batch from this
+   * node fail with {@code KAFKA_STORAGE_ERROR}.
+   *
+   * @throws IllegalArgumentException when the node has no intact record at this offset
+   * @throws IllegalStateException when the node is killed
+   */
+  default void damageRecord(int node, String topic, int partition, long offset) {
+    throw new UnsupportedOperationException("this cluster damages no records");
+  }
+
+  /**
    * Waits until all replicas of all partitions are in sync, as after {@link #restart}.
    *
    * @throws IllegalStateException when a killed node has some of them

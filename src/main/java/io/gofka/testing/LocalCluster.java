@@ -1,5 +1,6 @@
 package io.gofka.testing;
 
+import io.gofka.common.TopicPartition;
 import io.gofka.node.StartException;
 import io.gofka.node.config.ConfigMistakesException;
 import io.gofka.node.config.Mistake;
@@ -201,6 +202,31 @@ final class LocalCluster implements GofkaCluster {
     ClusterNode broker = nodes().broker(node);
     Waiting.finish(broker.kill());
     Waiting.await(broker.start(), Waiting.LIMIT, () -> "Node " + node + " doesn't start again");
+  }
+
+  @Override
+  public synchronized void loseDisk(int node) {
+    try {
+      nodes().loseDisk(node);
+    } catch (IOException failure) {
+      throw new UncheckedIOException("The files of node " + node + " can't be deleted", failure);
+    }
+  }
+
+  @Override
+  public synchronized void damageRecord(int node, String topic, int partition, long offset) {
+    ClusterNode broker = nodes().broker(node);
+    if (!broker.isRunning()) {
+      throw new IllegalStateException("Node " + node + " is killed. Restart it first");
+    }
+    var name = new TopicPartition(topic, partition);
+    if (!Waiting.await(
+        broker.damageRecord(name, offset),
+        Waiting.LIMIT,
+        () -> "Node " + node + " doesn't answer")) {
+      throw new IllegalArgumentException(
+          "Node " + node + " has no intact record at offset " + offset + " of " + name);
+    }
   }
 
   @Override

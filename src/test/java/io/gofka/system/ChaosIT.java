@@ -17,6 +17,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -31,12 +34,14 @@ class ChaosIT {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+  private static Path folder;
   private static Demo demo;
   private static String page;
 
   @BeforeAll
   static void start() {
-    demo = Demo.start(TestFolders.create("chaos"), "--brokers=3", "--controllers=1");
+    folder = TestFolders.create("chaos");
+    demo = Demo.start(folder, "--brokers=3", "--controllers=1");
     page = demo.page();
     demo.bootstrap();
     Await.until("producers send", () -> acked() > 0);
@@ -124,6 +129,47 @@ class ChaosIT {
     assertTrue(
         story[0].getJsonObject("lines").getJsonObject("1").getString("text").contains("was killed"),
         story[0]::encodePrettily);
+  }
+
+  /** Runs a scenario, whose story must have these texts in this order. */
+  private static void assertStory(String scenario, String... texts) {
+    ForkedProcess.Result run =
+        ForkedProcess.run(gofka("chaos", "run", scenario, "--page", page), LONG_LIMIT);
+    assertEquals(0, run.exitCode(), run.all());
+    int position = 0;
+    for (String text : texts) {
+      position = run.out().indexOf(text, position);
+      assertTrue(position >= 0, text + "\n" + run.all());
+    }
+  }
+
+  @Test
+  void damagedRecordIsFoundAndRepaired() {
+    assertStory(
+        "record-damaged",
+        "was flipped, by gofka chaos.",
+        "has found 1 range",
+        "has repaired 1 range");
+  }
+
+  @InLongRuns
+  @Test
+  void brokerThatLostItsDiskCopiesItsReplicasAgain() throws IOException {
+    List<Path> marks = new ArrayList<>();
+    try (var demos = Files.newDirectoryStream(folder, "gofka-demo-*")) {
+      Path nodes = demos.iterator().next();
+      for (int id = 1; id <= 3; id++) {
+        marks.add(Files.createFile(nodes.resolve("broker-" + id + "/data/mark")));
+      }
+    }
+    assertStory("disk-lost", "lost all its files", "empty disk", "all its replicas in sync");
+    assertEquals(2, marks.stream().filter(Files::exists).count());
+  }
+
+  @InLongRuns
+  @Test
+  void brokerWithAHungDiskHandsOverAndReturns() {
+    assertStory("disk-hung", "hung disk", "was fenced", "is back", "all its replicas in sync");
   }
 
   @InLongRuns

@@ -16,6 +16,9 @@ enum FaultKind {
   SLOW_LINK("slow-link", "slowed"),
   SLOW_DISK("slow-disk", "given a slow disk"),
   FULL_DISK("full-disk", "given a full disk"),
+  HANG_DISK("hang-disk", "given a hung disk"),
+  LOSE_DISK("lose-disk", "left without its disk"),
+  DAMAGE_RECORD("damage-record", "given a damaged record"),
   ELECTION("election", "asked to step down");
 
   private final String word;
@@ -43,13 +46,22 @@ enum FaultKind {
 
   /** Whether it needs somebody who owns the node's process. */
   boolean isOfProcess() {
-    return this == KILL || this == PAUSE;
+    return this == KILL || this == PAUSE || this == LOSE_DISK;
+  }
+
+  boolean destroysData() {
+    return this == LOSE_DISK || this == DAMAGE_RECORD;
+  }
+
+  /** Whether it has no duration, and can't be undone. */
+  boolean isInstant() {
+    return this == ELECTION || this == DAMAGE_RECORD;
   }
 
   /** The same fault inside a node; empty when it isn't one of those. */
   Optional<Fault.Kind> inNode(Role role) {
     return switch (this) {
-      case KILL, PAUSE, ELECTION -> Optional.empty();
+      case KILL, PAUSE, LOSE_DISK, DAMAGE_RECORD, ELECTION -> Optional.empty();
       case FENCE ->
           Optional.of(
               role == Role.CONTROLLER ? Fault.Kind.FENCE_CONTROLLER : Fault.Kind.FENCE_BROKER);
@@ -57,6 +69,7 @@ enum FaultKind {
       case SLOW_LINK -> Optional.of(Fault.Kind.SLOW_LINK);
       case SLOW_DISK -> Optional.of(Fault.Kind.SLOW_DISK);
       case FULL_DISK -> Optional.of(Fault.Kind.FULL_DISK);
+      case HANG_DISK -> Optional.of(Fault.Kind.HANG_DISK);
     };
   }
 
@@ -67,6 +80,7 @@ enum FaultKind {
       case SLOW_LINK -> SLOW_LINK;
       case SLOW_DISK -> SLOW_DISK;
       case FULL_DISK -> FULL_DISK;
+      case HANG_DISK -> HANG_DISK;
     };
   }
 

@@ -35,6 +35,9 @@ record FaultOrder(
   /** A controller is missed for longer than its quorum needs for an election. */
   static final long DEFAULT_CONTROLLER_SECONDS = 5;
 
+  /** A node needs up to 18 s to notice that its disk hangs. */
+  static final long DEFAULT_HANG_SECONDS = 30;
+
   static final List<Field> FIELDS =
       List.of(
           Field.required("kind", Field.Type.TEXT, "One of " + FaultKind.words() + "."),
@@ -57,8 +60,8 @@ record FaultOrder(
           Field.optional(
               "seconds",
               Field.Type.WHOLE,
-              "How long it lasts; 0 until it is undone. Default: 10, and 5 for a controller's"
-                  + " fence."),
+              "How long it lasts; 0 until it is undone. Default: 10; 5 for a controller's"
+                  + " fence, and 30 for hang-disk. Not for damage-record."),
           Field.optional("by", Field.Type.TEXT, "Who causes it, for the story and the logs."),
           Field.optional(
               "told",
@@ -90,6 +93,10 @@ record FaultOrder(
                     .optionalText("node")
                     .orElseThrow(() -> new Refused("Name the “node” that the fault is for.")));
     Role role = role(node, asked.optionalText("role"));
+    if (kind.destroysData() && role != Role.BROKER) {
+      throw new Refused(
+          kind.word() + " is a fault of brokers. Name a broker instead of " + node.nodeId() + ".");
+    }
     Optional<String> other = asked.optionalText("other").map(name -> node(cluster, name).nodeId());
     if (other.isPresent() && !kind.isLink()) {
       throw new Refused("“other” is for links; a fault " + kind.word() + " has none.");
@@ -151,6 +158,15 @@ record FaultOrder(
   }
 
   private static OptionalLong seconds(FaultKind kind, Role role, OptionalLong asked) {
+    if (kind == FaultKind.DAMAGE_RECORD) {
+      if (asked.orElse(0) != 0) {
+        throw new Refused("A record stays damaged until its repair. Leave “seconds” out.");
+      }
+      return OptionalLong.empty();
+    }
+    if (asked.isEmpty() && kind == FaultKind.HANG_DISK) {
+      return OptionalLong.of(DEFAULT_HANG_SECONDS);
+    }
     if (asked.isEmpty()) {
       return OptionalLong.of(
           kind == FaultKind.FENCE && role == Role.CONTROLLER

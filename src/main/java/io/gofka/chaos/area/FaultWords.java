@@ -15,10 +15,20 @@ final class FaultWords {
 
   /** What has happened, such as “Broker 2 was killed”. */
   static String begun(SeenFault fault, Map<String, NodeState> nodes) {
+    if (fault.kind() == FaultKind.LOSE_DISK) {
+      return name(fault, nodes) + " lost all its files and was killed";
+    }
     // The controller fences a broker only later, which is an event of its own.
     return fault.kind() == FaultKind.FENCE && !fault.role().equals("controller")
         ? name(fault, nodes) + " was made to stop sending heartbeats"
         : subject(fault, nodes, "was");
+  }
+
+  /** The same for a damaged record. */
+  static String damaged(SeenFault fault, DamagedRecord record, Map<String, NodeState> nodes) {
+    return "On the disk of %s, a bit of the batch at offset %s of %s-%s was flipped"
+        .formatted(
+            NodeNames.of(nodes, fault.node()), record.offset(), record.topic(), record.partition());
   }
 
   /** What has happened at its end, such as “Broker 2 starts again”. */
@@ -33,6 +43,9 @@ final class FaultWords {
       case SLOW_LINK -> "The links of " + name + " are quick again";
       case SLOW_DISK -> "The disk of " + name + " is quick again";
       case FULL_DISK -> "The disk of " + name + " has room again";
+      case HANG_DISK -> "The disk of " + name + " no longer hangs";
+      case LOSE_DISK -> first + " starts with an empty disk, and copies its replicas again";
+      case DAMAGE_RECORD -> first + " scrubs the topic";
       case ELECTION -> "The controllers vote";
     };
   }
@@ -42,6 +55,9 @@ final class FaultWords {
     String kind = order.kind().word().replace('-', ' ');
     String first = kind.substring(0, 1).toUpperCase(Locale.ROOT) + kind.substring(1);
     String where = ", " + NodeNames.of(nodes, order.node());
+    if (order.kind() == FaultKind.DAMAGE_RECORD) {
+      return first + where;
+    }
     return order.kind() == FaultKind.ELECTION
         ? first
         : first

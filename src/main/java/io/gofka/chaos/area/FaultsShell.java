@@ -1,6 +1,7 @@
 package io.gofka.chaos.area;
 
 import io.gofka.chaos.demo.Processes;
+import io.gofka.chaos.fault.Fault;
 import io.gofka.chaos.fault.FaultAddresses;
 import io.gofka.chaos.fault.FaultCommand;
 import io.gofka.chaos.fault.RunningFault;
@@ -8,9 +9,12 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Role;
+import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
@@ -94,7 +98,7 @@ final class FaultsShell {
         return processes.get().begin(order, newId()).map(FaultsShell::answer);
       }
       requireFirst(order, passedOn);
-      return cluster.ask(ownerOf(order.node()), BEGIN, order.asRequest());
+      return cluster.ask(ownerOf(order), BEGIN, order.asRequest());
     }
     if (!order.node().equals(self())) {
       requireFirst(order, passedOn);
@@ -106,9 +110,33 @@ final class FaultsShell {
           .recover(cause -> Future.failedFuture(noElection(cause)))
           .map(done -> answer(newId()));
     }
+    if (order.kind() == FaultKind.DAMAGE_RECORD) {
+      return damageRecord(order);
+    }
     String id = newId();
     return bus.request(FaultAddresses.FAULTS, new FaultCommand.Begin(order.fault(id)))
         .map(running -> answer(id));
+  }
+
+  private Future<JsonObject> damageRecord(FaultOrder order) {
+    return bus.request(FaultAddresses.DAMAGE, new FaultAddresses.DamageRecord(order.by()))
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    cause instanceof ApiException ? new Refused(cause.getMessage()) : cause))
+        .map(
+            batch -> {
+              TopicPartition name = batch.partition();
+              var record =
+                  new DamagedRecord(newId(), name.topic(), name.partition(), batch.baseOffset());
+              SeenFault fault = SeenFault.of(order, cluster.nowMs());
+              cluster.tell(
+                  ClusterEvent.Type.FAULT_BEGUN,
+                  ClusterEvent.Level.FAULT,
+                  FaultWords.damaged(fault, record, cluster.nodes()) + ", on purpose",
+                  RecordJson.of(fault));
+              return RecordJson.of(record);
+            });
   }
 
   private void requireFirst(FaultOrder order, boolean passedOn) {
@@ -139,16 +167,19 @@ final class FaultsShell {
   }
 
   /** The node with the page of the demo, which can kill and pause others. */
-  private String ownerOf(String victim) {
+  private String ownerOf(FaultOrder order) {
+    String victim = order.node();
     return Abilities.ownersOf(cluster, victim).stream()
         .filter(owner -> !owner.equals(self()))
         .findFirst()
         .orElseThrow(
             () ->
                 new Refused(
-                    victim
-                        + " is not touched. Killing and pausing need “gofka demo”, which owns"
-                        + " the processes of its nodes."));
+                    order.kind().destroysData()
+                        ? Fault.refusalOutsideDemo(order.kind().word())
+                        : victim
+                            + " is not touched. Killing and pausing need “gofka demo”, which owns"
+                            + " the processes of its nodes."));
   }
 
   private String newId() {

@@ -8,6 +8,7 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.DemoClients.Group;
+import io.gofka.dashboard.report.ReportedDamage;
 import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -50,10 +51,12 @@ final class MomentReader {
     Optional<Check> check = Optional.empty();
     double stored = 0;
     long acked = 0;
+    int damaged = 0;
     for (NodeState node : cluster.nodes().values()) {
       if (node.lost().isPresent()) {
         continue; // Its last report is no news.
       }
+      damaged += node.section(ReportedDamage.SECTION).replicas();
       ReportedTraffic traffic = node.section(ReportedTraffic.SECTION);
       stored += traffic.recordsIn().orElse(0.0) * seconds;
       double slowest = traffic.produceP99().orElse(0.0);
@@ -75,7 +78,7 @@ final class MomentReader {
       sendingUntilMs = nowMs + PAUSE_MS;
     }
     records += nowMs < sendingUntilMs ? acked : stored;
-    return new Moment(nowMs, partitions(), records, p99, check);
+    return new Moment(nowMs, partitions(), records, p99, check, damaged);
   }
 
   private long newlyAcked(String node, long acked) {

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 
 /**
- * Nodes of a demo cluster that are killed or paused on purpose: one such fault for each node. When
- * its time is over, the node is started again or resumed.
+ * Nodes of a demo cluster that are killed, paused or without their disk on purpose: one such fault
+ * for each node. When its time is over, the node is started again or resumed.
  */
 final class ProcessFaults {
   private static final Logger LOG = Loggers.of(ProcessFaults.class);
@@ -48,7 +48,7 @@ final class ProcessFaults {
     return running;
   }
 
-  /** Kills or pauses a node. Killing a paused one replaces that fault. Completes with the id. */
+  /** Takes a node out. Killing a paused node replaces that fault. Completes with the id. */
   Future<String> begin(FaultOrder order, String id) {
     String node = order.node();
     Processes.State state = processes.state(node);
@@ -62,7 +62,7 @@ final class ProcessFaults {
                       order.kind().done(),
                       state == Processes.State.ENDED ? "down" : "paused")));
     }
-    return (order.kind() == FaultKind.KILL ? processes.kill(node) : processes.pause(node))
+    return takeOut(node, order.kind())
         .map(
             done -> {
               SeenFault fault = SeenFault.of(order, Clock.SYSTEM.timestampMs());
@@ -78,6 +78,19 @@ final class ProcessFaults {
               }
               return id;
             });
+  }
+
+  private Future<Void> takeOut(String node, FaultKind kind) {
+    return switch (kind) {
+      case KILL -> processes.kill(node);
+      case PAUSE -> processes.pause(node);
+      // After a failed deletion, the node is dead, and no fault would start it again.
+      case LOSE_DISK ->
+          processes
+              .loseDisk(node)
+              .onFailure(cause -> bringBack(node, 1).onFailure(this::onNotEnded));
+      default -> throw new IllegalArgumentException(kind.word() + " is no fault of a process");
+    };
   }
 
   private void onNotEnded(Throwable cause) {

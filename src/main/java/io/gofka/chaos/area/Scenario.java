@@ -46,11 +46,24 @@ enum Scenario {
   DISK_FULL(
       "disk-full",
       "Disk full",
-      "Fills the disk of the broker that leads most partitions, for 10 s. It goes on being read.");
+      "Fills the disk of the broker that leads most partitions, for 10 s. It goes on being read."),
+  DISK_HUNG(
+      "disk-hung",
+      "Hang a disk",
+      "Blocks the disk of the broker that leads most partitions, for 30 s. Others take over."),
+  DISK_LOST(
+      "disk-lost",
+      "Lose a disk",
+      "Kills a broker and deletes its files. It copies its replicas again. Only in the demo."),
+  RECORD_DAMAGED(
+      "record-damaged",
+      "Damage a record",
+      "Flips a bit on a broker's disk. It repairs the batch from a replica. Only in the demo.");
 
   private static final OptionalLong SHORT = OptionalLong.of(1);
   private static final OptionalLong USUAL = OptionalLong.of(10);
   private static final OptionalLong LONG = OptionalLong.of(15);
+  private static final OptionalLong HANG = OptionalLong.of(FaultOrder.DEFAULT_HANG_SECONDS);
 
   private final String word;
   private final String title;
@@ -121,11 +134,11 @@ enum Scenario {
             .toList();
     List<Target> controllers = targets.stream().filter(Target::controller).toList();
     return switch (this) {
-      case LEADER_KILL ->
-          List.of(List.of(order(FaultKind.KILL, several(brokers).get(0), Role.BROKER, USUAL, by)));
-      case LEADER_ISOLATED ->
-          List.of(
-              List.of(order(FaultKind.CUT_LINK, several(brokers).get(0), Role.BROKER, USUAL, by)));
+      case LEADER_KILL -> onBusiest(brokers, FaultKind.KILL, USUAL, by);
+      case LEADER_ISOLATED -> onBusiest(brokers, FaultKind.CUT_LINK, USUAL, by);
+      case DISK_HUNG -> onBusiest(brokers, FaultKind.HANG_DISK, HANG, by);
+      case DISK_LOST -> onBusiest(brokers, FaultKind.LOSE_DISK, SHORT, by);
+      case RECORD_DAMAGED -> onBusiest(brokers, FaultKind.DAMAGE_RECORD, OptionalLong.empty(), by);
       case DISK_FULL ->
           List.of(List.of(order(FaultKind.FULL_DISK, first(brokers), Role.BROKER, USUAL, by)));
       case SLOW_FOLLOWER ->
@@ -172,6 +185,12 @@ enum Scenario {
       }
       case CONSUMER_CRASH -> List.of(); // No node is broken.
     };
+  }
+
+  /** One fault on the broker that leads most partitions. */
+  private static List<List<FaultOrder>> onBusiest(
+      List<Target> brokers, FaultKind kind, OptionalLong seconds, String by) {
+    return List.of(List.of(order(kind, several(brokers).get(0), Role.BROKER, seconds, by)));
   }
 
   private static Target first(List<Target> brokers) {

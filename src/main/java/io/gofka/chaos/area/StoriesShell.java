@@ -61,9 +61,11 @@ final class StoriesShell {
   /** A fault that the current story tells of. */
   private static final class Told {
     private final SeenFault fault;
+    private final long confirmedMs;
     private boolean seen;
 
-    Told(SeenFault fault) {
+    Told(SeenFault fault, long confirmedMs) {
+      this.confirmedMs = confirmedMs;
       this.fault = fault;
     }
   }
@@ -146,6 +148,7 @@ final class StoriesShell {
                   .onFailure(
                       refused -> {
                         steps.clear();
+                        told.expectMore(false);
                         forgetEmpty();
                       });
             });
@@ -231,12 +234,18 @@ final class StoriesShell {
                       .filter(node -> order.role() == Role.BROKER)
                       .map(node -> OptionalInt.of(node.id()))
                       .orElseGet(OptionalInt::empty);
-              current.onFault(
-                  id, FaultWords.begun(fault, cluster.nodes()), broker, order.by(), orderedMs);
-              if (order.kind() == FaultKind.ELECTION) {
+              if (order.kind() == FaultKind.DAMAGE_RECORD) {
+                DamagedRecord record = RecordJson.read(answer, DamagedRecord.class);
+                String text = FaultWords.damaged(fault, record, cluster.nodes());
+                current.onDamage(id, text, broker.orElseThrow(), order.by(), orderedMs);
+              } else {
+                current.onFault(
+                    id, FaultWords.begun(fault, cluster.nodes()), broker, order.by(), orderedMs);
+              }
+              if (order.kind().isInstant()) {
                 current.onFaultEnded(id, FaultWords.ended(fault, cluster.nodes()), orderedMs);
               } else {
-                told.put(id, new Told(fault));
+                told.put(id, new Told(fault, cluster.nowMs()));
               }
             });
   }
@@ -284,7 +293,7 @@ final class StoriesShell {
   }
 
   private void forgetEmpty() {
-    if (story.isPresent() && told.isEmpty()) {
+    if (story.isPresent() && !story.get().hasFaults()) {
       story = Optional.empty();
       rest();
     }
@@ -360,7 +369,7 @@ final class StoriesShell {
               Told one = entry.getValue();
               boolean runs = running.contains(entry.getKey());
               one.seen |= runs;
-              boolean ended = !runs && (one.seen || now.atMs() - one.fault.since() > UNSEEN_MS);
+              boolean ended = !runs && (one.seen || now.atMs() - one.confirmedMs > UNSEEN_MS);
               if (ended) {
                 current.onFaultEnded(
                     entry.getKey(), FaultWords.ended(one.fault, cluster.nodes()), now.atMs());

@@ -11,6 +11,16 @@ import io.gofka.common.Role;
  * @param httpPort for its own page, metrics and health
  */
 public record DemoNode(Role role, int id, int clientPort, int nodePort, int httpPort) {
+  private static final String PROPERTY = "gofka.demo.node";
+
+  /** Marks the JVM of a demo's node. It is no setting, so a copied file doesn't carry it along. */
+  public static final String JVM_OPTION = "-D" + PROPERTY + "=true";
+
+  /** Whether a demo has started this process, so that faults may destroy its data. */
+  public static boolean isThisProcess() {
+    return Boolean.getBoolean(PROPERTY);
+  }
+
   /** Its name, such as {@code broker-1}. */
   public String name() {
     return (role == Role.BROKER ? "broker-" : "controller-") + id;

@@ -29,6 +29,9 @@ public interface Processes {
   /** Ends the process at once; completes when it is gone. A paused one can be killed, too. */
   Future<Void> kill(String node);
 
+  /** As {@link #kill}, and then deletes the node's data directory. */
+  Future<Void> loseDisk(String node);
+
   /** Sends SIGSTOP to a running node. On Windows it fails with a refusal for the user. */
   Future<Void> pause(String node);
 

@@ -2,6 +2,9 @@ package io.gofka.chaos.demo;
 
 import io.gofka.common.Clock;
 import io.gofka.common.OperatingSystem;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.FileDisks;
+import io.gofka.platform.disk.FileReserve;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +28,9 @@ public final class ProcessesShell implements Processes, AutoCloseable {
   /** Time for a clean end when the data is kept; killed nodes lose nothing, but start slower. */
   private static final long CLEAN_END_MS = 10_000;
 
+  /** A node's data directory, in the node's folder. */
+  private static final String DATA = "data";
+
   private interface Step {
     void run() throws IOException, InterruptedException;
   }
@@ -31,6 +38,7 @@ public final class ProcessesShell implements Processes, AutoCloseable {
   private final SortedMap<String, NodeProcessShell> nodes = new TreeMap<>();
   private final List<NodeProcessShell> brokers;
   private final boolean keepsData;
+  private final Disk files;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
           task -> {
@@ -48,10 +56,11 @@ public final class ProcessesShell implements Processes, AutoCloseable {
   public ProcessesShell(DemoPlan plan, FileDemoFolder folder, List<String> java, String readyText)
       throws IOException {
     keepsData = folder.isKept();
+    files = FileDisks.LOCAL.disk(folder.path().toString(), FileReserve.none());
     for (DemoNode node : plan.nodes()) {
       Path home = Files.createDirectories(folder.path().resolve(node.name()));
       Path config = home.resolve("node.yaml");
-      Files.writeString(config, plan.yaml(node, home.resolve("data")));
+      Files.writeString(config, plan.yaml(node, home.resolve(DATA)));
       List<String> command = new ArrayList<>(java);
       command.addAll(List.of("server", "--config", config.toString()));
       nodes.put(
@@ -106,6 +115,20 @@ public final class ProcessesShell implements Processes, AutoCloseable {
   @Override
   public Future<Void> kill(String node) {
     return run(() -> find(node).kill());
+  }
+
+  @Override
+  public Future<Void> loseDisk(String node) {
+    return run(
+        () -> {
+          NodeProcessShell process = find(node);
+          String lost = node + "/lost-" + UUID.randomUUID();
+          synchronized (process) { // No start may find half of the files.
+            process.kill();
+            files.rename(node + "/" + DATA, lost);
+          }
+          files.delete(lost);
+        });
   }
 
   @Override

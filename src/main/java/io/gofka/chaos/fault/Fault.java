@@ -31,7 +31,9 @@ public record Fault(
     /** Each write to the disk takes longer. */
     SLOW_DISK,
     /** Writes fail as if no space were left. */
-    FULL_DISK;
+    FULL_DISK,
+    /** Writes and syncs block. */
+    HANG_DISK;
 
     /** As in the HTTP API, such as {@code cut-link}. */
     public String word() {
@@ -72,6 +74,13 @@ public record Fault(
               + seconds.getAsLong()
               + "; without a number it lasts until it is undone.");
     }
+  }
+
+  /** The answer to a fault that would destroy data of a node that no demo has started. */
+  public static String refusalOutsideDemo(String kind) {
+    return "Nothing was broken: "
+        + kind
+        + " destroys data, so it works only on the brokers of “gofka demo” and in test clusters.";
   }
 
   /** Whether it breaks the same thing, so that the later one replaces the earlier one. */

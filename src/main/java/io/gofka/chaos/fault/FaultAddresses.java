@@ -1,5 +1,6 @@
 package io.gofka.chaos.fault;
 
+import io.gofka.log.message.DamageBatch;
 import io.gofka.platform.bus.Address;
 import java.util.List;
 
@@ -11,6 +12,18 @@ public final class FaultAddresses {
    * INVALID_REQUEST.
    */
   public static final Address<FaultCommand, List<RunningFault>> FAULTS = new Address<>("fault.all");
+
+  /**
+   * Damages a batch of this broker. Answered by FaultVerticle. Error: INVALID_REQUEST, also on
+   * every node that is not part of a demo.
+   */
+  public static final Address<DamageRecord, DamageBatch.Damaged> DAMAGE =
+      new Address<>("fault.damage");
+
+  /**
+   * @param by who has ordered it, in words
+   */
+  public record DamageRecord(String by) {}
 
   private FaultAddresses() {}
 }

@@ -90,7 +90,9 @@ final class FaultList {
   /** For the node's disks. */
   DiskFaults.State disks() {
     return new DiskFaults.State(
-        has(Fault.Kind.SLOW_DISK) ? DISK_DELAY_MS : 0, has(Fault.Kind.FULL_DISK));
+        has(Fault.Kind.SLOW_DISK) ? DISK_DELAY_MS : 0,
+        has(Fault.Kind.FULL_DISK),
+        has(Fault.Kind.HANG_DISK));
   }
 
   private boolean has(Fault.Kind kind) {

@@ -8,5 +8,8 @@
  * connections to other nodes. Disks ask {@link io.gofka.platform.disk.DiskFaults} before each
  * write. Killing and pausing processes is not done here: a node can't do that to itself and come
  * back.
+ *
+ * <p>A damaged record is not in the list, because only its repair ends it. A node damages a record
+ * only if a demo has started its process.
  */
 package io.gofka.chaos.fault;

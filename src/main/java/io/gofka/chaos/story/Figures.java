@@ -17,6 +17,8 @@ final class Figures {
       EnumSet.of(
           ClusterEvent.Type.BROKER_FENCED,
           ClusterEvent.Type.BROKER_LEFT,
+          ClusterEvent.Type.DISK_CHANGED,
+          ClusterEvent.Type.RECORDS_DAMAGED,
           ClusterEvent.Type.CONTROLLER_LOST,
           ClusterEvent.Type.CONTROLLER_ELECTED,
           ClusterEvent.Type.LEADERS_MOVED,

@@ -13,9 +13,15 @@ import java.util.OptionalDouble;
  * @param records that were acknowledged or stored up to now, counted from any begin
  * @param p99 the slowest of a hundred produce requests, in milliseconds
  * @param check what the checker of the demo's producers knows; empty when none are running
+ * @param damagedReplicas in which the brokers know of damaged records
  */
 public record Moment(
-    long atMs, Partitions partitions, double records, OptionalDouble p99, Optional<Check> check) {
+    long atMs,
+    Partitions partitions,
+    double records,
+    OptionalDouble p99,
+    Optional<Check> check,
+    int damagedReplicas) {
   /**
    * The state of all partitions and brokers.
    *

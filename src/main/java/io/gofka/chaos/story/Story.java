@@ -78,6 +78,9 @@ public final class Story {
           ClusterEvent.Type.BROKER_BACK,
           ClusterEvent.Type.BROKER_LEFT,
           ClusterEvent.Type.DATA_LOST,
+          ClusterEvent.Type.DISK_CHANGED,
+          ClusterEvent.Type.RECORDS_DAMAGED,
+          ClusterEvent.Type.RECORDS_REPAIRED,
           ClusterEvent.Type.LEADERS_MOVED,
           ClusterEvent.Type.LEADERS_LOST,
           ClusterEvent.Type.COPIES_BEHIND,
@@ -99,6 +102,7 @@ public final class Story {
   private final Map<String, Fault> faults = new TreeMap<>();
   private final Curve curve = new Curve();
   private final Figures figures;
+  private final AwaitedRepairs repairs = new AwaitedRepairs();
   private final Moment before;
   private final Optional<Moment.Check> checkBefore;
   private State state = State.BROKEN;
@@ -139,6 +143,10 @@ public final class Story {
     return state == State.OVER;
   }
 
+  public boolean hasFaults() {
+    return !faults.isEmpty();
+  }
+
   public Outcome outcome() {
     return outcome;
   }
@@ -166,6 +174,12 @@ public final class Story {
   public void onFault(String faultId, String text, OptionalInt broker, String by, long orderedMs) {
     nodeBroken = true;
     begin(faultId, text, broker, by, orderedMs);
+  }
+
+  /** A record was damaged. The cluster isn't whole before this broker has repaired the record. */
+  public void onDamage(String faultId, String text, int broker, String by, long orderedMs) {
+    repairs.onDamage(broker, orderedMs);
+    onFault(faultId, text, OptionalInt.empty(), by, orderedMs);
   }
 
   /** A fault of a consumer has begun. */
@@ -217,6 +231,7 @@ public final class Story {
     if (isOver() || event.atMs() < beginMs || !TOLD.contains(event.type())) {
       return;
     }
+    repairs.onEvent(event);
     String text = event.text().endsWith(".") ? event.text() : event.text() + ".";
     boolean grows = event.about().containsKey("partitions");
     Line line =
@@ -242,7 +257,7 @@ public final class Story {
     }
     latest = now;
     curve.add(now.atMs(), now.records());
-    figures.onMoment(now, isBroken());
+    figures.onMoment(now, isBroken() || repairs.arePending(now));
     now.check().ifPresent(check -> watchClients(check, now.atMs()));
     if (figures.fullMs().isEmpty()) {
       calmSinceMs = now.atMs();
@@ -451,6 +466,9 @@ public final class Story {
   }
 
   private String rest() {
+    if (state == State.RECOVERING && repairs.arePending(latest)) {
+      return "The damaged batch has yet to be repaired.";
+    }
     if (concernsOnlyConsumers() && outcome != Outcome.UNCHECKED) {
       return "No node was broken.";
     }

@@ -2,15 +2,20 @@ package io.gofka.cli.chaos;
 
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Prints the lines of a story as they come, and its figures at the end. */
 final class StoryPrinter {
   private static final String UNKNOWN = "-";
 
+  private record Line(long atMs, String text) {}
+
   private final PrintWriter out;
-  private int printed;
+  // Not by number: an event that another node reports late moves the later lines down.
+  private final Set<Line> printed = new HashSet<>();
 
   StoryPrinter(PrintWriter out) {
     this.out = out;
@@ -19,13 +24,14 @@ final class StoryPrinter {
   /** Prints the lines that are new, once they are final. */
   void print(JsonObject story) {
     JsonObject lines = story.getJsonObject("lines");
-    while (lines.containsKey(Integer.toString(printed + 1))) {
-      JsonObject line = lines.getJsonObject(Integer.toString(printed + 1));
+    for (int number = 1; number <= lines.size(); number++) {
+      JsonObject line = lines.getJsonObject(Integer.toString(number));
       if (line.getBoolean("growing", false)) {
         break;
       }
-      printed++;
-      out.printf(Locale.ROOT, "%8s  %s%n", seconds(line.getLong("at")), line.getString("text"));
+      if (printed.add(new Line(line.getLong("at"), line.getString("text")))) {
+        out.printf(Locale.ROOT, "%8s  %s%n", seconds(line.getLong("at")), line.getString("text"));
+      }
     }
     out.flush();
   }

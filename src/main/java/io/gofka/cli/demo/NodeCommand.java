@@ -1,5 +1,6 @@
 package io.gofka.cli.demo;
 
+import io.gofka.chaos.demo.DemoNode;
 import io.gofka.cli.InputWatch;
 import io.gofka.cli.ProgramFile;
 import io.gofka.cli.launch.ClassDataArchive;
@@ -17,6 +18,7 @@ final class NodeCommand {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:+ExitOnOutOfMemoryError",
+          DemoNode.JVM_OPTION,
           InputWatch.OPTION);
 
   /** Starts the program when it doesn't run from its jar, which names it. */

@@ -74,7 +74,7 @@ public final class RecordJson {
     return MAPPER.convertValue(values, JsonArray.class);
   }
 
-  static <T> T read(JsonObject json, Class<T> type) {
+  public static <T> T read(JsonObject json, Class<T> type) {
     return MAPPER.convertValue(json, type);
   }
 

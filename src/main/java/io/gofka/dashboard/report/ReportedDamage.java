@@ -6,10 +6,11 @@ import io.gofka.dashboard.cluster.Section;
  * A broker's damaged records. Release 0.3.0 doesn't report them.
  *
  * @param replicas that have damaged records now
+ * @param found ranges since the broker's start
  * @param repaired ranges since the broker's start
  */
-public record ReportedDamage(int replicas, long repaired) {
+public record ReportedDamage(int replicas, long found, long repaired) {
   public static final Section<ReportedDamage> SECTION = new Section<>("damage") {};
 
-  public static final ReportedDamage NONE = new ReportedDamage(0, 0);
+  public static final ReportedDamage NONE = new ReportedDamage(0, 0, 0);
 }

@@ -289,6 +289,13 @@ public final class LogAddresses {
       new Address<>("tier.preview-claim");
 
   /**
+   * Only for the demo and for test clusters. Answered by LogShardVerticle; empty if nothing was
+   * damaged. No errors.
+   */
+  public static final Address<DamageBatch, Optional<DamageBatch.Damaged>> LOG_DAMAGE_BATCH =
+      new Address<>("log.damage-batch");
+
+  /**
    * Begins to scrub logs of one shard. Answered by LogShardVerticle at once; {@link
    * #LOG_DESCRIBE_DAMAGE} has the progress. No errors.
    */

@@ -20,6 +20,7 @@ import io.gofka.log.shard.append.ShardMirrors;
 import io.gofka.log.shard.append.ShardWrites;
 import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.cleaning.ShardCleaning;
+import io.gofka.log.shard.damage.ShardBitFlips;
 import io.gofka.log.shard.damage.ShardDamage;
 import io.gofka.log.shard.directory.LogMove;
 import io.gofka.log.shard.directory.RemovedReplicas;
@@ -335,6 +336,10 @@ public final class LogShard {
 
   public ShardDamage damage() {
     return damage;
+  }
+
+  public ShardBitFlips bitFlips() {
+    return new ShardBitFlips(table, work, damage);
   }
 
   ShardDirectories directories() {

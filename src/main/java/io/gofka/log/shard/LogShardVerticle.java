@@ -280,6 +280,9 @@ public final class LogShardVerticle extends ImageVerticle {
             serve(
                 LogAddresses.LOG_LIST_EPOCHS,
                 (query, reply) -> reply.accept(core.queries().listEpochs(query))),
+            serve(
+                LogAddresses.LOG_DAMAGE_BATCH,
+                (request, reply) -> core.bitFlips().flip(request, reply)),
             serve(LogAddresses.LOG_READ, core.reads()::read),
             serve(
                 LogAddresses.LOG_COMPLETE_READ,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A disk that can be made slow or full on purpose. Without a fault it passes everything on.
+ * A disk that can be made slow, hung or full on purpose. Without a fault it passes everything on.
  *
  * <p>When it is full, it behaves like a real full disk with its {@link FileReserve}: files that may
  * not use the reserve can't grow, everything else works. No byte on the disk differs from what a
@@ -29,8 +29,9 @@ public final class FileBreakableDisk extends ForwardingDisk {
   /** Blocks, as the kernel does for a device that takes long. */
   private void delay() throws IOException {
     long delayMs = faults.state().delayMs();
-    if (delayMs > 0) {
+    if (delayMs > 0 || faults.isHung()) {
       try {
+        faults.awaitEndOfHang();
         Thread.sleep(delayMs);
       } catch (InterruptedException stopped) {
         Thread.currentThread().interrupt();
@@ -71,6 +72,12 @@ public final class FileBreakableDisk extends ForwardingDisk {
   public void syncFolder(String folder) throws IOException {
     delay();
     disk.syncFolder(folder);
+  }
+
+  /** A hang counts as a sync that doesn't end, so workers write, and event loops stay free. */
+  @Override
+  public boolean isSyncing() {
+    return faults.isHung() || disk.isSyncing();
   }
 
   @Override

@@ -20,6 +20,7 @@ import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.Report;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.TestCluster;
+import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
@@ -99,6 +100,12 @@ class FaultsTest {
     }
 
     @Override
+    public Future<Void> loseDisk(String node) {
+      log.add(node + " loses its disk");
+      return kill(node);
+    }
+
+    @Override
     public Future<Void> pause(String node) {
       return become(node, State.PAUSED);
     }
@@ -117,7 +124,7 @@ class FaultsTest {
 
   @BeforeEach
   void start() {
-    await(vertx.deployVerticle(new FaultVerticle(bus, new DiskFaults())));
+    await(vertx.deployVerticle(new FaultVerticle(bus, new DiskFaults(), new LogShards(1), false)));
     onLoop(() -> Future.succeededFuture(vertx.setPeriodic(10, passing -> cluster.nowMs += 100)));
     onLoop(() -> bus.listen(PlatformAddresses.FAULTS_CHANGED, announced::add));
     cluster.node("broker-1", 1, Set.of(Role.BROKER), new JsonObject());
@@ -359,6 +366,8 @@ class FaultsTest {
           {"fence", "7", "", "There is no node 7, but broker-1, broker-2, node-3"},
           {"cut-link", "1", "1", "no link to itself"},
           {"fence", "1", "2", "“other” is for links"},
+          {"lose-disk", "1", "", "lose-disk destroys data, so it works only"},
+          {"damage-record", "1", "", "damage-record destroys data, so it works only"},
           {"kill", "2", "", "Killing and pausing need “gofka demo”"},
         }) {
       JsonObject request = fault(mistake[0], mistake[1]);
@@ -388,6 +397,20 @@ class FaultsTest {
     timers.release();
     Await.until("the fault is over", () -> report(area).isEmpty());
     assertEquals(List.of("broker-2 ENDED", "broker-2 RUNNING"), processes.log);
+  }
+
+  @Test
+  void onlyABrokerLosesItsDiskAndItStartsAgainAfterwards() {
+    cluster.node("broker-3", 4, Set.of(Role.CONTROLLER), new JsonObject());
+    ChaosArea area = area(Optional.of(processes), true);
+    Refused refused =
+        assertThrows(Refused.class, () -> call(area, "faults.begin", fault("lose-disk", "4")));
+    assertTrue(refused.getMessage().contains("is a fault of brokers"), refused.getMessage());
+
+    JsonObject lost = call(area, "faults.begin", fault("lose-disk", "2").put("seconds", 0));
+    call(area, "faults.undo", id(lost));
+    assertEquals(
+        List.of("broker-2 loses its disk", "broker-2 ENDED", "broker-2 RUNNING"), processes.log);
   }
 
   @Test

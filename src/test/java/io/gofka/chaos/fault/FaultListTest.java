@@ -71,7 +71,7 @@ class FaultListTest {
     faults.begin(fault("b", Kind.FULL_DISK, 30), NOW + 5_000, 6);
     assertEquals(List.of("b"), ids());
     assertEquals(NOW + 35_000, faults.nextDeadlineMs());
-    assertEquals(new DiskFaults.State(0, true), faults.disks());
+    assertEquals(new DiskFaults.State(0, true, false), faults.disks());
   }
 
   @Test
@@ -99,5 +99,18 @@ class FaultListTest {
     assertThrows(
         IllegalArgumentException.class, () -> faults.begin(fault("x", Kind.SLOW_DISK, 0), NOW, 5));
     assertThrows(IllegalArgumentException.class, () -> fault("x", Kind.SLOW_DISK, 86_401));
+  }
+
+  @Test
+  void hangEndsWhenItsTimeIsOverOrWhenItIsUndone() {
+    faults.begin(fault("a", Kind.HANG_DISK, 30), NOW, 5);
+    faults.onTick(NOW + 29_999);
+    assertTrue(faults.disks().hung());
+    faults.onTick(NOW + 30_000);
+    assertFalse(faults.disks().hung());
+
+    faults.begin(fault("b", Kind.HANG_DISK, 30), NOW, 5);
+    faults.end(Optional.of("b"));
+    assertFalse(faults.disks().hung());
   }
 }

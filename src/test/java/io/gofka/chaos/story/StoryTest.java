@@ -33,6 +33,7 @@ class StoryTest {
   private Partitions partitions = WHOLE;
   private boolean checked = true;
   private long lost;
+  private int damagedReplicas;
   private long events;
   private long lagMs = 300;
   private long pendingMs;
@@ -59,7 +60,8 @@ class StoryTest {
         OptionalDouble.of(p99),
         checked
             ? Optional.of(new Check((long) records, lost, nowMs - lagMs, pendingMs, 0))
-            : Optional.empty());
+            : Optional.empty(),
+        damagedReplicas);
   }
 
   private void passUntil(double second) {
@@ -337,5 +339,50 @@ class StoryTest {
     for (int i = 0; i < bars; i++) {
       assertEquals(10_000, curve.getJsonArray("bars").getLong(i), 500, "bar " + i);
     }
+  }
+
+  private void damageBroker2() {
+    story.onDamage("f", "A bit was flipped", 2, "you", nowMs);
+    story.onFaultEnded("f", "Broker 2 scrubs the topic", nowMs);
+  }
+
+  private void repaired(int broker) {
+    story.onEvent(
+        new ClusterEvent(
+            ++events,
+            nowMs,
+            ClusterEvent.Type.RECORDS_REPAIRED,
+            Level.OK,
+            "Repaired on " + broker,
+            new JsonObject().put("broker", broker)));
+  }
+
+  @Test
+  void storyOfADamagedRecordWaitsForTheRepairOnThatBroker() {
+    damageBroker2();
+    passUntil(5);
+    event(ClusterEvent.Type.RECORDS_DAMAGED, Level.WARN, "Found");
+    repaired(1);
+    passUntil(10);
+    assertEquals("The damaged batch has yet to be repaired.", story.report().rest());
+
+    repaired(2);
+    passUntil(15);
+    assertEquals("recovered", story.report().outcome());
+    assertEquals(
+        List.of("5.0 Found.", "5.0 Repaired on 1.", "10.0 Repaired on 2."), lines().subList(2, 5));
+    assertEquals(Optional.of(5_000L), story.report().figures().orElseThrow().noticed());
+  }
+
+  @Test
+  void storyWithoutARepairEndsOnlyWhenTheDamageIsGone() {
+    damageBroker2();
+    damagedReplicas = 1;
+    passUntil(100);
+    assertEquals("recovering", story.report().state());
+
+    damagedReplicas = 0;
+    passUntil(105);
+    assertEquals("recovered", story.report().outcome());
   }
 }

@@ -8,8 +8,8 @@ import io.gofka.dashboard.report.ReportedDamage;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Adds an event when this broker has more damaged replicas, or has repaired records. The event has
- * the time of the report, and a broker reports only while somebody looks at a page.
+ * Adds an event when this broker has found or repaired damaged records. The event has the time of
+ * the report, and a broker reports only while somebody looks at a page.
  */
 final class DamageEvents {
   private final Cluster cluster;
@@ -20,6 +20,14 @@ final class DamageEvents {
   }
 
   void onReport(ReportedDamage damage) {
+    // Most damage is repaired between two reports, so only the counts show it.
+    long found = damage.found() - previous.found();
+    if (found > 0) {
+      tell(
+          ClusterEvent.Type.RECORDS_DAMAGED,
+          Level.WARN,
+          "has found " + Counts.of(found, "range") + " of damaged records.");
+    }
     long repaired = damage.repaired() - previous.repaired();
     if (repaired > 0) {
       tell(

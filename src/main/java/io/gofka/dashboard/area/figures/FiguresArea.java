@@ -66,7 +66,10 @@ public final class FiguresArea implements Area {
     return shards
         .ask(LogAddresses.LOG_DESCRIBE_DAMAGE, new DescribeDamage(Optional.empty()))
         .map(DescribeDamage.Report::ofAll)
-        .map(all -> new ReportedDamage(all.damagedLogs(), all.counts().repairedRanges()));
+        .map(
+            all ->
+                new ReportedDamage(
+                    all.damagedLogs(), all.counts().foundRanges(), all.counts().repairedRanges()));
   }
 
   @Override

@@ -17,14 +17,20 @@ class DamageEventsTest {
     var cluster = new TestCluster().node("gofka-2", 2, Set.of(Role.BROKER), new JsonObject());
     var events = new DamageEvents(cluster);
     for (ReportedDamage damage :
-        List.of(ReportedDamage.NONE, new ReportedDamage(1, 0), new ReportedDamage(0, 2))) {
+        List.of(
+            ReportedDamage.NONE,
+            new ReportedDamage(1, 0, 0),
+            new ReportedDamage(0, 0, 2),
+            new ReportedDamage(0, 1, 3))) {
       events.onReport(damage);
       events.onReport(damage);
     }
     assertEquals(
         List.of(
             "Broker 2 has damaged records in 1 replica.",
-            "Broker 2 has repaired 2 ranges of damaged records."),
+            "Broker 2 has repaired 2 ranges of damaged records.",
+            "Broker 2 has found 1 range of damaged records.",
+            "Broker 2 has repaired 1 range of damaged records."),
         cluster.events.stream().map(ClusterEvent::text).toList());
   }
 }

@@ -126,8 +126,8 @@ final class ReplicationMutants {
           new Mutant(
               "what a crash has left behind is not checked",
               "log/segment/BatchScanner.java",
-              "return crc.getValue() == expected;",
-              "return crc.getValue() == expected || expected != 0;"),
+              "return crc.getValue() ^ expected;",
+              "return 0;"),
           new Mutant(
               "a high watermark without records is not told",
               "log/shard/leader/ShardLeading.java",

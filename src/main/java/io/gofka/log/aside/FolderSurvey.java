@@ -3,6 +3,7 @@ package io.gofka.log.aside;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
+import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LeaderEpochs;
@@ -13,6 +14,8 @@ import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.SegmentSummary;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +108,7 @@ public final class FolderSurvey {
   private long storedStart() throws IOException {
     try {
       return LogStartFile.read(disk, folder, partition);
-    } catch (LogCorruptException damaged) {
+    } catch (LogCorruptException | UnreadableException damaged) {
       return 0;
     }
   }
@@ -115,20 +118,31 @@ public final class FolderSurvey {
     try (DiskFile file = disk.open(LogFiles.segment(folder, baseOffset))) {
       int size = (int) Math.min(file.size(), Integer.MAX_VALUE);
       SegmentSummary indexed =
-          disk.readStart(LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
+          DerivedFiles.read(disk, LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
               .flatMap(header -> IndexFile.decodeSummary(header, partition, baseOffset))
               .filter(summary -> summary.sizeBytes() <= size)
               .orElse(SegmentSummary.empty(baseOffset));
-      long end = indexed.endOffset();
-      int epoch = indexed.lastEpoch();
-      try (var scanner =
-          new BatchScanner(file, indexed.sizeBytes(), size, end, BatchScanner.SCAN_CHUNK_BYTES)) {
-        while (scanner.next()) {
-          end = scanner.header().nextOffset();
-          epoch = scanner.header().partitionLeaderEpoch();
-        }
-      }
-      return new OffsetAndEpoch(end, epoch);
+      var known = new OffsetAndEpoch(indexed.endOffset(), indexed.lastEpoch());
+      return scan(file, indexed.sizeBytes(), size, known, BatchScanner.SCAN_CHUNK_BYTES);
     }
+  }
+
+  private static OffsetAndEpoch scan(
+      DiskFile file, int from, int size, OffsetAndEpoch known, int chunkBytes) throws IOException {
+    OffsetAndEpoch end = known;
+    int position = from;
+    try (var scanner = new BatchScanner(file, from, size, known.offset(), chunkBytes)) {
+      while (scanner.next()) {
+        end =
+            new OffsetAndEpoch(
+                scanner.header().nextOffset(), scanner.header().partitionLeaderEpoch());
+        position = scanner.nextPosition();
+      }
+    } catch (UnreadableException somewhereInTheChunk) {
+      if (chunkBytes > RecordBatch.HEADER_BYTES) {
+        return scan(file, position, size, end, RecordBatch.HEADER_BYTES);
+      }
+    }
+    return end;
   }
 }

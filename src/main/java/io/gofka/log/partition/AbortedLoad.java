@@ -1,6 +1,5 @@
 package io.gofka.log.partition;
 
-import io.gofka.log.compact.SegmentShape;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
 import io.gofka.platform.disk.Disk;
@@ -16,10 +15,9 @@ import java.util.Optional;
  * log's owner; a worker loads them while no segment can be renamed.
  */
 public final class AbortedLoad {
-  private final Disk disk;
   private final PartitionLog log;
   private final List<Source> sources = new ArrayList<>();
-  private final List<SegmentShape> shapes = new ArrayList<>();
+  private final AbortedRebuild rebuild;
 
   /**
    * @param known the transactions, if they are in memory
@@ -27,10 +25,9 @@ public final class AbortedLoad {
   private record Source(Segment segment, int count, Optional<List<AbortedTransaction>> known) {}
 
   AbortedLoad(Disk disk, PartitionLog log, List<Segment> segments) {
-    this.disk = disk;
+    this.rebuild = AbortedRebuild.of(disk, log.folder(), segments);
     this.log = log;
     for (Segment segment : segments) {
-      shapes.add(LogCompaction.shape(segment));
       if (segment.abortedCount() > 0) {
         Optional<List<AbortedTransaction>> known =
             segment.knowsAborted() ? Optional.of(List.copyOf(segment.aborted())) : Optional.empty();
@@ -66,12 +63,6 @@ public final class AbortedLoad {
     if (aborted.isEmpty()) {
       aborted = source.segment().loadAborted(log.partition(), source.count());
     }
-    return aborted.isPresent() ? aborted.get() : rebuild(source.segment().baseOffset());
-  }
-
-  private List<AbortedTransaction> rebuild(long baseOffset) throws IOException {
-    List<SegmentShape> upTo =
-        shapes.stream().filter(shape -> shape.baseOffset() <= baseOffset).toList();
-    return AbortedRebuild.ofShapes(disk, log.folder(), upTo).run();
+    return aborted.isPresent() ? aborted.get() : rebuild.upTo(source.segment().baseOffset()).run();
   }
 }

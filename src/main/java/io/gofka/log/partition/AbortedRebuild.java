@@ -1,12 +1,12 @@
 package io.gofka.log.partition;
 
-import io.gofka.log.compact.SegmentShape;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.Span;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public final class AbortedRebuild {
   private final List<Part> parts;
 
   /** What a worker has to know about a segment. */
-  private record Part(long baseOffset, int sizeBytes) {}
+  private record Part(long baseOffset, Span span) {}
 
   private AbortedRebuild(Disk disk, String folder, List<Part> parts) {
     this.disk = disk;
@@ -41,18 +41,15 @@ public final class AbortedRebuild {
         disk,
         folder,
         segments.stream()
-            .map(segment -> new Part(segment.baseOffset(), segment.sizeBytes()))
+            .filter(segment -> segment.sizeBytes() > 0)
+            .map(segment -> new Part(segment.baseOffset(), Span.whole(segment)))
             .toList());
   }
 
-  /** The same from the segments' shapes. */
-  static AbortedRebuild ofShapes(Disk disk, String folder, List<SegmentShape> segments) {
+  /** The rebuild for an earlier segment. */
+  AbortedRebuild upTo(long baseOffset) {
     return new AbortedRebuild(
-        disk,
-        folder,
-        segments.stream()
-            .map(segment -> new Part(segment.baseOffset(), segment.sizeBytes()))
-            .toList());
+        disk, folder, parts.stream().filter(part -> part.baseOffset() <= baseOffset).toList());
   }
 
   /** May only run while no segment can be renamed. */
@@ -73,21 +70,9 @@ public final class AbortedRebuild {
   private void walk(Part part, ProducerState state, List<AbortedTransaction> aborted)
       throws IOException {
     String path = LogFiles.segment(folder, part.baseOffset());
-    DiskFile file = disk.open(path);
-    try {
-      int end =
-          HeaderWalk.over(
-              file,
-              0,
-              part.sizeBytes(),
-              part.baseOffset(),
-              batch -> state.appended(batch, 0).ifPresent(aborted::add));
-      if (end != part.sizeBytes()) {
-        throw new IOException(
-            path + " is readable only up to byte " + end + " of " + part.sizeBytes());
-      }
-    } finally {
-      file.release();
+    try (DiskFile file = disk.open(path)) {
+      HeaderWalk.over(
+          file, path, part.span(), batch -> state.appended(batch, 0).ifPresent(aborted::add));
     }
   }
 }

@@ -1,14 +1,10 @@
 package io.gofka.log.partition;
 
-import io.gofka.log.disk.DiskTask;
+import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
 import io.gofka.log.segment.OffsetRange;
-import io.gofka.log.segment.Segment;
-import io.gofka.log.segment.SegmentCheck;
-import io.gofka.log.segment.Span;
 import io.gofka.platform.disk.Disk;
-import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -45,7 +41,7 @@ public final class LogDamage {
   /** Reads the file, before the log is used; for a worker. */
   void restore() throws IOException {
     Optional<ByteBuffer> content =
-        disk.readStart(LogFiles.in(log.folder(), LogFiles.SCRUB_STATE), MAX_FILE_BYTES)
+        DerivedFiles.read(disk, LogFiles.in(log.folder(), LogFiles.SCRUB_STATE), MAX_FILE_BYTES)
             .flatMap(file -> Stamp.fromBinary(log.partition(), LogFiles.SCRUB_STATE, file))
             .filter(bytes -> bytes.length >= PAIR_BYTES && bytes.length % PAIR_BYTES == 0)
             .map(ByteBuffer::wrap);
@@ -151,54 +147,6 @@ public final class LogDamage {
     replace(repaired.startOffset(), repaired.endOffset(), List.of());
     store();
     return removed;
-  }
-
-  // ---- truncation
-
-  /**
-   * The segment that a truncation at this offset cuts and scans. The scan would take damage for the
-   * log's end, and drop the committed records behind it.
-   */
-  private Optional<Segment> cutBy(long offset) {
-    return offset <= log.logStartOffset() || offset >= log.logEndOffset()
-        ? Optional.empty()
-        : log.segments().stream()
-            .filter(segment -> segment.baseOffset() < offset)
-            .reduce((earlier, later) -> later)
-            .filter(segment -> segment.sizeBytes() > 0);
-  }
-
-  /** Whether a truncation at this offset has to wait for a repair. */
-  public boolean preventsTruncationTo(long offset) {
-    return !stored.isEmpty()
-        && cutBy(offset).filter(cut -> !within(cut.baseOffset(), offset).isEmpty()).isPresent();
-  }
-
-  /**
-   * To be run before a truncation at this offset. It throws {@link DamagedRangesException} if the
-   * truncation has to wait for a repair.
-   */
-  public DiskTask checkBeforeTruncationTo(long offset) {
-    Optional<SegmentCheck> cut = cutBy(offset).map(log.reader()::check);
-    return () -> {
-      if (cut.isPresent()) {
-        requireIntactBefore(cut.get(), offset);
-      }
-    };
-  }
-
-  private void requireIntactBefore(SegmentCheck check, long offset) throws IOException {
-    Segment segment = check.segment();
-    try (DiskFile file = disk.open(segment.path())) {
-      var kept = new OffsetRange(segment.baseOffset(), offset);
-      List<OffsetRange> damage =
-          Span.damageOf(check.run(file, kept, Integer.MAX_VALUE)).stream()
-              .filter(range -> range.startOffset() < offset)
-              .toList();
-      if (!damage.isEmpty()) {
-        throw new DamagedRangesException(segment, damage);
-      }
-    }
   }
 
   // ---- the scrub

@@ -3,6 +3,7 @@ package io.gofka.log.partition;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.SegmentList;
 import io.gofka.log.segment.TailRewrite;
 import io.gofka.platform.disk.Disk;
@@ -23,6 +24,7 @@ public final class LogDurability {
   private final String folder;
   private final SegmentList segments;
   private final SyncedOffsetFile syncedOffset;
+  private final boolean hasCutDamage;
   private LogConfig config;
   private long flushedOffset;
   // What recovery has read from the page cache: it has to be written again before a sync counts.
@@ -43,7 +45,20 @@ public final class LogDurability {
     this.syncedOffset = new SyncedOffsetFile(disk, folder, partition, recovered.syncedOffset());
     this.config = config;
     this.flushedOffset = recovered.flushedOffset();
-    this.unproven = recovered.unproven().map(tail -> new TailRewrite(segments.last(), tail));
+    this.unproven =
+        recovered
+            .unproven()
+            .map(
+                tail ->
+                    new TailRewrite(
+                        new SegmentCheck(partition, segments.last(), config.indexIntervalBytes()),
+                        tail));
+    this.hasCutDamage = recovered.hasCutDamage();
+  }
+
+  /** Whether recovery has cut off bytes that only a power failure or a faulty disk can explain. */
+  public boolean hasCutDamage() {
+    return hasCutDamage;
   }
 
   void updateConfig(LogConfig changed) {

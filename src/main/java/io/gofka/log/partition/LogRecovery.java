@@ -4,13 +4,15 @@ import io.gofka.common.HeapShare;
 import io.gofka.common.Loggers;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
 import io.gofka.log.producer.ProducerMemory;
-import io.gofka.log.segment.HeaderWalk;
+import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentTail;
+import io.gofka.log.segment.Span;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
@@ -25,10 +27,11 @@ import org.slf4j.Logger;
  * Opens a log from its folder, after a clean stop or a crash; for a worker.
  *
  * <p>{@link SegmentRecovery} finds the segments and reports contradictions. Producer state and
- * leader epochs are completed from the headers of batches that their files don't cover yet. Files
- * that are no longer needed are removed only after everything was found to be valid; so opening a
- * damaged log again gives the same result again. Only the content of deleted segments is removed a
- * little earlier: on a full disk, recovery may need that space for its own files.
+ * leader epochs are completed from the headers of batches that their files don't cover yet, see
+ * {@link LogReplay}. Files that are no longer needed are removed only after everything was found to
+ * be valid; so opening a damaged log again gives the same result again. Only the content of deleted
+ * segments is removed a little earlier: on a full disk, recovery may need that space for its own
+ * files.
  */
 public final class LogRecovery {
   private static final Logger LOG = Loggers.of(LogRecovery.class);
@@ -44,9 +47,11 @@ public final class LogRecovery {
   private final List<Long> snapshotOffsets = new ArrayList<>();
   private final List<Long> deletedOffsets = new ArrayList<>();
   private final List<String> leftovers = new ArrayList<>();
-  private final AbortedRecovery aborted;
+  private final AbortedRecovery aborted = new AbortedRecovery();
   private CleanerCheckpoint cleaned = CleanerCheckpoint.NEVER_CLEANED;
+  private List<OffsetRange> skippedDamage = List.of();
   private boolean identified;
+  private boolean isOnlyReplica;
   private boolean hasScrubState;
   private long minLogStart;
   private long missingEndOffset;
@@ -64,7 +69,6 @@ public final class LogRecovery {
     this.config = config;
     this.timestampMs = timestampMs;
     this.thresholds = thresholds;
-    this.aborted = new AbortedRecovery(disk, folder);
   }
 
   /** Opens a log that has the whole heap's limit for its producers. */
@@ -102,53 +106,42 @@ public final class LogRecovery {
       double jitter,
       ProducerMemory memory)
       throws IOException {
-    return new LogRecovery(
-            disk, folder, partition, config, timestampMs, RecoveryPoint.Thresholds.DEFAULT)
-        .openLog(jitter, memory);
+    return of(disk, folder, partition, config, timestampMs).openLog(jitter, memory);
   }
 
-  /** The same for a folder whose {@code partition.metadata} is known to name the partition. */
-  public static PartitionLog openIdentified(
-      Disk disk,
-      String folder,
-      TopicIdPartition partition,
-      LogConfig config,
-      long timestampMs,
-      double jitter,
-      ProducerMemory memory)
-      throws IOException {
-    LogRecovery recovery =
-        new LogRecovery(
-            disk, folder, partition, config, timestampMs, RecoveryPoint.Thresholds.DEFAULT);
-    recovery.identified = true;
-    return recovery.openLog(jitter, memory);
+  /** The same in two steps, with options before {@link #openLog}. */
+  public static LogRecovery of(
+      Disk disk, String folder, TopicIdPartition partition, LogConfig config, long timestampMs) {
+    return new LogRecovery(
+        disk, folder, partition, config, timestampMs, RecoveryPoint.Thresholds.DEFAULT);
+  }
+
+  /** The folder's {@code partition.metadata} is known to name the partition. */
+  public LogRecovery identified() {
+    identified = true;
+    return this;
   }
 
   /** For {@link MissingStart}: the records before {@code logStartOffset} count as deleted. */
-  public static PartitionLog openFrom(
-      long logStartOffset,
-      Disk disk,
-      String folder,
-      TopicIdPartition partition,
-      LogConfig config,
-      long timestampMs,
-      double jitter,
-      ProducerMemory memory)
-      throws IOException {
-    LogRecovery recovery =
-        new LogRecovery(
-            disk, folder, partition, config, timestampMs, RecoveryPoint.Thresholds.DEFAULT);
-    recovery.minLogStart = logStartOffset;
-    return recovery.openLog(jitter, memory);
+  public LogRecovery from(long logStartOffset) {
+    minLogStart = logStartOffset;
+    return this;
   }
 
-  PartitionLog openLog(double jitter, ProducerMemory memory) throws IOException {
+  /** The log can't be copied again, see {@link LogReplay}. */
+  public LogRecovery asOnlyReplica() {
+    isOnlyReplica = true;
+    return this;
+  }
+
+  public PartitionLog openLog(double jitter, ProducerMemory memory) throws IOException {
     RecoveredLog recovered = recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
     log.compaction().restore(cleaned);
     if (hasScrubState) {
       log.damage().restore();
     }
+    log.damage().add(skippedDamage);
     return log;
   }
 
@@ -207,7 +200,7 @@ public final class LogRecovery {
     LeaderEpochs epochs = known.orElseGet(LeaderEpochs::new);
     // Later epochs may be from before a truncation; the batches' headers have the valid ones.
     epochs.truncateFromEnd(found.provenOffset());
-    replay(segments, snapshot, epochs, known.isPresent() ? found.provenOffset() : 0);
+    replay(found, snapshot, epochs, known.isPresent() ? found.provenOffset() : 0);
     epochs.beginAt(logStartOffset);
     LogSnapshots snapshots = new LogSnapshots(disk, folder, partition, snapshotOffsets);
     snapshots.keepAlso(baseOffsets::contains); // Whether the log is tiered is not known here.
@@ -241,6 +234,7 @@ public final class LogRecovery {
         proven.flushedOffset(),
         synced,
         proven.unproven(),
+        found.hasCutDamage(),
         epochs,
         snapshot.state(),
         snapshots,
@@ -259,7 +253,8 @@ public final class LogRecovery {
   }
 
   private Optional<LeaderEpochs> storedEpochs() throws IOException {
-    return disk.readStart(LogFiles.in(folder, LogFiles.LEADER_EPOCHS), LogFiles.MAX_SIDE_FILE_BYTES)
+    return DerivedFiles.read(
+            disk, LogFiles.in(folder, LogFiles.LEADER_EPOCHS), LogFiles.MAX_SIDE_FILE_BYTES)
         .flatMap(file -> Stamp.fromText(partition, LogFiles.LEADER_EPOCHS, file))
         .flatMap(LeaderEpochs::decode);
   }
@@ -430,35 +425,36 @@ public final class LogRecovery {
   // ---- state from the batches' headers
 
   private void replay(
-      List<Segment> segments, LogSnapshots.Found snapshot, LeaderEpochs epochs, long epochsKnownTo)
+      SegmentRecovery.Result found,
+      LogSnapshots.Found snapshot,
+      LeaderEpochs epochs,
+      long epochsKnownTo)
       throws IOException {
-    aborted.findBefore(snapshot.offset(), segments);
+    List<Segment> segments = found.segments();
+    // The tail was just scanned, so it has no damage.
+    long tailOffset = found.proven().endOffset();
+    var replay =
+        new LogReplay(partition, config.indexIntervalBytes(), isOnlyReplica ? tailOffset : 0);
+    aborted.findBefore(snapshot.offset(), segments, replay);
     long from = Math.min(snapshot.offset(), epochsKnownTo);
     for (Segment segment : segments) {
       if (segment.endOffset() <= from || segment.sizeBytes() == 0) {
         continue;
       }
-      int start =
-          segment.isIndexed() ? segment.index().positionForOffset(from - segment.baseOffset()) : 0;
-      DiskFile file = disk.open(segment.path());
-      try {
-        HeaderWalk.over(
-            file,
-            start,
-            segment.sizeBytes(),
-            segment.baseOffset(),
-            batch -> {
-              epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
-              if (batch.baseOffset() >= snapshot.offset()) {
-                snapshot
-                    .state()
-                    .appended(batch, timestampMs)
-                    .ifPresent(transaction -> aborted.found(segment, transaction));
-              }
-            });
-      } finally {
-        file.release();
-      }
+      replay.over(
+          segment,
+          from == tailOffset ? Span.behind(found.proven(), segment) : Span.around(from, segment),
+          snapshot,
+          batch -> {
+            epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
+            if (batch.baseOffset() >= snapshot.offset()) {
+              snapshot
+                  .state()
+                  .appended(batch, timestampMs)
+                  .ifPresent(transaction -> aborted.found(segment, transaction));
+            }
+          });
     }
+    skippedDamage = replay.skipped();
   }
 }

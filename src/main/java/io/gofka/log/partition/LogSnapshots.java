@@ -1,6 +1,7 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
@@ -79,6 +80,11 @@ final class LogSnapshots {
     synced = tiered;
   }
 
+  /** The offset of the newest snapshot that isn't behind {@code offset}; 0 if there is none. */
+  long newestUpTo(long offset) {
+    return offsets.stream().filter(each -> each <= offset).reduce(0L, Math::max);
+  }
+
   boolean existsAt(long offset) {
     return offsets.contains(offset);
   }
@@ -137,7 +143,7 @@ final class LogSnapshots {
     return () -> {
       String name = LogFiles.name(offset, LogFiles.PRODUCERS);
       Optional<byte[]> stored =
-          disk.readStart(LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)
+          DerivedFiles.read(disk, LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)
               .filter(file -> content(partition, name, file, true).isPresent());
       disk.replace(
           LogFiles.in(folder, name),
@@ -257,7 +263,7 @@ final class LogSnapshots {
       Optional<ProducerState> state =
           offset < firstOffset || offset > endOffset
               ? Optional.empty()
-              : disk.readStart(file, LogFiles.MAX_SIDE_FILE_BYTES)
+              : DerivedFiles.read(disk, file, LogFiles.MAX_SIDE_FILE_BYTES)
                   .flatMap(bytes -> content(partition, name, bytes, offset == firstOffset))
                   .flatMap(content -> ProducerState.decode(content, nowMs, memory));
       if (state.isPresent()) {

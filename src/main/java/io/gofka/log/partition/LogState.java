@@ -19,7 +19,7 @@ import java.util.Set;
  *       directory, but could not be opened afterwards;
  *   <li>each of these → OFFLINE until the next start: the log is damaged, see {@link
  *       LogCorruptException}, or its state is uncertain after an unexpected exception;
- *   <li>OFFLINE → UNOPENED: a log that was too damaged to open is set aside, and copied again;
+ *   <li>OFFLINE → UNOPENED: a damaged log is set aside, and copied again;
  *   <li>each → GONE: the partition no longer belongs to this shard.
  * </ul>
  *

@@ -1,6 +1,7 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
 import io.gofka.log.segment.BatchScanner;
@@ -8,6 +9,8 @@ import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.SegmentSummary;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,7 +68,11 @@ final class LogTruncation {
     }
     long baseOffset = baseOffsets.get(containing);
     try (DiskFile file = disk.open(LogFiles.segment(folder, baseOffset))) {
-      return find(file, baseOffset, offset);
+      try {
+        return find(file, baseOffset, offset, BatchScanner.SCAN_CHUNK_BYTES);
+      } catch (UnreadableException perhapsBehindTheCut) {
+        return find(file, baseOffset, offset, RecordBatch.HEADER_BYTES);
+      }
     }
   }
 
@@ -104,12 +111,12 @@ final class LogTruncation {
     }
   }
 
-  private LogCut find(DiskFile file, long baseOffset, long offset) throws IOException {
+  private LogCut find(DiskFile file, long baseOffset, long offset, int chunkBytes)
+      throws IOException {
     int size = (int) Math.min(file.size(), Integer.MAX_VALUE);
-    try (BatchScanner scanner =
-        new BatchScanner(file, 0, size, baseOffset, BatchScanner.SCAN_CHUNK_BYTES)) {
+    try (BatchScanner scanner = new BatchScanner(file, 0, size, baseOffset, chunkBytes)) {
       long end = baseOffset;
-      while (scanner.next()) {
+      while (end < offset && scanner.next()) {
         if (scanner.header().lastOffset() >= offset) {
           return new LogCut(offset, baseOffset, scanner.position(), end);
         }
@@ -121,7 +128,7 @@ final class LogTruncation {
 
   /** Start of the next segment according to this one's index; 0 when there is none. */
   private long coveredEnd(long baseOffset) throws IOException {
-    return disk.readStart(LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
+    return DerivedFiles.read(disk, LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
         .flatMap(header -> IndexFile.decodeSummary(header, partition, baseOffset))
         .map(SegmentSummary::coveredEndOffset)
         .orElse(0L);
@@ -139,14 +146,17 @@ final class LogTruncation {
       }
     }
     String epochsFile = LogFiles.in(folder, LogFiles.LEADER_EPOCHS);
+    Optional<byte[]> stored = DerivedFiles.read(disk, epochsFile, LogFiles.MAX_SIDE_FILE_BYTES);
     Optional<LeaderEpochs> epochs =
-        disk.readStart(epochsFile, LogFiles.MAX_SIDE_FILE_BYTES)
+        stored
             .flatMap(content -> Stamp.fromText(partition, LogFiles.LEADER_EPOCHS, content))
             .flatMap(LeaderEpochs::decode);
     if (epochs.isPresent()) {
       epochs.get().truncateFromEnd(endOffset);
       disk.replaceEventually(
           epochsFile, Stamp.text(partition, LogFiles.LEADER_EPOCHS, epochs.get().encode()));
+    } else if (stored.isPresent()) {
+      disk.delete(epochsFile); // It may become readable again.
     }
     SyncedOffsetFile.truncateTo(disk, folder, partition, endOffset);
     disk.syncFolder(folder);

@@ -2,6 +2,7 @@ package io.gofka.log.partition;
 
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.Span;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.HashSet;
@@ -10,8 +11,8 @@ import java.util.Set;
 
 /** Finds the producers that have no transaction marker in a log from an offset on. */
 public final class MarkerSearch {
-  /** A segment and its size when the search was made. */
-  private record Part(Segment segment, int sizeBytes) {}
+  /** A segment and its batches when the search was made. */
+  private record Part(Segment segment, Span span) {}
 
   private final List<Part> parts;
   private final long fromOffset;
@@ -22,7 +23,7 @@ public final class MarkerSearch {
     this.parts =
         log.segments().stream()
             .filter(segment -> segment.sizeBytes() > 0 && segment.endOffset() > fromOffset)
-            .map(segment -> new Part(segment, segment.sizeBytes()))
+            .map(segment -> new Part(segment, Span.whole(segment)))
             .toList();
     this.fromOffset = fromOffset;
     this.producerIds = Set.copyOf(producerIds);
@@ -41,26 +42,20 @@ public final class MarkerSearch {
 
   private void removeMarked(Part part, Set<Long> withoutMarker) throws IOException {
     Segment segment = part.segment();
-    if (!segment.reaches(part.sizeBytes())) {
+    if (!segment.reaches(part.span().to())) {
       throw new IOException(segment.path() + " was deleted during the search for markers");
     }
     DiskFile file = segment.openAnother();
     try {
-      int end =
-          HeaderWalk.over(
-              file,
-              0,
-              part.sizeBytes(),
-              segment.baseOffset(),
-              batch -> {
-                if (batch.isControl() && batch.baseOffset() >= fromOffset) {
-                  withoutMarker.remove(batch.producerId());
-                }
-              });
-      if (end != part.sizeBytes()) {
-        throw new IOException(
-            segment.path() + " is readable only up to byte " + end + " of " + part.sizeBytes());
-      }
+      HeaderWalk.over(
+          file,
+          segment.path(),
+          part.span(),
+          batch -> {
+            if (batch.isControl() && batch.baseOffset() >= fromOffset) {
+              withoutMarker.remove(batch.producerId());
+            }
+          });
     } finally {
       file.release();
     }

@@ -5,6 +5,7 @@ import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.compact.LastRecord;
 import io.gofka.log.disk.DiskTask;
+import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
@@ -442,6 +443,10 @@ public final class PartitionLog {
     retention.deleteBefore(offset);
   }
 
+  LogSnapshots snapshots() {
+    return snapshots;
+  }
+
   LogRetention retention() {
     return retention;
   }
@@ -643,6 +648,14 @@ public final class PartitionLog {
             timestampMs,
             appender.jitter(),
             producers.memory().forWorker());
+    if (log.durability.hasCutDamage()) {
+      log.closeFiles();
+      throw new LogCorruptException(
+          folder
+              + " has lost the records from offset "
+              + log.logEndOffset()
+              + " on in a truncation");
+    }
     log.onCommitted(highWatermark);
     return log;
   }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param flushedOffset everything below is known to be durable
  * @param syncedOffset according to the {@link SyncedOffsetFile}
  * @param unproven the part of the last segment that has to be written again before a sync counts
+ * @param hasCutDamage see {@link LogDurability#hasCutDamage}
  */
 record RecoveredLog(
     List<Segment> segments,
@@ -23,6 +24,7 @@ record RecoveredLog(
     long flushedOffset,
     long syncedOffset,
     Optional<SegmentTail> unproven,
+    boolean hasCutDamage,
     LeaderEpochs epochs,
     ProducerState producers,
     LogSnapshots snapshots,
@@ -43,6 +45,7 @@ record RecoveredLog(
         0,
         0,
         Optional.empty(),
+        false,
         epochs,
         producers,
         snapshots,

@@ -3,6 +3,7 @@ package io.gofka.log.partition;
 import io.gofka.common.Loggers;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.segment.AbortedTransaction;
@@ -30,8 +31,8 @@ import org.slf4j.Logger;
  * covers was synced before the index was written; disk tasks run in order, so everything before
  * that was synced, too. Producer snapshots, leader epochs and the synced offset are written after a
  * sync as well. After the highest proven offset, an incomplete batch is the result of the crash and
- * is truncated. Before it, missing or damaged data was durable once: that causes a {@link
- * LogCorruptException}, and nothing is changed.
+ * is truncated; see {@link InvalidTail} for damage there. Before it, missing or damaged data was
+ * durable once: that causes a {@link LogCorruptException}, and nothing is changed.
  */
 final class SegmentRecovery {
   private static final Logger LOG = Loggers.of(SegmentRecovery.class);
@@ -52,6 +53,7 @@ final class SegmentRecovery {
   private long logStartOffset;
   private long syncedOffset;
   private long provenOffset;
+  private boolean hasCutDamage;
   private Optional<OffsetAndEpoch> lastProven = Optional.empty();
   private SegmentSummary proven = SegmentSummary.empty(0);
 
@@ -65,6 +67,7 @@ final class SegmentRecovery {
    * @param provenOffset end of the range that is covered by indexes and was not scanned
    * @param lastProven the last record before it, with its leader epoch
    * @param proven the part of the last segment that its index covers
+   * @param hasCutDamage see {@link LogDurability#hasCutDamage}
    */
   record Result(
       List<Segment> segments,
@@ -73,7 +76,8 @@ final class SegmentRecovery {
       long logStartOffset,
       long provenOffset,
       Optional<OffsetAndEpoch> lastProven,
-      SegmentSummary proven) {}
+      SegmentSummary proven,
+      boolean hasCutDamage) {}
 
   /**
    * @param timestampMs wall clock
@@ -141,7 +145,14 @@ final class SegmentRecovery {
       continueAfterGap();
     }
     return new Result(
-        segments, unproven, leftovers, logStartOffset, provenOffset, lastProven, proven);
+        segments,
+        unproven,
+        leftovers,
+        logStartOffset,
+        provenOffset,
+        lastProven,
+        proven,
+        hasCutDamage);
   }
 
   /**
@@ -170,7 +181,7 @@ final class SegmentRecovery {
         continue; // It will be removed with its segment.
       }
       Optional<SegmentSummary> summary =
-          disk.readStart(LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
+          DerivedFiles.read(disk, LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
               .flatMap(header -> IndexFile.decodeSummary(header, partition, baseOffset));
       if (!baseOffsets.contains(baseOffset)) {
         boolean deleted =
@@ -319,7 +330,7 @@ final class SegmentRecovery {
       return nothing;
     }
     Optional<Indexed> whole =
-        disk.readStart(LogFiles.index(folder, baseOffset), LogFiles.MAX_SIDE_FILE_BYTES)
+        DerivedFiles.read(disk, LogFiles.index(folder, baseOffset), LogFiles.MAX_SIDE_FILE_BYTES)
             .flatMap(content -> decode(content, baseOffset));
     if (whole.isEmpty()) {
       damagedIndexes.add(baseOffset); // Its header is valid and is still used.
@@ -410,17 +421,33 @@ final class SegmentRecovery {
     DiskFile file = disk.open(segment.path());
     try {
       verifyBefore(file, found);
-      LOG.warn(
-          "{}: removed an incomplete write of {} bytes from the end of {}, at offset {}",
-          partition,
-          torn,
-          segment.path(),
-          segment.endOffset());
+      prepareCut(new InvalidTail(file, segment, found.fileSize), segment, torn);
       file.truncate(segment.sizeBytes());
       segment.writtenMs().ifPresent(writtenMs -> disk.noteWritten(segment.path(), writtenMs));
       file.sync();
     } finally {
       file.release();
+    }
+  }
+
+  private void prepareCut(InvalidTail tail, Segment segment, long bytes) throws IOException {
+    hasCutDamage = !tail.isUnfinishedWrite();
+    if (hasCutDamage && tail.hasLaterBatch()) {
+      String kept = tail.keep(disk, folder);
+      LOG.error(
+          "{}: a power failure or the disk has damaged {} at offset {}, which was not synced. The log ends there, and its last {} bytes are kept as {}",
+          partition,
+          segment.path(),
+          segment.endOffset(),
+          bytes,
+          kept);
+    } else {
+      LOG.warn(
+          "{}: removed an incomplete write of {} bytes from the end of {}, at offset {}",
+          partition,
+          bytes,
+          segment.path(),
+          segment.endOffset());
     }
   }
 

@@ -359,7 +359,7 @@ public final class ProducerState {
     return memory;
   }
 
-  int openTransactions() {
+  public int openTransactions() {
     return transactions.openCount();
   }
 

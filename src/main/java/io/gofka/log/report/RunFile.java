@@ -60,6 +60,11 @@ public record RunFile(
     public Replica(State state, long offset) {
       this(state, offset, -1);
     }
+
+    /** Whether the log can't have grown since, so that it ends at {@code offset}. */
+    public boolean isEnd() {
+      return lastEpoch >= 0 && (state == State.CLOSED || state == State.FAILED);
+    }
   }
 
   /** The number of shards can change between starts, so it is part of the file's name. */

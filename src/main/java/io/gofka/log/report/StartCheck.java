@@ -30,9 +30,14 @@ public final class StartCheck {
    * @param directory with its folder; empty if it has no folder
    * @param lastEpoch of its last record, -1 for none
    * @param highWatermark from the checkpoint in Kafka's format, which every release writes
+   * @param hasCutDamage whether recovery has cut off more than a killed process leaves
    */
   public record Opened(
-      Optional<String> directory, long endOffset, int lastEpoch, long highWatermark) {}
+      Optional<String> directory,
+      long endOffset,
+      int lastEpoch,
+      long highWatermark,
+      boolean hasCutDamage) {}
 
   private final BrokerImage broker;
   private final Optional<String> bootId;
@@ -59,12 +64,21 @@ public final class StartCheck {
     List<RunFile> current = currentFiles(searched, partition);
     Optional<Replica> noted = noted(current, partition);
     boolean lacksFolder = log.directory().isEmpty();
-    boolean isShort =
+    // Recovery refuses to cut synced records. The noted offset of other records lags.
+    boolean isSynced =
         noted
-            .map(replica -> contradicts(log, replica))
-            .orElse(log.endOffset() < log.highWatermark());
+            .filter(replica -> replica.state() == State.SYNCED || replica.state() == State.CLOSED)
+            .isPresent();
+    boolean isShort =
+        (log.hasCutDamage() && !isSynced)
+            || noted
+                .map(replica -> log.endOffset() < replica.offset())
+                .orElse(log.endOffset() < log.highWatermark());
     Verdict verdict =
         stoppedCleanly ? Verdict.WHOLE : judgeStop(current, noted, searched.size(), lacksFolder);
+    if (noted.filter(replica -> hasOtherEpoch(log, replica)).isPresent()) {
+      return Verdict.LOST; // No CRC covers the last batch's epoch, by which elections compare logs.
+    }
     // A power failure explains a short log.
     return isShort && (lacksFolder || verdict == Verdict.WHOLE) ? Verdict.LOST : verdict;
   }
@@ -106,10 +120,10 @@ public final class StartCheck {
         && broker.lastServed().filter(last -> !file.run().isBefore(last)).isPresent();
   }
 
-  private static boolean contradicts(Opened log, Replica noted) {
-    return log.endOffset() < noted.offset()
-        || (Math.min(log.lastEpoch(), noted.lastEpoch()) >= 0
-            && log.lastEpoch() != noted.lastEpoch());
+  private static boolean hasOtherEpoch(Opened log, Replica noted) {
+    return (noted.isEnd() || log.endOffset() == noted.offset())
+        && Math.min(log.lastEpoch(), noted.lastEpoch()) >= 0
+        && log.lastEpoch() != noted.lastEpoch();
   }
 
   /** At most one file for each directory. */

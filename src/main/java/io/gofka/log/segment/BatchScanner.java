@@ -21,6 +21,9 @@ public final class BatchScanner implements AutoCloseable {
   /** For reading a whole segment. */
   public static final int SCAN_CHUNK_BYTES = 256 * 1024;
 
+  /** With reversed bits, as the CRC is computed. */
+  private static final int CRC32C_POLYNOMIAL = 0x82f63b78;
+
   private final DiskFile file;
   private final int end;
   private final ByteBuf chunk;
@@ -107,13 +110,38 @@ public final class BatchScanner implements AutoCloseable {
 
   /** The same; {@code reader} gets all bytes of the batch in order, each part during the call. */
   public boolean crcMatches(Consumer<ByteBuffer> reader) throws IOException {
+    return crcDifference(reader) == 0;
+  }
+
+  /**
+   * Whether the header fields under the CRC are right: the CRC matches, or a single flipped bit in
+   * the records explains why it doesn't. Each bit of a batch changes the CRC in its own way.
+   */
+  boolean crcConfirmsHeader() throws IOException {
+    long difference = crcDifference(bytes -> {});
+    if (difference <= 0) {
+      return difference == 0;
+    }
+    long recordBits = (long) Byte.SIZE * (header.sizeInBytes() - RecordBatch.HEADER_BYTES);
+    int change = 1;
+    for (long bitFromEnd = 0; bitFromEnd < recordBits; bitFromEnd++) {
+      change = (change >>> 1) ^ ((change & 1) * CRC32C_POLYNOMIAL);
+      if (change == (int) difference) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The bits in which the computed CRC differs from the stored CRC; -1 if the file ends early. */
+  private long crcDifference(Consumer<ByteBuffer> reader) throws IOException {
     reader.accept(headerBytes.nioBuffer(0, RecordBatch.ATTRIBUTES_AT));
     long expected = header.crc();
     CRC32C crc = new CRC32C();
     int at = position + RecordBatch.ATTRIBUTES_AT;
     while (at < nextPosition) {
       if (!load(at, 1)) {
-        return false;
+        return -1;
       }
       int length = Math.min(nextPosition, chunkPosition + chunkBytes) - at;
       ByteBuffer part = chunk.nioBuffer(at - chunkPosition, length);
@@ -121,7 +149,7 @@ public final class BatchScanner implements AutoCloseable {
       reader.accept(part);
       at += length;
     }
-    return crc.getValue() == expected;
+    return crc.getValue() ^ expected;
   }
 
   @Override

@@ -1,13 +1,12 @@
 package io.gofka.log.segment;
 
+import io.gofka.log.disk.LogCorruptException;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.Optional;
 
-/**
- * Visits the headers of batches, to restore the producer state. Records are read only for markers.
- */
+/** Visits the headers of batches, to restore the producer state. Only markers come with records. */
 public final class HeaderWalk {
   private HeaderWalk() {}
 
@@ -20,27 +19,37 @@ public final class HeaderWalk {
   }
 
   /**
-   * Visits the batches from {@code position} on.
+   * Visits the batches of a span, and verifies what the visitor gets.
    *
-   * @param leastOffset the lowest offset that the first batch may have
-   * @return where they end: before {@code end} if the bytes there are not a valid batch
+   * @param path of the segment, for errors
+   * @throws LogCorruptException when a header or a marker may be damaged: what the visitor got must
+   *     not be used
    */
-  public static int over(DiskFile file, int position, int end, long leastOffset, Visitor visitor)
+  public static void over(DiskFile file, String path, Span span, Visitor visitor)
       throws IOException {
+    int hash = span.hashBefore();
+    int verifiedTo = span.from();
     try (BatchScanner scanner =
-        new BatchScanner(file, position, end, leastOffset, BatchScanner.SCAN_CHUNK_BYTES)) {
-      while (scanner.next()) {
+        new BatchScanner(
+            file,
+            span.from(),
+            span.to(),
+            span.offsets().startOffset(),
+            BatchScanner.SCAN_CHUNK_BYTES)) {
+      while (scanner.next()
+          && (scanner.header().isControl() ? scanner.crcMatches() : scanner.crcConfirmsHeader())) {
         RecordBatch header = scanner.header();
-        if (header.isControl()) {
-          Optional<RecordBatch> marker = scanner.whole();
-          if (marker.isEmpty()) {
-            continue; // Too large for a marker, so it is an unknown kind of control batch.
-          }
-          header = marker.get();
+        hash = HeaderHash.next(hash, header);
+        verifiedTo = scanner.nextPosition();
+        // A control batch that is too large for a marker is of an unknown kind.
+        Optional<RecordBatch> batch = header.isControl() ? scanner.whole() : Optional.of(header);
+        if (batch.isPresent()) {
+          visitor.visit(batch.get());
         }
-        visitor.visit(header);
       }
-      return scanner.nextPosition();
+    }
+    if (verifiedTo != span.to() || hash != span.hashAfter()) {
+      throw new LogCorruptException(path + " has a damaged batch within " + span.offsets());
     }
   }
 }

@@ -2,11 +2,13 @@ package io.gofka.log.segment;
 
 import io.gofka.common.ClockMoves;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -329,7 +331,7 @@ public final class Segment {
   public Indexed loadIndex(TopicIdPartition owner, DiskFile segmentFile, int indexIntervalBytes)
       throws IOException {
     Optional<Indexed> stored =
-        disk.readStart(LogFiles.index(folder, baseOffset), LogFiles.MAX_SIDE_FILE_BYTES)
+        DerivedFiles.read(disk, LogFiles.index(folder, baseOffset), LogFiles.MAX_SIDE_FILE_BYTES)
             .flatMap(content -> IndexFile.decode(content, owner, baseOffset))
             .filter(indexed -> indexed.summary().sizeBytes() == summary.sizeBytes());
     if (stored.isPresent()) {
@@ -337,14 +339,18 @@ public final class Segment {
     }
     SegmentIndexer rebuilt =
         new SegmentIndexer(baseOffset, SegmentSummary.empty(baseOffset), new SparseIndex());
-    // The segment alone is not enough to rebuild them.
-    rebuilt.abortedTransactions(summary.abortedTransactions());
     try (BatchScanner scanner =
         new BatchScanner(
             segmentFile, 0, summary.sizeBytes(), baseOffset, BatchScanner.SCAN_CHUNK_BYTES)) {
       while (scanner.next()) {
-        rebuilt.add(scanner.header(), indexIntervalBytes);
+        RecordBatch header = scanner.header();
+        // A search by time must not skip a batch because its timestamp is damaged.
+        long newestMs = scanner.crcMatches() ? header.maxTimestamp() : summary.maxTimestampMs();
+        rebuilt.add(header, newestMs, indexIntervalBytes);
       }
+    } catch (UnreadableException unreadable) {
+      throw new LogCorruptException(
+          path() + " has no index, and is unreadable: " + unreadable.getMessage());
     }
     if (rebuilt.sizeBytes() != summary.sizeBytes()
         || rebuilt.headerHash() != summary.headerHash()) {
@@ -355,7 +361,7 @@ public final class Segment {
               + " of "
               + summary.sizeBytes());
     }
-    return new Indexed(rebuilt.summary(), rebuilt.index());
+    return new Indexed(summary, rebuilt.index());
   }
 
   /** Its current summary and index, for another thread. The index must be in memory. */
@@ -433,7 +439,7 @@ public final class Segment {
   public Optional<List<AbortedTransaction>> loadAborted(TopicIdPartition owner, int count)
       throws IOException {
     int bytes = IndexFile.abortedBytes(count);
-    return disk.readStart(LogFiles.index(folder, baseOffset), bytes)
+    return DerivedFiles.read(disk, LogFiles.index(folder, baseOffset), bytes)
         .flatMap(content -> IndexFile.decodeAborted(content, owner, baseOffset))
         .filter(loaded -> loaded.size() == count);
   }

@@ -99,6 +99,15 @@ public final class SegmentCheck {
     return spans;
   }
 
+  /** Checks everything from the index entry at or before a position, however many reads fail. */
+  public List<Span> runFrom(DiskFile file, int position) throws IOException {
+    List<Span> spans = new ArrayList<>();
+    for (int at = position; at < summary.sizeBytes(); at = spans.get(spans.size() - 1).to()) {
+      spans.addAll(run(file, SegmentScan.around(indexed(file), at, summary.sizeBytes())));
+    }
+    return spans;
+  }
+
   private boolean isIntact(DiskFile file, Indexed indexed, Part part) {
     try {
       SegmentScan.verify(file, partition, segment.baseOffset(), indexed, part);

@@ -35,14 +35,21 @@ public final class SegmentIndexer {
 
   /** The batch was added at the end of the segment. */
   public void add(RecordBatch batch, int indexIntervalBytes) {
+    add(batch, batch.maxTimestamp(), indexIntervalBytes);
+  }
+
+  /**
+   * @param newestMs in place of the batch's highest timestamp
+   */
+  void add(RecordBatch batch, long newestMs, int indexIntervalBytes) {
     if (sizeBytes == 0) {
-      firstTimestampMs = batch.maxTimestamp();
+      firstTimestampMs = newestMs;
     } else if (sizeBytes - indexedUpTo >= indexIntervalBytes) {
       index.add((int) (batch.baseOffset() - baseOffset), sizeBytes, maxTimestampMs, headerHash);
       indexedUpTo = sizeBytes;
     }
-    if (batch.maxTimestamp() > maxTimestampMs) {
-      maxTimestampMs = batch.maxTimestamp();
+    if (newestMs > maxTimestampMs) {
+      maxTimestampMs = newestMs;
       maxTimestampPosition = sizeBytes;
     }
     sizeBytes += batch.sizeInBytes();

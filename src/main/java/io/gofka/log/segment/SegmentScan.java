@@ -6,6 +6,7 @@ import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Scans the batches of a segment as long as each is complete and continues the one before: valid
@@ -31,6 +32,8 @@ public final class SegmentScan {
       int indexIntervalBytes)
       throws IOException {
     SegmentIndexer indexer = new SegmentIndexer(baseOffset, known.summary(), known.index());
+    // Set while the last batch raises the leader epoch or follows a gap, which no CRC confirms.
+    Optional<SegmentSummary> beforeLeap = Optional.empty();
     try (BatchScanner scanner =
         new BatchScanner(
             file, indexer.sizeBytes(), size, indexer.endOffset(), BatchScanner.SCAN_CHUNK_BYTES)) {
@@ -38,10 +41,39 @@ public final class SegmentScan {
           && continues(scanner.header(), indexer, baseOffset, gaps)
           && scanner.header().partitionLeaderEpoch() >= minEpoch
           && scanner.crcMatches()) {
-        indexer.add(scanner.header(), indexIntervalBytes);
+        RecordBatch batch = scanner.header();
+        boolean leaps =
+            batch.baseOffset() > indexer.endOffset()
+                || batch.partitionLeaderEpoch() > Math.max(minEpoch, indexer.lastEpoch());
+        beforeLeap = leaps ? Optional.of(indexer.summary()) : Optional.empty();
+        indexer.add(batch, indexIntervalBytes);
       }
     }
+    if (beforeLeap.isPresent()
+        && indexer.sizeBytes() < size
+        && refutesLeap(file, size, beforeLeap.get(), indexer, gaps)) {
+      indexer.index().truncate(beforeLeap.get().sizeBytes());
+      return new Indexed(beforeLeap.get(), indexer.index());
+    }
     return new Indexed(indexer.summary(), indexer.index());
+  }
+
+  /**
+   * Whether the batch that has ended the scan would be valid without the leap of the batch before
+   * it. Then either batch may be the damaged one, and a false leader epoch could win an election.
+   */
+  private static boolean refutesLeap(
+      DiskFile file, int size, SegmentSummary beforeLeap, SegmentIndexer scanned, boolean gaps)
+      throws IOException {
+    long leastOffset = gaps ? beforeLeap.endOffset() + 1 : scanned.endOffset();
+    try (var next =
+        new BatchScanner(
+            file, scanned.sizeBytes(), size, leastOffset, BatchScanner.SCAN_CHUNK_BYTES)) {
+      return next.next()
+          && (gaps || next.header().baseOffset() == leastOffset)
+          && next.header().partitionLeaderEpoch() >= beforeLeap.lastEpoch()
+          && next.crcMatches();
+    }
   }
 
   private static boolean continues(

@@ -19,6 +19,28 @@ import java.util.List;
 public record Span(
     int from, int to, OffsetRange offsets, int hashBefore, int hashAfter, boolean isIntact) {
 
+  /** All batches of a segment, before they are checked. */
+  public static Span whole(Segment segment) {
+    return behind(SegmentSummary.empty(segment.baseOffset()), segment);
+  }
+
+  /** The batches that follow the first part of a segment, before they are checked. */
+  public static Span behind(SegmentSummary first, Segment segment) {
+    return toEnd(segment, first.sizeBytes(), first.endOffset(), first.headerHash());
+  }
+
+  /** The same from an index entry at or before an offset, if the index is in memory. */
+  public static Span around(long offset, Segment segment) {
+    SegmentTail tail = SegmentTail.of(segment, offset);
+    return toEnd(segment, tail.from(), tail.nextOffset(), tail.hashBefore());
+  }
+
+  private static Span toEnd(Segment segment, int from, long offset, int hashBefore) {
+    SegmentSummary all = segment.summary();
+    var offsets = new OffsetRange(offset, all.endOffset());
+    return new Span(from, all.sizeBytes(), offsets, hashBefore, all.headerHash(), true);
+  }
+
   /** The offsets of the damaged spans. */
   public static List<OffsetRange> damageOf(List<Span> spans) {
     return spans.stream().filter(span -> !span.isIntact).map(Span::offsets).toList();

@@ -1,6 +1,8 @@
 package io.gofka.log.segment;
 
+import io.gofka.log.disk.LogCorruptException;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
 import java.io.IOException;
 
 /**
@@ -12,11 +14,13 @@ import java.io.IOException;
  */
 public final class TailRewrite {
   private final Segment segment;
+  private final SegmentCheck check;
   private final SegmentTail tail;
   private boolean isRewritten;
 
-  public TailRewrite(Segment segment, SegmentTail tail) {
-    this.segment = segment;
+  public TailRewrite(SegmentCheck check, SegmentTail tail) {
+    this.segment = check.segment();
+    this.check = check;
     this.tail = tail;
   }
 
@@ -32,9 +36,28 @@ public final class TailRewrite {
     DiskFile file = segment.openAnother();
     try {
       tail.rewrite(file, segment.path());
-      isRewritten = true;
+    } catch (LogCorruptException | UnreadableException damagedSinceRecovery) {
+      rewriteIntactBatches(file);
     } finally {
       file.release();
+    }
+    isRewritten = true;
+  }
+
+  /** A read or a scrub finds the other batches. Their repair waits for this sync. */
+  private void rewriteIntactBatches(DiskFile file) throws IOException {
+    long durableOffset = Math.max(tail.durableOffset(), tail.nextOffset());
+    for (Span span : check.runFrom(file, tail.from())) {
+      if (span.isIntact()) {
+        new SegmentTail(
+                span.from(),
+                span.offsets().startOffset(),
+                span.hashBefore(),
+                span.to(),
+                span.hashAfter(),
+                durableOffset)
+            .rewrite(file, segment.path());
+      }
     }
   }
 }

@@ -244,15 +244,7 @@ final class ShardOpening {
               // Other replicas would delete their copies if this log began later.
               throw new IOException("segments are missing, and other replicas may have them");
             }
-            return LogRecovery.openFrom(
-                start,
-                disk,
-                folder,
-                id,
-                partition.config(),
-                loop.timestampMs(),
-                partition.jitter(),
-                memory);
+            return recovery(partition).from(start).openLog(partition.jitter(), memory);
           });
     }
   }
@@ -267,14 +259,7 @@ final class ShardOpening {
     String folder = LogDirectory.folderOf(id);
     LogDirectory directory = partition.directory();
     if (next.identified()) {
-      return LogRecovery.openIdentified(
-          directory.disk(),
-          folder,
-          id,
-          partition.config(),
-          loop.timestampMs(),
-          partition.jitter(),
-          memory);
+      return recovery(partition).identified().openLog(partition.jitter(), memory);
     }
     if (directory.disk().list(folder).isEmpty()) {
       return partition.newLog(
@@ -284,14 +269,19 @@ final class ShardOpening {
       folders.setAside(directory, folder);
       return partition.newLog(loop.timestampMs());
     }
-    return LogRecovery.open(
-        directory.disk(),
-        folder,
-        id,
-        partition.config(),
-        loop.timestampMs(),
-        partition.jitter(),
-        memory);
+    return recovery(partition).openLog(partition.jitter(), memory);
+  }
+
+  private LogRecovery recovery(ShardPartition partition) {
+    TopicIdPartition id = partition.id();
+    LogRecovery recovery =
+        LogRecovery.of(
+            partition.directory().disk(),
+            LogDirectory.folderOf(id),
+            id,
+            partition.config(),
+            loop.timestampMs());
+    return partition.hasSingleReplica() ? recovery.asOnlyReplica() : recovery;
   }
 
   private void opened(Opened outcome) {

@@ -7,6 +7,7 @@ import io.netty.util.ReferenceCounted;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -189,7 +190,14 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
   static void read(FileChannel channel, ByteBuffer target, long position) throws IOException {
     long at = position;
     while (target.hasRemaining()) {
-      int read = channel.read(slice(target), at);
+      int read;
+      try {
+        read = channel.read(slice(target), at);
+      } catch (ClosedChannelException closed) {
+        throw closed;
+      } catch (IOException failure) {
+        throw new UnreadableException(failure);
+      }
       if (read < 0) {
         return;
       }

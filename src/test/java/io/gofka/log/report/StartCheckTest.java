@@ -30,7 +30,7 @@ class StartCheckTest {
   private static final TopicIdPartition ORDERS = new TopicIdPartition(new UUID(1, 1), "orders", 0);
   private static final RunFile.Name ONLY_SHARD = new RunFile.Name(0, new LogShards(1));
   private static final BrokerRun LAST_RUN = new BrokerRun(new UUID(2, 2), 20);
-  private static final Opened NO_FOLDER = new Opened(Optional.empty(), 0, -1, 0);
+  private static final Opened NO_FOLDER = new Opened(Optional.empty(), 0, -1, 0, false);
   private static final Replica CLOSED = new Replica(State.CLOSED, 100, 5);
 
   @TempDir Path folder;
@@ -57,6 +57,24 @@ class StartCheckTest {
     assertEquals(Verdict.LOST, judge(NO_FOLDER));
   }
 
+  @ParameterizedTest
+  @CsvSource({"CACHED, same, LOST", "CACHED, other, DOUBTFUL", "SYNCED, other, WHOLE"})
+  void damageBehindTheNotedOffsetMayHaveCostUnsyncedRecords(
+      State noted, String boot, Verdict expected) throws IOException {
+    write(LAST_RUN, new Replica(noted, 100));
+    bootId = Optional.of(boot);
+    assertEquals(expected, judge(new Opened(Optional.of("logs"), 120, 5, 0, true)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 5, DOUBTFUL", "100, 1029, LOST", "101, 6, DOUBTFUL"})
+  void lastBatchMustHaveTheNotedEpoch(long endOffset, int lastEpoch, Verdict expected)
+      throws IOException {
+    write(LAST_RUN, new Replica(State.CACHED, 100, 5));
+    bootId = Optional.of("other");
+    assertEquals(expected, judge(new Opened(Optional.of("logs"), endOffset, lastEpoch, 0, false)));
+  }
+
   @Test
   void unknownBootIdCountsAsChanged() throws IOException {
     bootId = Optional.empty();
@@ -69,7 +87,8 @@ class StartCheckTest {
     write(LAST_RUN, CLOSED);
     assertEquals(Verdict.LOST, check().judge(ORDERS, NO_FOLDER, true));
     assertEquals(
-        Verdict.LOST, check().judge(ORDERS, new Opened(Optional.of("logs"), 120, 4, 0), true));
+        Verdict.LOST,
+        check().judge(ORDERS, new Opened(Optional.of("logs"), 120, 4, 0, false), true));
   }
 
   @Test
@@ -127,11 +146,12 @@ class StartCheckTest {
     assertEquals(Verdict.DOUBTFUL, judge(log(100)));
     assertEquals(Verdict.WHOLE, check().judge(ORDERS, log(50), true));
     assertEquals(
-        Verdict.LOST, check().judge(ORDERS, new Opened(Optional.of("logs"), 50, 5, 60), true));
+        Verdict.LOST,
+        check().judge(ORDERS, new Opened(Optional.of("logs"), 50, 5, 60, false), true));
   }
 
   private static Opened log(long endOffset) {
-    return new Opened(Optional.of("logs"), endOffset, 5, 0);
+    return new Opened(Optional.of("logs"), endOffset, 5, 0, false);
   }
 
   private Disk disk() {

@@ -128,12 +128,12 @@ public final class MemoryDisk implements Disk {
     named(name).data.set(bytes);
   }
 
-  /** Reads of the open file get a bit flipped. {@link #content} stays as it was written. */
+  /** Reads of the file get a bit flipped. {@link #content} stays as it was written. */
   public void flip(String name, int position, int bit) {
     names.get(name).rot.flip(position, bit);
   }
 
-  /** Reads of the open file fail if they include this byte. */
+  /** Reads of the file fail if they include this byte. */
   public void makeUnreadable(String name, int position) {
     names.get(name).rot.makeUnreadable(position);
   }
@@ -345,15 +345,21 @@ public final class MemoryDisk implements Disk {
   }
 
   @Override
-  public Optional<byte[]> readStart(String file, int maxBytes) {
-    return read(file, maxBytes)
-        .map(bytes -> Arrays.copyOf(bytes, Math.min(bytes.length, maxBytes)));
+  public Optional<byte[]> readStart(String file, int maxBytes) throws IOException {
+    Content content = names.get(file);
+    if (content == null) {
+      return Optional.empty();
+    }
+    byte[] start = Arrays.copyOf(content.bytes(), Math.min(content.bytes().length, maxBytes));
+    content.rot.applyTo(start, 0);
+    return Optional.of(start);
   }
 
   @Override
   public void write(String file, byte[] content) throws IOException {
     requireFolder(folder(file));
     MemoryContent data = named(file).data;
+    named(file).rot.clear(0, Integer.MAX_VALUE);
     data.truncate(0);
     data.write(0, content.clone());
   }

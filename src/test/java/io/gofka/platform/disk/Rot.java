@@ -33,7 +33,7 @@ final class Rot {
   void applyTo(byte[] read, int position) throws IOException {
     for (var flip : flips.subMap(position, position + read.length).entrySet()) {
       if (flip.getValue() == UNREADABLE) {
-        throw new IOException("Input/output error");
+        throw new UnreadableException(new IOException("Input/output error"));
       }
       read[flip.getKey() - position] ^= flip.getValue();
     }

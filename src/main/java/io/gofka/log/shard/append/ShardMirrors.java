@@ -21,6 +21,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.Span;
 import io.gofka.log.shard.append.LeaderSteps.Stage;
 import io.gofka.log.shard.table.Answers;
 import io.gofka.log.shard.table.ShardPartition;
@@ -154,18 +155,17 @@ public final class ShardMirrors {
       return;
     }
     Segment segment = withRecords.get();
-    int from = segment.isIndexed() ? segment.searchStart(segment.endOffset() - 1) : 0;
-    int to = segment.sizeBytes();
+    Span tail = Span.around(segment.endOffset() - 1, segment);
     DiskFile file = segment.file().retain();
     work.unordered(
         partition,
-        () -> lastBatch(file, from, to, segment.baseOffset()),
+        () -> lastBatch(file, segment.path(), tail),
         last -> found.accept(last.filter(batch -> batch.lastOffset() >= local)),
         steps::failForStorage);
   }
 
   /** On a worker; releases the file. */
-  private static Optional<BatchHeader> lastBatch(DiskFile file, int from, int to, long baseOffset)
+  private static Optional<BatchHeader> lastBatch(DiskFile file, String path, Span tail)
       throws IOException {
     List<BatchHeader> last = new ArrayList<>(1);
     HeaderWalk.Visitor keepLast =
@@ -176,10 +176,7 @@ public final class ShardMirrors {
           }
         };
     try {
-      if (HeaderWalk.over(file, from, to, baseOffset, keepLast) != to) {
-        throw new IOException(
-            "the segment at offset " + baseOffset + " ends with an invalid batch");
-      }
+      HeaderWalk.over(file, path, tail, keepLast);
       return last.stream().findFirst();
     } finally {
       file.release();

@@ -7,6 +7,7 @@ import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.DamagedRangesException;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.partition.TruncationCheck;
 import io.gofka.log.shard.append.ShardAppends;
 import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.directory.ShardFolders;
@@ -71,12 +72,15 @@ public final class LogTruncations {
   }
 
   /**
-   * Removes the records from {@code offset} on, unless earlier records of their segment need a
-   * repair first. Otherwise as {@link #truncateFully}.
+   * Removes the records from {@code offset} on, unless earlier records need a repair first.
+   * Otherwise as {@link #truncateFully}.
    */
   public void truncateTo(
       ShardPartition partition, BooleanSupplier wanted, long offset, Consumer<Boolean> done) {
-    if (partition.openLog().filter(log -> log.damage().preventsTruncationTo(offset)).isPresent()) {
+    if (partition
+        .openLog()
+        .filter(log -> new TruncationCheck(log, offset).hasKnownDamage())
+        .isPresent()) {
       done.accept(false); // Holding the log would abort its repair.
       return;
     }
@@ -155,7 +159,7 @@ public final class LogTruncations {
   }
 
   private void checkAndCut(ShardPartition partition, long offset, Consumer<Boolean> done) {
-    DiskTask check = partition.log().damage().checkBeforeTruncationTo(offset);
+    var check = new TruncationCheck(partition.log(), offset);
     apply(
         partition,
         (old, atMs) -> {
@@ -172,7 +176,7 @@ public final class LogTruncations {
       SetAsideReason reason,
       Consumer<Boolean> done) {
     PartitionLog log = partition.log();
-    DiskTask check = log.damage().checkBeforeTruncationTo(offset);
+    var check = new TruncationCheck(log, offset);
     work.inOrder(
         () -> {
           check.run();

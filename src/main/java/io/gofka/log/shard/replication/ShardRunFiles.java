@@ -161,7 +161,7 @@ public final class ShardRunFiles {
         losses.keySet().stream().filter(id -> losses.get(id) == Verdict.LOST).toList();
     if (!lost.isEmpty()) {
       LOG.warn(
-          "This broker has lost records of {}, such as {}: a folder or disk is missing, or is an old copy. The other replicas' logs decide who leads",
+          "This broker has lost records of {}, such as {}: a folder or disk is missing, damaged, or an old copy. The other replicas' logs decide who leads",
           Counts.of(lost.size(), "partition"),
           lost.get(0));
     }
@@ -176,7 +176,8 @@ public final class ShardRunFiles {
             Optional.of(partition.directoryName()).filter(directory -> partition.log().isOnDisk()),
             log.logEndOffset(),
             partition.log().lastBatchEpoch(),
-            watermarks.storedAtStart(partition));
+            watermarks.storedAtStart(partition),
+            partition.log().durability().hasCutDamage());
     Verdict verdict =
         check.judge(
             partition.id(),
@@ -334,6 +335,7 @@ public final class ShardRunFiles {
         partition.config().syncsEachRecord()
             && !revoked.contains(partition)
             && log.flushedOffset() >= syncedFrom.merge(partition, writtenEnd, Math::min);
-    return new Replica(synced ? State.SYNCED : State.CACHED, highWatermark);
+    int lastEpoch = highWatermark == log.logEndOffset() ? log.lastBatchEpoch() : -1;
+    return new Replica(synced ? State.SYNCED : State.CACHED, highWatermark, lastEpoch);
   }
 }

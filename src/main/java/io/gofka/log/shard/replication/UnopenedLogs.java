@@ -12,7 +12,7 @@ public final class UnopenedLogs {
   private final Map<TopicIdPartition, Replica> ends = new HashMap<>();
 
   void add(TopicIdPartition id, Replica noted) {
-    ends.put(id, new Replica(State.FAILED, noted.offset(), noted.lastEpoch()));
+    ends.put(id, new Replica(State.FAILED, noted.offset(), noted.isEnd() ? noted.lastEpoch() : -1));
   }
 
   /** Returns whether the log was listed. */

@@ -10,6 +10,7 @@ import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.platform.bus.Loop;
+import io.gofka.platform.disk.UnreadableException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -59,11 +60,11 @@ public final class ShardFailures {
   /**
    * An operation that changes the disk has failed: a write, sync, open or rename. Its effect on the
    * disk is unknown, so the partition refuses writes until its log is repaired. With a {@link
-   * LogCorruptException} the partition goes offline.
+   * LogCorruptException} the partition goes offline, and is copied again.
    */
   public void onFailure(ShardPartition partition, Throwable failure) {
-    if (failure instanceof LogCorruptException) {
-      takeOffline(partition, failure.getMessage(), Optional.empty());
+    if (failure instanceof LogCorruptException || isUnreadableFollower(partition, failure)) {
+      onTooDamaged(partition, failure);
       return;
     }
     if (failure instanceof SyncFailedException) {
@@ -136,12 +137,26 @@ public final class ShardFailures {
   public void onOpeningFailed(ShardPartition partition, Throwable failure) {
     if (!(failure instanceof IOException)) {
       onBug(partition, failure);
-    } else if (failure instanceof LogCorruptException) {
-      takeOffline(partition, failure.getMessage(), Optional.empty());
-      listener.onDamaged(partition, SetAsideReason.DAMAGED);
+    } else if (failure instanceof LogCorruptException
+        || (partition.state() == LogState.UNOPENED && isUnreadableFollower(partition, failure))) {
+      onTooDamaged(partition, failure);
     } else if (partition.state() == LogState.OPENING) {
       becomeUnopened(partition, failure);
       listener.onUnopened(partition);
+    }
+  }
+
+  /** Without another leader, the replica keeps trying: its sector may become readable again. */
+  private static boolean isUnreadableFollower(ShardPartition partition, Throwable failure) {
+    return failure instanceof UnreadableException
+        && partition.image().hasLeader()
+        && !partition.leads();
+  }
+
+  private void onTooDamaged(ShardPartition partition, Throwable failure) {
+    if (partition.state().canBecome(LogState.OFFLINE)) {
+      takeOffline(partition, failure.getMessage(), Optional.empty());
+      listener.onDamaged(partition, SetAsideReason.DAMAGED);
     }
   }
 
@@ -165,8 +180,8 @@ public final class ShardFailures {
 
   /** The log was truncated, or moved to another directory, but could not be reopened afterwards. */
   public void onReopenFailed(ShardPartition partition, Throwable failure) {
-    if (failure instanceof LogCorruptException) {
-      takeOffline(partition, failure.getMessage(), Optional.empty());
+    if (failure instanceof LogCorruptException || isUnreadableFollower(partition, failure)) {
+      onTooDamaged(partition, failure);
       return;
     }
     if (partition.isGone() || partition.isDown()) {

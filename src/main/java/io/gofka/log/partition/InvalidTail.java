@@ -1,0 +1,102 @@
+package io.gofka.log.partition;
+
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.segment.BatchScanner;
+import io.gofka.log.segment.Segment;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * The bytes behind the last valid batch of a log, which recovery cuts off; for a worker. A killed
+ * process leaves only the beginning of a batch there. Other bytes may be committed records that the
+ * disk has damaged.
+ */
+final class InvalidTail {
+  private static final int CHUNK_BYTES = BatchScanner.SCAN_CHUNK_BYTES;
+
+  private final DiskFile file;
+  private final long offset;
+  private final long from;
+  private final long end;
+
+  /**
+   * @param valid the segment without these bytes
+   */
+  InvalidTail(DiskFile file, Segment valid, long fileSize) {
+    this.file = file;
+    this.offset = valid.endOffset();
+    this.from = valid.sizeBytes();
+    this.end = fileSize;
+  }
+
+  boolean isUnfinishedWrite() throws IOException {
+    if (end - from < RecordBatch.HEADER_BYTES) {
+      return true;
+    }
+    var header = new RecordBatch(read(from, RecordBatch.HEADER_BYTES), 0);
+    return mayBeHeader(header) && header.sizeInBytes() > end - from && !reachesCrc(header.crc());
+  }
+
+  /** Then the batch is complete, and only its length is damaged. */
+  private boolean reachesCrc(long expected) throws IOException {
+    var crc = new CRC32C();
+    for (long at = from + RecordBatch.ATTRIBUTES_AT; at < end; at += CHUNK_BYTES) {
+      ByteBuf chunk = read(at, CHUNK_BYTES);
+      while (chunk.isReadable()) {
+        crc.update(chunk.readByte());
+        if (crc.getValue() == expected) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Whether a complete batch seems to follow the damage. */
+  boolean hasLaterBatch() throws IOException {
+    for (long at = from + 1; at < end; at += CHUNK_BYTES) {
+      ByteBuf chunk = read(at, CHUNK_BYTES + RecordBatch.HEADER_BYTES);
+      for (int i = 0; i + RecordBatch.HEADER_BYTES <= chunk.writerIndex(); i++) {
+        var header = new RecordBatch(chunk, i);
+        if (mayBeHeader(header) && header.sizeInBytes() <= end - at - i) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean mayBeHeader(RecordBatch header) {
+    return header.magic() == RecordBatch.MAGIC
+        && header.sizeInBytes() >= RecordBatch.HEADER_BYTES
+        && header.baseOffset() >= offset
+        && header.baseOffset() - offset <= Integer.MAX_VALUE;
+  }
+
+  /** Copies the bytes into a durable file of their own, and returns its path. */
+  String keep(Disk disk, String folder) throws IOException {
+    // With the size in its name, a second attempt replaces the copy, and another tail doesn't.
+    String path = LogFiles.segment(folder, offset) + "." + (end - from) + LogFiles.DAMAGED;
+    try (DiskFile copy = disk.open(path)) {
+      for (long at = from; at < end; at += CHUNK_BYTES) {
+        ByteBuf chunk = read(at, CHUNK_BYTES);
+        copy.write(chunk, 0, chunk.writerIndex(), at - from);
+      }
+      copy.sync();
+    }
+    disk.syncFolder(folder);
+    return path;
+  }
+
+  private ByteBuf read(long position, int maxBytes) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(maxBytes, end - position));
+    file.read(bytes, position);
+    return Unpooled.wrappedBuffer(bytes.flip());
+  }
+}

@@ -1,0 +1,80 @@
+package io.gofka.log.partition;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.segment.HeaderWalk;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentCheck;
+import io.gofka.log.segment.Span;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gives {@link LogRecovery} the verified batches from which it restores producers, leader epochs
+ * and aborted transactions; for a worker.
+ *
+ * <p>A damaged header or marker prevents the opening, so that the replica is copied again. A
+ * partition's only replica skips the batch instead, unless it may be the marker of an open
+ * transaction: the producer's next marker could then commit aborted records.
+ */
+final class LogReplay {
+  private final TopicIdPartition partition;
+  private final int indexIntervalBytes;
+  private final long skipsBelowOffset;
+  private final List<OffsetRange> skipped = new ArrayList<>();
+
+  /**
+   * @param skipsBelowOffset damage is skipped in spans that begin below it
+   */
+  LogReplay(TopicIdPartition partition, int indexIntervalBytes, long skipsBelowOffset) {
+    this.partition = partition;
+    this.indexIntervalBytes = indexIntervalBytes;
+    this.skipsBelowOffset = skipsBelowOffset;
+  }
+
+  List<OffsetRange> skipped() {
+    return skipped;
+  }
+
+  /**
+   * @param producers the state that the visitor updates, from the snapshot's offset on
+   */
+  void over(Segment segment, Span span, LogSnapshots.Found producers, HeaderWalk.Visitor visitor)
+      throws IOException {
+    DiskFile file = segment.openAnother();
+    try {
+      List<Span> parts =
+          span.offsets().startOffset() < skipsBelowOffset
+              ? new SegmentCheck(partition, segment, indexIntervalBytes).runFrom(file, span.from())
+              : List.of(span);
+      for (Span part : parts) {
+        if (part.isIntact() || hasIntactHeaders(file, segment, part)) {
+          HeaderWalk.over(file, segment.path(), part, visitor);
+        } else if (part.offsets().endOffset() <= producers.offset()
+            || producers.state().openTransactions() == 0) {
+          skipped.add(part.offsets());
+        } else {
+          throw new LogCorruptException(
+              "%s is damaged at %s, where a transaction may have ended"
+                  .formatted(segment.path(), part.offsets()));
+        }
+      }
+    } finally {
+      file.release();
+    }
+  }
+
+  private static boolean hasIntactHeaders(DiskFile file, Segment segment, Span span)
+      throws IOException {
+    try {
+      HeaderWalk.over(file, segment.path(), span, batch -> {});
+      return true;
+    } catch (LogCorruptException | UnreadableException damaged) {
+      return false;
+    }
+  }
+}

@@ -71,7 +71,7 @@
  *   <tr><td>{@code <offset>.missing}</td>
  *       <td>empty; the log has gone on without the segments before that offset</td></tr>
  *   <tr><td>{@code *.damaged}</td>
- *       <td>segments that recovery could not use, kept for a manual inspection</td></tr>
+ *       <td>segments that recovery could not use, and the bytes of records that were given up, kept for a manual inspection</td></tr>
  * </table>
  *
  * <p>Next to the folders, {@code replication-offset-checkpoint} has the high watermarks of a few

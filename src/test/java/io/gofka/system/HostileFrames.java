@@ -14,6 +14,7 @@ import io.gofka.protocol.message.DescribeUserGroupsRequest;
 import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.message.ExplainAccessRequest;
 import io.gofka.protocol.message.ExportMetadataRequest;
+import io.gofka.protocol.message.GiveUpRecordsRequest;
 import io.gofka.protocol.message.ListSetAsideRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.ReadSetAsideRequest;
@@ -168,6 +169,8 @@ final class HostileFrames {
             Map.entry(ApiKey.LIST_SET_ASIDE, new ListSetAsideRequest().after(name).timeoutMs(step)),
             Map.entry(ApiKey.READ_SET_ASIDE, new ReadSetAsideRequest().folder(name).position(step)),
             Map.entry(ApiKey.DELETE_SET_ASIDE, new DeleteSetAsideRequest().folder(name)),
+            Map.entry(
+                ApiKey.GIVE_UP_RECORDS, new GiveUpRecordsRequest().topic(name).partition(step)),
             Map.entry(ApiKey.SCRUB_LOGS, new ScrubLogsRequest().topic(name)),
             Map.entry(ApiKey.DESCRIBE_DAMAGE, new DescribeDamageRequest().topic(name)),
             Map.entry(ApiKey.EXPORT_METADATA, new ExportMetadataRequest()),

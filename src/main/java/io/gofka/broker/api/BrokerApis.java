@@ -36,6 +36,7 @@ import io.gofka.broker.api.group.OffsetFetchHandler;
 import io.gofka.broker.api.group.SyncGroupHandler;
 import io.gofka.broker.api.group.TxnOffsetCommitHandler;
 import io.gofka.broker.api.scrub.DescribeDamageHandler;
+import io.gofka.broker.api.scrub.GiveUpRecordsHandler;
 import io.gofka.broker.api.scrub.ScrubLogsHandler;
 import io.gofka.broker.api.share.AlterShareGroupOffsetsHandler;
 import io.gofka.broker.api.share.DeleteShareGroupOffsetsHandler;
@@ -141,6 +142,8 @@ public final class BrokerApis {
     apis.register(ApiKey.READ_SET_ASIDE, new LazyHandler<>(() -> new ReadSetAsideHandler(broker)));
     apis.register(
         ApiKey.DELETE_SET_ASIDE, new LazyHandler<>(() -> new DeleteSetAsideHandler(broker)));
+    apis.register(
+        ApiKey.GIVE_UP_RECORDS, new LazyHandler<>(() -> new GiveUpRecordsHandler(broker)));
     apis.register(ApiKey.SCRUB_LOGS, new LazyHandler<>(() -> new ScrubLogsHandler(broker)));
     apis.register(
         ApiKey.DESCRIBE_DAMAGE, new LazyHandler<>(() -> new DescribeDamageHandler(broker)));

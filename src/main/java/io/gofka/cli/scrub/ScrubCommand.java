@@ -2,14 +2,13 @@ package io.gofka.cli.scrub;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.Listing;
+import io.gofka.cli.PlanOptions;
 import io.gofka.cli.topic.TopicLookup;
-import io.gofka.client.admin.Partial;
-import io.gofka.common.Clock;
-import io.gofka.tools.admin.ClusterDescription.Node;
+import io.gofka.client.Gofka;
+import io.gofka.client.TopicDescription;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.scrub.BrokerDamage;
 import io.gofka.tools.scrub.ScrubAdmin;
-import io.gofka.tools.scrub.ScrubProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -31,13 +30,11 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  gofka scrub orders",
-      "  gofka scrub --status"
+      "  gofka scrub --status",
+      "  gofka scrub orders --give-up"
     })
 public final class ScrubCommand implements Callable<Integer> {
   public static final String SUMMARY = "Verify the records on all disks, and repair damage.";
-
-  private static final long POLL_MS = 250;
-  private static final long PROGRESS_EVERY_MS = 5_000;
 
   @Mixin private ClientConnection connection;
 
@@ -50,42 +47,41 @@ public final class ScrubCommand implements Callable<Integer> {
           "Begin no scrub. Show the known damage, and each broker's counts since its start.")
   private boolean status;
 
+  @Option(
+      names = "--give-up",
+      description =
+          "After the scrub, name the topic's offsets of which no replica has a good copy, and"
+              + " remove them. Asks first. All replicas must run.")
+  private boolean giveUp;
+
+  @Mixin private PlanOptions plan;
+
   @Override
   public Integer call() {
-    return connection.use(
-        kafka -> {
-          if (topic != null) {
-            TopicLookup.find(connection, kafka, topic);
-          }
-          var admin = new ScrubAdmin(Tools.of(kafka), Optional.ofNullable(topic));
-          List<BrokerDamage> brokers =
-              status ? connection.awaitKnown(admin.describe()) : connection.known(scrub(admin));
-          var report = new ScrubReport(brokers);
-          new Listing<>("brokers", brokers, ScrubReport::json)
-              .print(connection, (all, out) -> report.print(connection));
-          return connection.isComplete() && !report.hasProblems() ? 0 : 1;
-        });
+    if (giveUp && (topic == null || status)) {
+      throw connection.mistake("--give-up needs a topic, and can't be used with --status");
+    }
+    if (!giveUp && !plan.asks()) {
+      throw connection.mistake("--yes and --dry-run need --give-up");
+    }
+    return connection.use(this::scrub);
   }
 
-  private Partial<List<BrokerDamage>> scrub(ScrubAdmin admin) throws InterruptedException {
-    List<Node> brokers = connection.await(admin.tools().nodes().brokers());
-    var progress =
-        new ScrubProgress(
-            connection.await(admin.begin(brokers)), connection.timeout(), Clock.SYSTEM.nowMs());
-    long printAtMs = Clock.SYSTEM.nowMs();
-    while (true) {
-      List<Node> followed = brokers.stream().filter(it -> progress.follows(it.id())).toList();
-      Partial<List<BrokerDamage>> reports = connection.await(admin.describe(followed));
-      long nowMs = Clock.SYSTEM.nowMs();
-      if (progress.onReports(reports, nowMs)) {
-        return progress.reports();
-      }
-      if (!connection.json() && nowMs >= printAtMs) {
-        connection.out().println(new ScrubReport(progress.reports().value()).progress());
-        connection.out().flush();
-        printAtMs = nowMs + PROGRESS_EVERY_MS;
-      }
-      Thread.sleep(POLL_MS);
+  private int scrub(Gofka kafka) throws InterruptedException {
+    Optional<String> name = Optional.ofNullable(topic);
+    Optional<TopicDescription> found = name.map(it -> TopicLookup.find(connection, kafka, it));
+    var admin = new ScrubAdmin(Tools.of(kafka), name);
+    var run = ScrubRun.of(connection, admin);
+    if (giveUp) {
+      return new GiveUp(connection, plan, run, found.orElseThrow()).carryOut();
     }
+    List<BrokerDamage> brokers =
+        status
+            ? connection.awaitKnown(admin.describe(run.brokers()))
+            : connection.known(run.scrub());
+    var report = new ScrubReport(brokers);
+    new Listing<>("brokers", brokers, ScrubReport::broker)
+        .print(connection, (all, out) -> report.print(connection));
+    return report.exitCode(connection);
   }
 }

@@ -17,7 +17,11 @@ import java.util.function.ToLongFunction;
 
 /** The output of {@code gofka scrub}, for people and for programs. */
 record ScrubReport(List<BrokerDamage> brokers) {
-  boolean hasProblems() {
+  int exitCode(ConnectionOptions options) {
+    return options.isComplete() && !hasProblems() ? 0 : 1;
+  }
+
+  private boolean hasProblems() {
     return sum(it -> it.damagedReplicas() + it.unscrubbed().size()) > 0;
   }
 
@@ -85,7 +89,12 @@ record ScrubReport(List<BrokerDamage> brokers) {
     broker.unscrubbed().forEach(replica -> out.println(Printable.of(replica.sentence())));
   }
 
-  static JsonObject json(BrokerDamage broker) {
+  JsonObject json() {
+    return new JsonObject()
+        .put("brokers", new JsonArray(brokers.stream().map(ScrubReport::broker).toList()));
+  }
+
+  static JsonObject broker(BrokerDamage broker) {
     return new JsonObject()
         .put("broker", broker.brokerId())
         .put("scrubbedBytes", broker.counts().scrubbedBytes())
@@ -101,10 +110,12 @@ record ScrubReport(List<BrokerDamage> brokers) {
   }
 
   private static JsonObject range(DamagedRange range) {
-    return partition(range.partition())
-        .put("startOffset", range.startOffset())
-        .put("endOffset", range.endOffset())
+    return offsets(range.partition(), range.startOffset(), range.endOffset())
         .put("problem", range.problem().orElse(null));
+  }
+
+  static JsonObject offsets(TopicPartition partition, long startOffset, long endOffset) {
+    return partition(partition).put("startOffset", startOffset).put("endOffset", endOffset);
   }
 
   private static JsonObject replica(UnscrubbedReplica replica) {

@@ -23,6 +23,9 @@ public final class LogFiles {
   /** An empty file: the segments before the offset in its name were missing at a start. */
   public static final String MISSING = ".missing";
 
+  /** The damaged bytes of records that were given up, from the offset in the name. */
+  public static final String LOST = ".lost" + DAMAGED;
+
   public static final String CLEANED = ".cleaned";
   public static final String SWAP = ".swap";
   public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";

@@ -1,8 +1,12 @@
 package io.gofka.log.message;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Asks a replica for batches that are damaged on the asking replica.
@@ -29,8 +33,8 @@ public record CopyBatches(
   /**
    * All batches that the replica has between two offsets, verified.
    *
-   * @param startOffset later than asked if the replica has deleted the first records; earlier
-   *     batches may be included
+   * @param startOffset later than asked if the replica's first records are deleted, damaged or
+   *     missing; earlier batches may be included
    * @param endOffset earlier than asked if the copy is full, or the next batch is damaged or
    *     missing; then it may be the start offset
    * @param batches on the heap; they need no release
@@ -39,9 +43,38 @@ public record CopyBatches(
   public record Copy(
       long startOffset, long endOffset, ByteBuf batches, int leaderEpoch, Source source) {
 
-    /** The replica has none of the batches. */
+    /**
+     * The replica has no intact batch before this offset, and tells nothing about later batches.
+     */
     public static Copy none(long offset, Source source) {
       return new Copy(offset, offset, Unpooled.EMPTY_BUFFER, -1, source);
+    }
+
+    /** Whether the copy continues a log at this offset. */
+    public boolean covers(long offset) {
+      return startOffset <= offset && offset < endOffset;
+    }
+
+    /** The batches; empty unless all are complete, ascending, and match their CRCs. */
+    public Optional<List<RecordBatch>> verifiedBatches() {
+      List<RecordBatch> verified = new ArrayList<>();
+      long nextOffset = 0;
+      int position = batches.readerIndex();
+      while (batches.writerIndex() - position >= RecordBatch.HEADER_BYTES) {
+        RecordBatch batch = new RecordBatch(batches, position);
+        if (batch.magic() != RecordBatch.MAGIC
+            || batch.sizeInBytes() < RecordBatch.HEADER_BYTES
+            || batch.sizeInBytes() > batches.writerIndex() - position
+            || !batch.crcMatches()
+            || batch.baseOffset() < nextOffset
+            || batch.nextOffset() > endOffset) {
+          return Optional.empty();
+        }
+        verified.add(batch);
+        nextOffset = batch.nextOffset();
+        position += batch.sizeInBytes();
+      }
+      return position == batches.writerIndex() ? Optional.of(verified) : Optional.empty();
     }
 
     /** The copy is right for a log that has the same history up to this offset. */

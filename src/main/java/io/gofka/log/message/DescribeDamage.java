@@ -15,7 +15,8 @@ public record DescribeDamage(Optional<String> topic) {
   public static final int MAX_LISTED = 1_000;
 
   /**
-   * @param waitingLogs logs whose scrub was asked for with {@link ScrubLogs}, and hasn't ended
+   * @param waitingLogs logs whose scrub was asked for with {@link ScrubLogs}, and hasn't ended; and
+   *     logs that are being read for {@link GiveUpRecords}
    * @param waitingBytes what these scrubs have yet to read
    * @param damagedLogs all logs with damage, also those beyond {@link #MAX_LISTED}
    * @param damage the ranges that aren't repaired yet, by partition and offset
@@ -71,7 +72,7 @@ public record DescribeDamage(Optional<String> topic) {
    * Records that this replica can't serve.
    *
    * @param endOffset the offset after the last damaged record
-   * @param problem why the log's last repair has failed, as a sentence; empty during the first
+   * @param problem why the segment's last repair has failed, as a sentence; empty during the first
    *     attempt. The broker keeps trying.
    */
   public record Damage(

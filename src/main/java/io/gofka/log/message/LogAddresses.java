@@ -301,6 +301,14 @@ public final class LogAddresses {
    */
   public static final Address<ScrubLogs, Void> LOG_SCRUB = new Address<>("log.scrub");
 
+  /**
+   * Names a partition's lost offsets, and begins to give them up. Answered by LogShardVerticle;
+   * {@link #LOG_DESCRIBE_DAMAGE} has the progress. Errors: NOT_LEADER_OR_FOLLOWER,
+   * UNKNOWN_TOPIC_OR_PARTITION, KAFKA_STORAGE_ERROR.
+   */
+  public static final Address<GiveUpRecords, GiveUpRecords.Lost> LOG_GIVE_UP =
+      new Address<>("log.give-up");
+
   /** The damage and the scrubs of one shard. Answered by LogShardVerticle. No errors. */
   public static final Address<DescribeDamage, DescribeDamage.Report> LOG_DESCRIBE_DAMAGE =
       new Address<>("log.describe-damage");

@@ -7,18 +7,19 @@ import io.gofka.log.message.CopyBatches.Source;
  * Decides whether a log may take another replica's batches in place of damaged batches, although
  * each replica compacts on its own. For one repair, on the thread of the log's owner.
  *
- * <p>A mixture of two compacted logs has the right value for each key if three rules hold:
+ * <p>A mixture of two compacted logs has the right value for each key if four rules hold:
  *
  * <ol>
  *   <li>This log has the records because of which the other log has removed records.
- *   <li>If the copy may lack expired tombstones or markers, this log is compacted as far as the
- *       other log. Otherwise it could keep a value without its tombstone, or a transaction's
- *       records without their marker.
- *   <li>If tombstones or markers may have expired in this log from the damage on, the other log is
- *       compacted as far as this log. Otherwise the copy could bring such records back.
+ *   <li>If the copy may lack expired tombstones, this log is compacted past them. Otherwise it
+ *       could keep a value without its tombstone.
+ *   <li>If tombstones may have expired in this log from the damage on, the other log is compacted
+ *       past them. Otherwise the copy could bring a deleted value back.
+ *   <li>Each transaction keeps its marker. A marker expires when later records have replaced the
+ *       records of its transaction, and a log that is compacted less far may still have these.
  * </ol>
  *
- * <p>Logs that were never compacted pass the last two rules, and the first proves that they have
+ * <p>Logs that were never compacted pass the last three rules, and the first proves that they have
  * the same history.
  */
 public final class CopyRules {
@@ -32,12 +33,14 @@ public final class CopyRules {
   }
 
   /** Where the copy may lack tombstones or markers; 0 if it has them all. */
-  public static long expiredEndOffset(long startOffset, Copy copy) {
+  private static long expiredEndOffset(long startOffset, Copy copy) {
     long end = Math.min(copy.source().expiredEndOffset(), copy.endOffset());
     return end > startOffset ? end : 0;
   }
 
   /**
+   * Checks the first three rules.
+   *
    * @param startOffset the first damaged offset
    */
   public boolean allow(long startOffset, Copy copy) {
@@ -48,9 +51,17 @@ public final class CopyRules {
     return proven <= log.logEndOffset()
         && copy.leaderEpoch() != LeaderEpochs.NONE
         && copy.leaderEpoch() == log.epochAt(proven - 1)
-        && (expiredEnd == 0 || cleanOffset >= Math.max(expiredEnd, other.replacingEndOffset()))
-        && (own.expiredEndOffset() <= startOffset
-            || other.cleanOffset() >= Math.max(own.expiredEndOffset(), own.replacingEndOffset()));
+        && cleanOffset >= expiredEnd
+        && (own.expiredEndOffset() <= startOffset || other.cleanOffset() >= own.expiredEndOffset());
+  }
+
+  /** Whether the offsets don't prove the last rule, so that the batches have to. */
+  public boolean mayLackMarkers(long startOffset, Copy copy) {
+    Source other = copy.source();
+    Removals own = log.compaction().removals().and(taken);
+    long replacingEnd = Math.max(own.replacingEndOffset(), other.replacingEndOffset());
+    return (expiredEndOffset(startOffset, copy) > 0 && cleanOffset < replacingEnd)
+        || (own.expiredEndOffset() > startOffset && other.cleanOffset() < replacingEnd);
   }
 
   /** The repair has taken a copy that may differ from the damaged batches. */

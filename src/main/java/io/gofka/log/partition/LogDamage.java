@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /**
  * The damaged ranges of a log that wait for a repair, and how far its scrub is. Part of {@link
@@ -147,6 +148,13 @@ public final class LogDamage {
     replace(repaired.startOffset(), repaired.endOffset(), List.of());
     store();
     return removed;
+  }
+
+  /**
+   * Loads what the log knows of its transactions now. For the worker that runs disk tasks in order.
+   */
+  public Callable<LostMarkers> lostMarkers() {
+    return LostMarkers.load(log, disk);
   }
 
   // ---- the scrub

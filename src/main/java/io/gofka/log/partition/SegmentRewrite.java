@@ -1,5 +1,6 @@
 package io.gofka.log.partition;
 
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.partition.LogCleaning.Cleaned;
 import io.gofka.log.partition.LogCleaning.Replaced;
@@ -15,17 +16,19 @@ import io.gofka.log.segment.SegmentScan.Part;
 import io.gofka.log.segment.Span;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +43,10 @@ import java.util.stream.Collectors;
 public final class SegmentRewrite {
   private static final int STEP_BYTES = 4 << 20;
   private static final int BUFFER_BYTES = 256 << 10;
+  private static final int SECTOR_BYTES = 4 << 10;
+
+  /** A failed read can take seconds. */
+  private static final int MAX_FAILED_READS = 8;
 
   private final PartitionLog log;
   private final SegmentCheck check;
@@ -48,6 +55,7 @@ public final class SegmentRewrite {
   private final long nextBaseOffset;
   private final AbortedLoad abortedLoad;
   private final DiskFile file;
+  private final AwaitedMarkers awaited = new AwaitedMarkers();
   // Checked, and not written yet.
   private final Deque<Span> spans = new ArrayDeque<>();
   private Optional<CleanedSegment> output = Optional.empty();
@@ -109,12 +117,22 @@ public final class SegmentRewrite {
     }
     while (!spans.isEmpty() && spans.element().isIntact()) {
       Span span = spans.remove();
-      span.read(file, path, output.get()::add);
+      span.read(file, path, this::add);
       offset = span.offsets().endOffset();
     }
     return spans.isEmpty()
         ? Optional.empty()
         : Optional.of(new OffsetRange(offset, spans.element().offsets().endOffset()));
+  }
+
+  private void add(RecordBatch batch) throws IOException {
+    output.orElseThrow().add(batch);
+    awaited.onBatch(batch);
+  }
+
+  /** Of the batches that are written so far; not while a worker runs. */
+  public AwaitedMarkers awaited() {
+    return awaited;
   }
 
   private void beginOutput() throws IOException {
@@ -147,7 +165,7 @@ public final class SegmentRewrite {
       beginOutput(); // Deleted records are missing. Earlier records go too, so no hole remains.
     }
     for (RecordBatch batch : batches.get()) {
-      output.orElseThrow().add(batch);
+      add(batch);
     }
     offset = copy.endOffset();
     if (offset == span.offsets().endOffset()) {
@@ -161,25 +179,8 @@ public final class SegmentRewrite {
     if (copy.endOffset() <= offset || copy.endOffset() > span.offsets().endOffset()) {
       return Optional.empty();
     }
-    ByteBuf bytes = copy.batches();
-    List<RecordBatch> batches = new ArrayList<>();
-    long nextOffset = offset;
-    int position = bytes.readerIndex();
-    while (bytes.writerIndex() - position >= RecordBatch.HEADER_BYTES) {
-      RecordBatch batch = new RecordBatch(bytes, position);
-      if (batch.magic() != RecordBatch.MAGIC
-          || batch.sizeInBytes() < RecordBatch.HEADER_BYTES
-          || batch.sizeInBytes() > bytes.writerIndex() - position
-          || !batch.crcMatches()
-          || batch.baseOffset() < nextOffset
-          || batch.nextOffset() > copy.endOffset()) {
-        return Optional.empty();
-      }
-      batches.add(batch);
-      nextOffset = batch.nextOffset();
-      position += batch.sizeInBytes();
-    }
-    return position == bytes.writerIndex() ? Optional.of(batches) : Optional.empty();
+    return copy.verifiedBatches()
+        .filter(batches -> batches.isEmpty() || batches.get(0).baseOffset() >= offset);
   }
 
   /**
@@ -225,16 +226,43 @@ public final class SegmentRewrite {
    * the marker must stay as long as this segment lists the transaction.
    */
   private boolean hasAbortMarkers(Copy copy, List<RecordBatch> batches) {
-    Set<Long> markers =
+    Map<Long, Long> producerByOffset =
         batches.stream()
-            .filter(batch -> batch.isControl() && batch.recordsCount() > 0)
-            .map(RecordBatch::baseOffset)
-            .collect(Collectors.toSet());
+            .filter(SegmentRewrite::isAbortMarker)
+            .collect(Collectors.toMap(RecordBatch::baseOffset, RecordBatch::producerId));
     long from = Math.max(offset, copy.startOffset());
     return aborted.stream()
-        .map(AbortedTransaction::lastOffset)
-        .filter(marker -> from <= marker && marker < copy.endOffset())
-        .allMatch(markers::contains);
+        .filter(each -> from <= each.lastOffset() && each.lastOffset() < copy.endOffset())
+        .allMatch(
+            each -> Objects.equals(producerByOffset.get(each.lastOffset()), each.producerId()));
+  }
+
+  private static boolean isAbortMarker(RecordBatch batch) {
+    return batch.isControl()
+        && EndTxnMarker.in(batch).filter(it -> it.type() == EndTxnMarker.Type.ABORT).isPresent();
+  }
+
+  /**
+   * Saves the damaged bytes at which the rewrite stands, as {@link LogFiles#LOST}: a person may
+   * still get records out of them. Unreadable sectors become zeros.
+   */
+  public void keepDamagedBytes() throws IOException {
+    Span span = spans.element();
+    String name = LogFiles.name(span.offsets().startOffset(), LogFiles.LOST);
+    try (DiskFile kept = target.disk().open(LogFiles.in(target.folder(), name))) {
+      int failedReads = 0;
+      for (int at = span.from(); at < span.to() && failedReads < MAX_FAILED_READS; ) {
+        byte[] sector = new byte[Math.min(SECTOR_BYTES - at % SECTOR_BYTES, span.to() - at)];
+        try {
+          file.read(ByteBuffer.wrap(sector), at);
+        } catch (IOException unreadable) {
+          failedReads++;
+        }
+        kept.write(Unpooled.wrappedBuffer(sector), 0, sector.length, at - span.from());
+        at += sector.length;
+      }
+      kept.sync();
+    }
   }
 
   /** Makes the new segment durable, and reads it back from the disk. */

@@ -8,6 +8,15 @@ public record OffsetRange(long startOffset, long endOffset) {
     }
   }
 
+  public boolean contains(long offset) {
+    return startOffset <= offset && offset < endOffset;
+  }
+
+  /** How many of the offsets lie between these two. */
+  public long countBetween(long fromOffset, long toOffset) {
+    return Math.max(0, Math.min(endOffset, toOffset) - Math.max(startOffset, fromOffset));
+  }
+
   /** For messages, which name the last offset instead of the end. */
   @Override
   public String toString() {

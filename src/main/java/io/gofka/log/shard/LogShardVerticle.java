@@ -319,6 +319,7 @@ public final class LogShardVerticle extends ImageVerticle {
                 LogAddresses.LOG_CLEAN,
                 (request, reply) -> reply.accept(core.cleanings().clean(request, this::tellEnded))),
             serve(LogAddresses.LOG_COPY_BATCHES, core.damage().copies()::copy),
+            serve(LogAddresses.LOG_GIVE_UP, core.damage()::giveUp),
             serve(
                 LogAddresses.LOG_SCRUB,
                 (request, reply) -> {

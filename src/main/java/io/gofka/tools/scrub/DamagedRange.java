@@ -18,19 +18,20 @@ public record DamagedRange(
 
   /** Such as {@code orders-0 on broker 1, offsets 10 to 19}. */
   public String place() {
-    String offsets =
-        endOffset - startOffset == 1
-            ? "offset " + startOffset
-            : "offsets " + startOffset + " to " + (endOffset - 1);
-    return partition + " on broker " + brokerId + ", " + offsets;
+    return partition + " on broker " + brokerId + ", " + offsets(startOffset, endOffset);
+  }
+
+  static String offsets(long startOffset, long endOffset) {
+    return endOffset - startOffset == 1
+        ? "offset " + startOffset
+        : "offsets " + startOffset + " to " + (endOffset - 1);
   }
 
   /** For a range whose repair has failed. */
   public String remedy() {
     return ("Start the brokers of the other replicas; the repair is then automatic."
-            + " If no replica has a good copy, move consumers past the range."
-            + " Unless the topic is compacted, internal or mirrored, you can also delete"
-            + " the range and all older records with 'gofka records delete %s --partition %s --before %s'.")
-        .formatted(partition.topic(), partition.partition(), endOffset);
+            + " If no replica has a good copy, 'gofka scrub %s --give-up' names the lost offsets,"
+            + " and lets consumers go on without them.")
+        .formatted(partition.topic());
   }
 }

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.common.ErrorCode;
+import io.gofka.protocol.message.GiveUpRecordsRequest;
+import io.gofka.protocol.message.GiveUpRecordsRequest.ConfirmedRange;
+import io.gofka.protocol.message.GiveUpRecordsResponse;
 import io.gofka.protocol.message.ScrubLogsRequest;
 import io.gofka.protocol.message.ScrubLogsResponse;
 import io.gofka.support.InCi;
@@ -38,6 +41,24 @@ class ScrubCommandTest {
     assertEquals(
         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
         node.ask(new ScrubLogsRequest().topic("order"), ScrubLogsResponse::read).errorCode());
+  }
+
+  @Test
+  void givingUpNeedsATopicAndTheRightToDelete() throws Exception {
+    assertSays("topics create orders", 0, "created");
+    assertSays("scrub --give-up", 2, "--give-up needs a topic");
+    assertSays("scrub orders --dry-run", 2, "need --give-up");
+    assertSays("scrub orders --give-up", 0, "Nothing was given up.");
+    var request = new GiveUpRecordsRequest().topic("orders");
+    assertRefused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, request.partition(-1));
+    assertRefused(
+        ErrorCode.INVALID_REQUEST, request.partition(0).confirmed(List.of(new ConfirmedRange())));
+    assertSays("acls deny * delete --topic orders", 0, "");
+    assertRefused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, request);
+  }
+
+  private void assertRefused(ErrorCode error, GiveUpRecordsRequest request) throws Exception {
+    assertEquals(error.code(), node.ask(request, GiveUpRecordsResponse::read).errorCode());
   }
 
   @Test

@@ -618,6 +618,11 @@ DescribeDamage:
   asks: [DESCRIBE CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+GiveUpRecords:
+  request: {topic: none}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 DescribeNodes:
   request: {}
   asks: [DESCRIBE_CONFIGS CLUSTER kafka-cluster]

@@ -35,6 +35,7 @@ import io.gofka.protocol.message.DeleteShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.message.ElectLeadersRequest;
+import io.gofka.protocol.message.GiveUpRecordsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.OffsetDeleteRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
@@ -120,6 +121,7 @@ final class AdminRequests {
           case PROMOTE_MIRROR -> promotion((PromoteMirrorRequest) request);
           case CLAIM_BUCKET, EXPORT_METADATA -> "";
           case DELETE_SET_ASIDE -> ((DeleteSetAsideRequest) request).folder();
+          case GIVE_UP_RECORDS -> partition((GiveUpRecordsRequest) request);
           case SCRUB_LOGS ->
               Objects.requireNonNullElse(((ScrubLogsRequest) request).topic(), "all topics");
           case RESTORE_TOPIC -> restore((RestoreTopicRequest) request);
@@ -127,9 +129,14 @@ final class AdminRequests {
         });
   }
 
+  private static String partition(GiveUpRecordsRequest request) {
+    return request.topic() + "-" + request.partition();
+  }
+
   /** Whether an administrative request only asks if it would succeed. */
   static boolean onlyValidates(ApiKey key, ApiMessage request) {
     return switch (key) {
+      case GIVE_UP_RECORDS -> ((GiveUpRecordsRequest) request).confirmed().isEmpty();
       case ELECT_BY_LOGS -> ((ElectByLogsRequest) request).validateOnly();
       case CLAIM_BUCKET -> ((ClaimBucketRequest) request).validateOnly();
       case CREATE_TOPICS -> ((CreateTopicsRequest) request).validateOnly();

@@ -126,8 +126,13 @@ public final class SegmentHolds {
     if (isReplicatingBelow(partition, expiredEndOffset)) {
       return false;
     }
-    leading.onExpiring(partition, expiredEndOffset);
+    expire(partition, expiredEndOffset);
     return true;
+  }
+
+  /** The same without waiting for followers, which then copy the log again. */
+  public void expire(ShardPartition partition, long expiredEndOffset) {
+    leading.onExpiring(partition, expiredEndOffset);
   }
 
   // ---- other users of the log

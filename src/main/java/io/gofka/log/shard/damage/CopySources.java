@@ -16,10 +16,12 @@ import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Where a repair asks for good copies: the other replicas, the bucket, and the own disk. */
 final class CopySources {
@@ -57,6 +59,17 @@ final class CopySources {
     return sources;
   }
 
+  int own() {
+    return table.brokerId();
+  }
+
+  /** Such as {@code broker 2 and the bucket}. */
+  static String names(Collection<Integer> sources) {
+    return sources.stream()
+        .map(source -> source == BUCKET ? "the bucket" : "broker " + source)
+        .collect(Collectors.joining(" and "));
+  }
+
   /**
    * @param answered gets nothing if the source can't be reached; may be called at once
    */
@@ -66,7 +79,7 @@ final class CopySources {
       CopyBatches request,
       Consumer<Optional<Copy>> answered) {
     if (source == table.brokerId()) {
-      own.copy(request, copy -> answered.accept(Optional.of(copy)));
+      own.copy(request, Integer.MAX_VALUE, copy -> answered.accept(Optional.of(copy)));
     } else if (source == BUCKET) {
       askBucket(partition, request, MAX_BUCKET_WAITS, answered);
     } else {

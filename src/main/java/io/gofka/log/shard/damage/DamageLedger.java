@@ -6,11 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What scrubs and repairs have done since the start, and why the latest have failed. */
+/** What scrubs and repairs have done since the start, and why the latest scrubs have failed. */
 final class DamageLedger {
   private final Map<ShardPartition, Counts> counts = new HashMap<>();
   private final Map<ShardPartition, String> scrubProblems = new HashMap<>();
-  private final Map<ShardPartition, String> repairProblems = new HashMap<>();
   private Counts total = Counts.NONE;
 
   void count(ShardPartition partition, Counts more) {
@@ -41,21 +40,8 @@ final class DamageLedger {
     scrubProblems.remove(partition);
   }
 
-  Optional<String> repairProblem(ShardPartition partition) {
-    return Optional.ofNullable(repairProblems.get(partition));
-  }
-
-  void onRepairFailed(ShardPartition partition, String problem) {
-    repairProblems.put(partition, problem);
-  }
-
-  void clearRepairProblem(ShardPartition partition) {
-    repairProblems.remove(partition);
-  }
-
   void forget(ShardPartition partition) {
     counts.remove(partition);
     scrubProblems.remove(partition);
-    repairProblems.remove(partition);
   }
 }

@@ -19,6 +19,7 @@ import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,10 @@ final class SegmentRepair {
   /** How an attempt has ended. */
   sealed interface Outcome {}
 
-  record Repaired(OffsetRange offsets) implements Outcome {}
+  /**
+   * @param givenUp the offsets that are a gap now
+   */
+  record Repaired(OffsetRange offsets, List<OffsetRange> givenUp) implements Outcome {}
 
   /** The log was needed for something else. */
   record Interrupted() implements Outcome {}
@@ -66,10 +70,18 @@ final class SegmentRepair {
   private final CopyRules rules;
   private final Consumer<Outcome> ended;
   private final Hold hold;
+  private final Optional<GivenUp> givenUp;
+  private final List<OffsetRange> gaps = new ArrayList<>();
+  private final MarkerCheck markers;
   private boolean isAsking;
 
   /** Holds the log's segments until {@code ended} is called. */
-  SegmentRepair(Parts parts, ShardPartition partition, Segment segment, Consumer<Outcome> ended)
+  SegmentRepair(
+      Parts parts,
+      ShardPartition partition,
+      Segment segment,
+      Optional<GivenUp> givenUp,
+      Consumer<Outcome> ended)
       throws IOException {
     this.parts = parts;
     this.partition = partition;
@@ -77,6 +89,8 @@ final class SegmentRepair {
     this.segment = segment;
     this.rewrite = log.compaction().rewrite(segment);
     this.rules = new CopyRules(log);
+    this.markers = new MarkerCheck(parts, partition, segment.baseOffset(), rewrite.awaited());
+    this.givenUp = givenUp;
     this.ended = ended;
     this.hold = parts.holds.hold(partition, () -> parts.loop.soon(this::stopAsking));
   }
@@ -88,15 +102,7 @@ final class SegmentRepair {
   void start(Optional<OffsetRange> uncopied) {
     uncopied
         .filter(range -> range.endOffset() > log.logStartOffset())
-        .ifPresentOrElse(range -> new Search(range, this::probe).askNext(), this::copyIntact);
-  }
-
-  private void probe(Search search, Copy copy, boolean mayDiffer) {
-    if (mayDiffer || copy.endOffset() == search.range.endOffset()) {
-      copyIntact();
-    } else {
-      search.onUnfitting();
-    }
+        .ifPresentOrElse(range -> new Search(range, true).askNext(), this::copyIntact);
   }
 
   private void copyIntact() {
@@ -112,19 +118,19 @@ final class SegmentRepair {
     parts.failures.onDamage(partition, segment, List.of(range));
     long end = range.endOffset();
     if (end > log.logStartOffset()) {
-      new Search(range, this::fill).askNext();
+      new Search(range, false).askNext();
     } else { // The records are deleted anyway.
       var nothing = new Copy(end, end, Unpooled.EMPTY_BUFFER, -1, Source.UNCOMPACTED);
       onWorker(() -> rewrite.fill(nothing, true), filled -> copyIntact());
     }
   }
 
-  private void fill(Search search, Copy copy, boolean mayDiffer) {
+  private void fill(Search search, Copy copy, boolean mayDiffer, Runnable refused) {
     onWorker(
         () -> rewrite.fill(copy, mayDiffer),
         filled -> {
           if (filled == Filled.REFUSED) {
-            search.onUnfitting();
+            refused.run();
             return;
           }
           if (filled == Filled.EQUIVALENT) {
@@ -134,11 +140,31 @@ final class SegmentRepair {
         });
   }
 
+  private void leaveGap(Copy gap) {
+    onWorker(
+        () -> {
+          rewrite.keepDamagedBytes();
+          if (rewrite.fill(gap, true) == Filled.REFUSED) {
+            throw new IOException("the restored markers don't match the segment's index");
+          }
+          return new OffsetRange(gap.startOffset(), gap.endOffset());
+        },
+        offsets -> {
+          gaps.add(offsets);
+          rules.onTaken(gap.startOffset(), gap);
+          copyIntact();
+        });
+  }
+
   private void install(Indexed indexed) {
-    if (!parts.holds.tryExpire(partition, rules.removals().expiredEndOffset())) {
-      discard(new Interrupted());
+    long gapOffsets = gaps.stream().mapToLong(gap -> gap.endOffset() - gap.startOffset()).sum();
+    if (gapOffsets > 0 && gapOffsets < givenUp.orElseThrow().countIn(segment)) {
+      // A restored marker may have been planned for the offsets that have come back.
+      discard(new Failed(new IOException("some of the offsets to give up are readable again")));
       return;
     }
+    // Followers that are catching up can't be waited for: they wait at the damage.
+    parts.holds.expire(partition, rules.removals().expiredEndOffset());
     try {
       rewrite.install(indexed, rules);
     } catch (IOException failure) {
@@ -147,7 +173,7 @@ final class SegmentRepair {
     }
     parts.work.runDiskTasks(
         partition,
-        () -> end(new Repaired(rewrite.offsets())),
+        () -> end(new Repaired(rewrite.offsets(), gaps)),
         () -> {
           if (log.compaction().isSwapping()) {
             // The swap is completed when the disk works again.
@@ -172,6 +198,15 @@ final class SegmentRepair {
         failure -> discard(hold.mustEnd() ? new Interrupted() : new Failed(failure)));
   }
 
+  private void whenAnswered(Runnable action) {
+    if (hold.mustEnd()) {
+      stopAsking();
+    } else if (isAsking) {
+      isAsking = false;
+      action.run();
+    }
+  }
+
   /** A truncation or the stop must not wait for a source. */
   private void stopAsking() {
     if (isAsking) {
@@ -193,54 +228,58 @@ final class SegmentRepair {
   }
 
   private void end(Outcome outcome) {
+    markers.cancel();
     rewrite.close();
     ended.accept(outcome);
     parts.holds.release(hold);
   }
 
-  /** Gets a copy that begins at the right offset. */
-  private interface CopyHandler {
-    void onCopy(Search search, Copy copy, boolean mayDiffer);
-  }
-
   /** Asks one source after the other for the beginning of a range. */
   private final class Search {
     private final OffsetRange range;
-    private final CopyHandler handler;
+    // Only finds out whether an attempt is worth while.
+    private final boolean isProbe;
     private final Iterator<Integer> remaining;
     private final SortedSet<Integer> silent = new TreeSet<>();
     private final SortedSet<Integer> undamaged = new TreeSet<>();
     private final SortedSet<Integer> unfitting = new TreeSet<>();
     private int source;
 
-    Search(OffsetRange range, CopyHandler handler) {
+    Search(OffsetRange range, boolean isProbe) {
       this.range = range;
-      this.handler = handler;
+      this.isProbe = isProbe;
       this.remaining = parts.sources.of(partition, range.startOffset()).iterator();
     }
 
     void askNext() {
       if (!remaining.hasNext()) {
-        discard(new Uncopied(range, silent, undamaged, unfitting));
+        onNoCopy();
         return;
       }
       source = remaining.next();
       isAsking = true;
       var request =
           new CopyBatches(partition.id(), range.startOffset(), range.endOffset(), isCompacted());
-      parts.sources.ask(source, partition, request, this::onAnswer);
+      parts.sources.ask(source, partition, request, answer -> whenAnswered(() -> onAnswer(answer)));
+    }
+
+    private void onNoCopy() {
+      Optional<Copy> gap = givenUp.flatMap(lost -> lost.replacement(range));
+      if (gap.isEmpty() || !unfitting.isEmpty()) {
+        discard(new Uncopied(range, silent, undamaged, unfitting));
+      } else if (isProbe) {
+        copyIntact();
+      } else {
+        leaveGap(gap.get());
+      }
     }
 
     private boolean isCompacted() {
-      return log.compaction().removals().replacingEndOffset() > range.startOffset();
+      return log.compaction().mayHaveChanged(segment)
+          && log.compaction().removals().replacingEndOffset() > range.startOffset();
     }
 
     private void onAnswer(Optional<Copy> answer) {
-      if (hold.mustEnd()) {
-        stopAsking();
-        return;
-      }
-      isAsking = false;
       if (answer.isEmpty()) {
         silent.add(source);
         askNext();
@@ -252,18 +291,39 @@ final class SegmentRepair {
       }
       if (copy.endOffset() > Math.max(copy.startOffset(), range.startOffset())
           && copy.startOffset() <= Math.max(range.startOffset(), log.logStartOffset())) {
-        handler.onCopy(this, copy, mayDiffer(copy));
+        onCopy(copy);
       } else {
         askNext();
       }
     }
 
-    private boolean mayDiffer(Copy copy) {
-      long start = range.startOffset();
+    private void onCopy(Copy copy) {
       // The bucket doesn't tell how its records were compacted.
-      return !(source == CopySources.BUCKET && isCompacted())
-          && rules.allow(start, copy)
-          && !SegmentHolds.isReplicatingBelow(partition, CopyRules.expiredEndOffset(start, copy));
+      boolean isAllowed =
+          !(source == CopySources.BUCKET && isCompacted())
+              && rules.allow(range.startOffset(), copy);
+      if (isProbe) {
+        probe(copy, isAllowed);
+      } else if (isAllowed && rules.mayLackMarkers(range.startOffset(), copy)) {
+        // The very same batches need no check, which reads the whole log before them.
+        fill(this, copy, false, () -> checkMarkers(copy));
+      } else {
+        fill(this, copy, isAllowed, this::onUnfitting);
+      }
+    }
+
+    private void probe(Copy copy, boolean mayDiffer) {
+      if (mayDiffer || copy.endOffset() == range.endOffset()) {
+        copyIntact();
+      } else {
+        onUnfitting();
+      }
+    }
+
+    private void checkMarkers(Copy copy) {
+      isAsking = true;
+      markers.run(
+          copy, hasPassed -> whenAnswered(() -> fill(this, copy, hasPassed, this::onUnfitting)));
     }
 
     void onUnfitting() {

@@ -47,14 +47,18 @@ public final class ShardCopies {
   }
 
   public void copy(CopyBatches request, Consumer<Copy> reply) {
+    copy(request, CopyBatches.MAX_BYTES, reply);
+  }
+
+  void copy(CopyBatches request, int maxBytes, Consumer<Copy> reply) {
     Optional<ShardPartition> found = table.partition(request.partition()).filter(this::isReadable);
     if (found.isEmpty()) {
       reply.accept(Copy.none(request.startOffset(), UNREADABLE));
     } else if (request.emptiesAborted()) {
       long offset = Math.max(request.startOffset(), found.get().log().logStartOffset());
-      aborts.load(found.get(), offset, () -> read(found.get(), request, reply));
+      aborts.load(found.get(), offset, () -> read(found.get(), request, maxBytes, reply));
     } else {
-      read(found.get(), request, reply);
+      read(found.get(), request, maxBytes, reply);
     }
   }
 
@@ -62,7 +66,8 @@ public final class ShardCopies {
     return table.isReadable(partition) && !partition.isBeingTruncated();
   }
 
-  private void read(ShardPartition partition, CopyBatches request, Consumer<Copy> reply) {
+  private void read(
+      ShardPartition partition, CopyBatches request, int maxBytes, Consumer<Copy> reply) {
     Runnable refuse = () -> reply.accept(Copy.none(request.startOffset(), UNREADABLE));
     if (!isReadable(partition)) {
       refuse.run();
@@ -77,7 +82,7 @@ public final class ShardCopies {
     long available = request.emptiesAborted() ? log.lastStableOffset() : log.batchesEndOffset();
     long end = Math.min(request.endOffset(), available);
     if (end <= start) {
-      reply.accept(Copy.none(request.startOffset(), source));
+      reply.accept(Copy.none(request.endOffset(), source));
       return;
     }
     Segment segment = log.reader().segmentFor(start);
@@ -95,7 +100,9 @@ public final class ShardCopies {
         request.emptiesAborted() ? log.reader().aborted(start, offsets.endOffset()) : List.of();
     Reading reading;
     try {
-      reading = new Reading(log.reader().check(segment), segment.file().retain(), offsets, aborted);
+      reading =
+          new Reading(
+              log.reader().check(segment), segment.file().retain(), offsets, aborted, maxBytes);
     } catch (IOException failure) {
       failures.onReadFailure(partition, failure);
       refuse.run();
@@ -108,7 +115,12 @@ public final class ShardCopies {
           failures.onDamage(partition, segment, damage);
           if (isReadable(partition) && partition.log() == log) {
             Source now = source.withDamage(!log.damage().isEmpty());
-            reply.accept(copyOf(log, start, reading.endOffset, reading.batches, now));
+            reply.accept(
+                damage.stream()
+                    .filter(range -> range.contains(Math.max(start, segment.baseOffset())))
+                    .findFirst()
+                    .map(range -> Copy.none(range.endOffset(), now))
+                    .orElseGet(() -> copyOf(log, start, reading.endOffset, reading.batches, now)));
           } else {
             refuse.run();
           }
@@ -137,15 +149,21 @@ public final class ShardCopies {
     private final DiskFile file;
     private final OffsetRange offsets;
     private final List<AbortedTransaction> aborted;
+    private final int maxBytes;
     private final ByteBuf batches = Unpooled.buffer();
     private long endOffset;
 
     Reading(
-        SegmentCheck check, DiskFile file, OffsetRange offsets, List<AbortedTransaction> aborted) {
+        SegmentCheck check,
+        DiskFile file,
+        OffsetRange offsets,
+        List<AbortedTransaction> aborted,
+        int maxBytes) {
       this.check = check;
       this.file = file;
       this.offsets = offsets;
       this.aborted = aborted;
+      this.maxBytes = maxBytes;
       this.endOffset = offsets.startOffset();
     }
 
@@ -171,7 +189,7 @@ public final class ShardCopies {
         return;
       }
       if (batch.nextOffset() > endOffset
-          || batch.sizeInBytes() > CopyBatches.MAX_BYTES - batches.readableBytes()) {
+          || batch.sizeInBytes() > maxBytes - batches.readableBytes()) {
         endOffset = Math.max(offsets.startOffset(), batch.baseOffset());
       } else if (isAborted(batch)) {
         BatchThinning.writeEmpty(batch, batches);

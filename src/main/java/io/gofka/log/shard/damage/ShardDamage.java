@@ -6,6 +6,7 @@ import io.gofka.log.message.DescribeDamage.Counts;
 import io.gofka.log.message.DescribeDamage.Damage;
 import io.gofka.log.message.DescribeDamage.Report;
 import io.gofka.log.message.DescribeDamage.Unscrubbed;
+import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.ScrubLogs;
 import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
@@ -20,6 +21,7 @@ import io.gofka.platform.bus.Loop;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -33,6 +35,7 @@ public final class ShardDamage {
   private final ShardScrubs scrubs;
   private final ShardCopies copies;
   private final ShardRepairs repairs;
+  private final ShardLosses losses;
 
   public ShardDamage(
       PartitionTable table,
@@ -49,6 +52,7 @@ public final class ShardDamage {
     var sources = new CopySources(table, loop, tier, copies);
     var parts = new SegmentRepair.Parts(loop, work, failures, holds, sources);
     this.repairs = new ShardRepairs(table, parts, ledger);
+    this.losses = new ShardLosses(table, parts, repairs);
   }
 
   public ShardCopies copies() {
@@ -110,10 +114,17 @@ public final class ShardDamage {
     return ranges.get(0) + " and " + (ranges.size() - 1) + " more ranges";
   }
 
+  public void giveUp(GiveUpRecords request, Consumer<GiveUpRecords.Lost> reply) {
+    losses.giveUp(request, reply);
+  }
+
   // ---- scrubs
 
   public void scrub(ScrubLogs request) {
-    partitionsOf(request.topic()).toList().forEach(scrubs::scrubNow);
+    for (ShardPartition partition : partitionsOf(request.topic()).toList()) {
+      scrubs.scrubNow(partition);
+      repairs.retry(partition);
+    }
   }
 
   /** To be called at the settings' check interval. */
@@ -126,7 +137,7 @@ public final class ShardDamage {
   public Report describe(DescribeDamage request) {
     Optional<String> topic = request.topic();
     List<LogScrub> waiting =
-        scrubs.urgent().stream()
+        Stream.concat(scrubs.urgent().stream(), losses.remaining())
             .filter(scrub -> scrub.partition().isOpen() && isOf(topic, scrub.partition()))
             .toList();
     List<ShardPartition> damaged =
@@ -150,9 +161,14 @@ public final class ShardDamage {
   }
 
   private Stream<Damage> damageOf(ShardPartition partition) {
-    Optional<String> problem = ledger.repairProblem(partition);
     return partition.log().damage().ranges().stream()
-        .map(range -> new Damage(partition.id(), range.startOffset(), range.endOffset(), problem));
+        .map(
+            range ->
+                new Damage(
+                    partition.id(),
+                    range.startOffset(),
+                    range.endOffset(),
+                    repairs.problemAt(partition, range.startOffset())));
   }
 
   private Optional<Unscrubbed> unscrubbed(ShardPartition partition) {

@@ -2,6 +2,7 @@ package io.gofka.log.shard.damage;
 
 import io.gofka.common.Backoff;
 import io.gofka.common.Loggers;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.DescribeDamage.Counts;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.OffsetRange;
@@ -16,13 +17,13 @@ import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
@@ -45,8 +46,14 @@ final class ShardRepairs {
   private static final class Plan {
     private final ShardPartition partition;
     private final Backoff backoff = Backoff.withoutJitter(FIRST_PAUSE_MS, MAX_PAUSE_MS);
-    // By the base offset of the segment.
+    // Both by the base offset of the segment. A segment without a problem awaits its attempt.
     private final Map<Long, Lack> lacks = new HashMap<>();
+    private final Map<Long, String> problems = new HashMap<>();
+    private Optional<GivenUp> givenUp = Optional.empty();
+    private Optional<String> whyNotGivenUp = Optional.empty();
+    // Whether something has changed since the last attempt began.
+    private boolean isOutdated;
+    private boolean hasLoggedProblem;
     // The next attempt is for the first damage from this offset on.
     private long nextOffset;
     private long timer = -1;
@@ -77,12 +84,49 @@ final class ShardRepairs {
   /** New damage is tried soon, even if older damage has no copy. */
   void onFound(ShardPartition partition, long offset) {
     Plan plan = plans.computeIfAbsent(partition, Plan::new);
-    ledger.clearRepairProblem(partition);
+    plan.problems.clear();
+    plan.isOutdated = true;
     plan.nextOffset = offset;
     plan.backoff.reset();
     if (!due.contains(plan) && !running.equals(Optional.of(plan))) {
       tryLater(plan);
     }
+  }
+
+  /** Tries all damage of the log again now. */
+  void retry(ShardPartition partition) {
+    if (isDamaged(partition)) {
+      onFound(partition, 0);
+    }
+  }
+
+  /** The next attempts leave gaps for these offsets, if they still find no copy. */
+  void giveUp(ShardPartition partition, GivenUp lost) {
+    retry(partition);
+    planOf(partition)
+        .ifPresent(
+            plan -> {
+              plan.givenUp = Optional.of(lost);
+              plan.whyNotGivenUp = Optional.empty();
+            });
+  }
+
+  void onNotGivenUp(ShardPartition partition, String problem) {
+    LOG.warn("{}: nothing was given up. {}", partition.id(), problem);
+    planOf(partition).ifPresent(plan -> plan.whyNotGivenUp = Optional.of(problem));
+  }
+
+  /** Why the repair of a damaged offset has failed; empty before the attempt has ended. */
+  Optional<String> problemAt(ShardPartition partition, long offset) {
+    long baseOffset = partition.log().reader().segmentFor(offset).baseOffset();
+    Optional<Plan> plan = planOf(partition);
+    String note =
+        plan.flatMap(it -> it.whyNotGivenUp).map(why -> " Nothing was given up. " + why).orElse("");
+    return plan.map(it -> it.problems.get(baseOffset)).map(problem -> problem + note);
+  }
+
+  private Optional<Plan> planOf(ShardPartition partition) {
+    return Optional.ofNullable(plans.get(partition));
   }
 
   private boolean isDamaged(ShardPartition partition) {
@@ -127,6 +171,8 @@ final class ShardRepairs {
       return;
     }
     PartitionLog log = partition.log();
+    plan.isOutdated = false;
+    plan.givenUp = plan.givenUp.filter(lost -> lost.holdsFor(partition));
     long offset = nextDamagedOffset(plan);
     Segment segment = log.reader().segmentFor(offset);
     try {
@@ -141,7 +187,11 @@ final class ShardRepairs {
       }
       Optional<Lack> lack = Optional.ofNullable(plan.lacks.get(segment.baseOffset()));
       new SegmentRepair(
-              parts, partition, segment, outcome -> onEnded(plan, segment, offset, outcome))
+              parts,
+              partition,
+              segment,
+              plan.givenUp,
+              outcome -> onEnded(plan, segment, offset, outcome))
           .start(lack.map(Lack::range));
     } catch (IOException failure) {
       onEnded(plan, segment, offset, new Failed(failure));
@@ -165,28 +215,46 @@ final class ShardRepairs {
       if (outcome instanceof Repaired repaired) {
         long start = Math.min(offset, segment.baseOffset());
         plan.lacks.remove(segment.baseOffset());
-        onRepaired(plan, new OffsetRange(start, repaired.offsets().endOffset()));
+        plan.problems.remove(segment.baseOffset());
+        // If lost offsets have come back, the restored markers need other places.
+        plan.givenUp =
+            plan.givenUp.filter(
+                lost -> !repaired.givenUp().isEmpty() || lost.countIn(segment) == 0);
+        onRepaired(
+            plan, new OffsetRange(start, repaired.offsets().endOffset()), repaired.givenUp());
       } else if (outcome instanceof Uncopied uncopied) {
         plan.nextOffset = segment.endOffset();
         onUncopied(plan, segment, uncopied);
       } else if (outcome instanceof Failed failed) {
         plan.nextOffset = segment.endOffset();
+        report(plan, segment, "Its segment can't be written anew: " + failed.cause() + ".");
         plan.backoff.useLongest(); // An attempt may fill the disk for a moment.
-        report(plan.partition, "Its segment can't be written anew: " + failed.cause() + ".");
       }
     }
     endAttempt(plan);
   }
 
-  private void onRepaired(Plan plan, OffsetRange written) {
+  private void onRepaired(Plan plan, OffsetRange written, List<OffsetRange> givenUp) {
     ShardPartition partition = plan.partition;
     PartitionLog log = partition.log();
-    List<OffsetRange> repaired = log.damage().remove(written);
+    List<OffsetRange> repaired = new ArrayList<>(log.damage().remove(written));
+    for (OffsetRange gap : givenUp) {
+      repaired.removeIf(range -> range.contains(gap.startOffset()));
+      LOG.warn(
+          "{}: gave up {}, as an operator has asked. The damaged bytes stay in {}/{}/*{}",
+          partition.id(),
+          gap,
+          partition.directoryName(),
+          log.folder(),
+          LogFiles.LOST);
+    }
     log.compaction().failedUntil(Long.MIN_VALUE);
     parts.work().runDiskTasks(partition);
     plan.backoff.reset();
     ledger.count(partition, new Counts(0, 0, repaired.size()));
-    LOG.info("{}: repaired {}", partition.id(), ShardDamage.describe(repaired));
+    if (givenUp.isEmpty() || !repaired.isEmpty()) {
+      LOG.info("{}: repaired {}", partition.id(), ShardDamage.describe(repaired));
+    }
   }
 
   private void onUncopied(Plan plan, Segment segment, Uncopied uncopied) {
@@ -195,7 +263,12 @@ final class ShardRepairs {
     Lack before = plan.lacks.get(segment.baseOffset());
     long sinceMs = before == null ? loop.nowMs() : before.sinceMs;
     plan.lacks.put(segment.baseOffset(), new Lack(uncopied.range(), sinceMs));
-    report(partition, problemOf(uncopied));
+    if (!plan.problems.containsKey(segment.baseOffset())) {
+      plan.backoff.reset(); // The next segment may not have had its attempt either.
+    }
+    if (!plan.isOutdated) {
+      report(plan, segment, problemOf(uncopied));
+    }
     int place = partition.image().replicas().indexOf(table.brokerId()) + 1;
     if (loop.nowMs() - sinceMs >= place * COPY_AGAIN_MS) {
       PartitionLog log = partition.log();
@@ -220,15 +293,18 @@ final class ShardRepairs {
   /** Whether writes go on without this replica, under a leader that knows of no damage. */
   private boolean isReplaceable(ShardPartition partition, Set<Integer> undamaged) {
     PartitionImage state = partition.image();
-    List<Integer> others = state.isr().stream().filter(id -> id != table.brokerId()).toList();
+    List<Integer> others =
+        state.replicas().stream()
+            .filter(id -> id != table.brokerId() && state.isr().contains(id))
+            .toList();
     if (others.isEmpty()
+        || !state.hasLeader()
         || (others.size() < state.isr().size()
             && others.size() < partition.config().minInsyncReplicas())) {
       return false;
     }
-    return partition.leads()
-        ? undamaged.containsAll(others)
-        : state.hasLeader() && undamaged.contains(state.leader());
+    // The first of the other in-sync replicas takes over from a leader.
+    return undamaged.contains(partition.leads() ? others.get(0) : state.leader());
   }
 
   private static String problemOf(Uncopied uncopied) {
@@ -236,28 +312,27 @@ final class ShardRepairs {
         + uncopied.range()
         + "."
         + sentence(" No answer came from %s.", uncopied.silent())
-        + sentence(" Compaction or an election has changed them on %s.", uncopied.unfitting());
+        + sentence(
+            " Compaction or an election has changed them on %s. The replica is copied again once"
+                + " an undamaged replica can lead, and min.insync.replicas other replicas are in sync.",
+            uncopied.unfitting());
   }
 
   private static String sentence(String format, Set<Integer> sources) {
-    return sources.isEmpty()
-        ? ""
-        : format.replace(
-            "%s",
-            sources.stream()
-                .map(source -> source == CopySources.BUCKET ? "the bucket" : "broker " + source)
-                .collect(Collectors.joining(" and ")));
+    return sources.isEmpty() ? "" : format.replace("%s", CopySources.names(sources));
   }
 
   /** Logs only the first problem, since the segments of a log take turns with theirs. */
-  private void report(ShardPartition partition, String problem) {
-    if (ledger.repairProblem(partition).isEmpty()) {
+  private void report(Plan plan, Segment segment, String problem) {
+    ShardPartition partition = plan.partition;
+    if (!plan.hasLoggedProblem) {
+      plan.hasLoggedProblem = true;
       LOG.error(
           "{}: a repair has failed, and is tried again. {} See `gofka doctor`.",
           partition.id(),
           problem);
     }
-    ledger.onRepairFailed(partition, problem);
+    plan.problems.put(segment.baseOffset(), problem);
   }
 
   private void endAttempt(Plan plan) {
@@ -266,7 +341,6 @@ final class ShardRepairs {
       tryLater(plan);
     } else {
       plans.remove(plan.partition);
-      ledger.clearRepairProblem(plan.partition);
     }
     loop.soon(this::proceed);
   }

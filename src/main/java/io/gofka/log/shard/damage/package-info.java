@@ -12,6 +12,7 @@
  *       replicas, or the bucket. A damaged replica gives its intact batches too.
  *   <li>A repair that finds no usable copy is tried again for as long as the damage exists. If the
  *       leader has no damage, the replica is set aside after a while, and copied again.
+ *   <li>If no source has a good copy, an operator can give the offsets up: see {@link ShardLosses}.
  * </ol>
  */
 package io.gofka.log.shard.damage;

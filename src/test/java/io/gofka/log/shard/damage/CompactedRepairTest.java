@@ -1,28 +1,20 @@
 package io.gofka.log.shard.damage;
 
 import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
+import static io.gofka.log.shard.damage.RottingShards.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.common.ErrorCode;
 import io.gofka.log.Batches;
 import io.gofka.log.KeyValues;
-import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
-import io.gofka.log.message.AppendRecords.PartitionAppend;
-import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.partition.Cleanings;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
-import io.gofka.protocol.record.RecordBatchBuilder;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +35,13 @@ class CompactedRepairTest {
 
   @BeforeEach
   void start() throws IOException {
+    start(2);
+  }
+
+  private void start(int brokers) throws IOException {
     shards =
         new RottingShards(
-            2,
+            brokers,
             Map.of(
                 "cleanup.policy", "compact",
                 "index.interval.bytes", "4096",
@@ -58,29 +54,12 @@ class CompactedRepairTest {
     shards.cluster.stop();
   }
 
-  private static RecordBatchBuilder batch(String key, Optional<String> value) {
-    var builder = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
-    builder.add(ManualShardHost.NOW, Optional.of(Batches.utf8(key)), value.map(Batches::utf8));
-    return builder;
-  }
-
-  private long append(ByteBuf built, Origin origin) {
-    var append = new PartitionAppend(shards.id, Unpooled.copiedBuffer(built));
-    built.release();
-    List<AppendResult> results = new ArrayList<>();
-    var request = new AppendRecords(List.of(append), origin, (short) 1, 1_000);
-    shards.broker(1).shard().appends().append(request, results::addAll);
-    shards.cluster.advance(100);
-    assertEquals(ErrorCode.NONE, results.get(0).error());
-    return results.get(0).baseOffset();
-  }
-
   private long put(String key, String value) {
-    return append(batch(key, Optional.of(value)).build(), Origin.CLIENT);
+    return shards.append(batch(key, Optional.of(value)).build(), Origin.CLIENT);
   }
 
   private long delete(String key) {
-    return append(batch(key, Optional.empty()).build(), Origin.CLIENT);
+    return shards.append(batch(key, Optional.empty()).build(), Origin.CLIENT);
   }
 
   /** Appends a record that no later record replaces. */
@@ -120,17 +99,8 @@ class CompactedRepairTest {
     return shards.log(broker).compaction().removals().expiredEndOffset() > 0;
   }
 
-  private List<RecordBatch> batches(int broker) throws IOException {
-    ByteBuf all = Unpooled.wrappedBuffer(shards.broker(broker).bytes(shards.id));
-    List<RecordBatch> batches = new ArrayList<>();
-    for (int at = 0; at < all.writerIndex(); at += new RecordBatch(all, at).sizeInBytes()) {
-      batches.add(new RecordBatch(all, at));
-    }
-    return batches;
-  }
-
   private boolean hasRecordAt(int broker, long offset) throws IOException {
-    return batches(broker).stream()
+    return shards.batches(broker).stream()
         .anyMatch(batch -> batch.baseOffset() == offset && batch.recordsCount() > 0);
   }
 
@@ -143,7 +113,7 @@ class CompactedRepairTest {
 
   private void assertSameTable() throws IOException {
     shards.assertRepaired();
-    assertEquals(KeyValues.of(batches(1)), KeyValues.of(batches(2)));
+    assertEquals(KeyValues.of(shards.batches(1)), KeyValues.of(shards.batches(2)));
   }
 
   @Test
@@ -232,28 +202,121 @@ class CompactedRepairTest {
     damageAndRepair(2, tombstone);
 
     String problem = shards.report(2).damage().get(0).problem().orElseThrow();
-    assertTrue(problem.endsWith("has changed them on broker 1."), problem);
+    assertTrue(
+        problem.contains("has changed them on broker 1. The replica is copied again"), problem);
   }
 
   @Test
   void copyWithoutACommitMarkerThatIsStillNeededHereIsRefused() {
     var committed = batch("key", Optional.of("old"));
     committed.producer(7, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
-    append(committed.build(), Origin.COORDINATOR);
+    shards.append(committed.build(), Origin.COORDINATOR);
     finishSegment();
     long marker =
-        append(
+        shards.append(
             Batches.marker(EndTxnMarker.Type.COMMIT, 7, 0, 0, ManualShardHost.NOW), Origin.MARKER);
     finishSegment();
     assertTrue(compact(2));
     put("key", "new");
-    append(batch("next", Optional.of("v")).producer(7, (short) 1, 0).build(), Origin.CLIENT);
+    shards.append(batch("next", Optional.of("v")).producer(7, (short) 1, 0).build(), Origin.CLIENT);
     finishSegment();
     compactUntilTombstonesExpire(1);
 
     damageAndRepair(2, marker);
 
     assertEquals(1, shards.damage(2).size());
+  }
+
+  /** Both replicas have expired a tombstone. Broker 1 is a round ahead, and has removed the key. */
+  private void compactOneRoundAhead(String key) {
+    delete("gone");
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+    compactUntilTombstonesExpire(2);
+    put(key, "new");
+    finishSegment();
+    assertTrue(compact(1));
+  }
+
+  @Test
+  void replicasThatAreARoundApartRepairEachOtherWithinATransaction() throws IOException {
+    shards.putInTransaction(7, "before");
+    finishSegment();
+    long first = shards.putInTransaction(7, "first");
+    put("key", "old");
+    finishSegment();
+    long second = shards.putInTransaction(7, "second");
+    finishSegment();
+    shards.end(7, EndTxnMarker.Type.COMMIT);
+    compactOneRoundAhead("key");
+
+    shards.flip(2, first, HEADER);
+    shards.makeUnreadable(1, second);
+    shards.scrub(1);
+    shards.scrub(2);
+    shards.cluster.advance(2_000);
+
+    assertSameTable();
+  }
+
+  @Test
+  void copyWithRecordsWhoseCommitMarkerHasExpiredHereIsRefused() {
+    shards.putInTransaction(7, "key");
+    long kept = keep();
+    finishSegment();
+    shards.end(7, EndTxnMarker.Type.COMMIT);
+    finishSegment();
+    assertTrue(compact(2));
+    put("key", "new");
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+    shards.putInTransaction(7, "next");
+    shards.end(7, EndTxnMarker.Type.ABORT);
+
+    damageAndRepair(1, kept);
+
+    assertEquals(1, shards.damage(1).size());
+  }
+
+  @Test
+  void followerThatWaitsAtTheLeadersDamageDoesNotHoldUpTheRepair() throws IOException {
+    stop();
+    start(3);
+    shards.isolate(3);
+    shards.cluster.lead("t", 1, 2, 1, 2);
+    shards.cluster.advance(2_000);
+    finishSegment();
+    long kept = keep();
+    finishSegment();
+    compactOneRoundAhead("key");
+    assertTrue(compact(2));
+    shards.makeUnreadable(1, kept);
+
+    shards.connect();
+    shards.cluster.advance(20_000);
+
+    assertSameTable();
+    assertEquals(KeyValues.of(shards.batches(1)), KeyValues.of(shards.batches(3)));
+  }
+
+  @Test
+  void recordsThatBothReplicasHaveLostAreGivenUp() throws IOException {
+    shards.putInTransaction(7, "committed");
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    long lost = put("lost", "v");
+    compactOneRoundAhead("key");
+    for (int broker : List.of(1, 2)) {
+      shards.flip(broker, marker, IN_RECORDS);
+      shards.flip(broker, lost, IN_RECORDS);
+    }
+    shards.scrub(1);
+
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+    shards.cluster.advance(5_000);
+
+    assertSameTable();
+    assertTrue(KeyValues.of(shards.batches(2)).values().containsKey("committed"));
+    assertFalse(hasRecordAt(2, lost));
   }
 
   @Test
@@ -276,10 +339,11 @@ class CompactedRepairTest {
   void abortedRecordsThatCompactionHasRemovedDontComeBack() throws IOException {
     var aborted = batch("key", Optional.of("aborted"));
     aborted.producer(7, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
-    long offset = append(aborted.build(), Origin.COORDINATOR);
+    long offset = shards.append(aborted.build(), Origin.COORDINATOR);
     long kept = keep();
     finishSegment();
-    append(Batches.marker(EndTxnMarker.Type.ABORT, 7, 0, 0, ManualShardHost.NOW), Origin.MARKER);
+    shards.append(
+        Batches.marker(EndTxnMarker.Type.ABORT, 7, 0, 0, ManualShardHost.NOW), Origin.MARKER);
     finishSegment();
     assertTrue(compact(1));
     assertFalse(hasRecordAt(1, offset));

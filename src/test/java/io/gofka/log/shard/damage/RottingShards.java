@@ -5,21 +5,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.Batches;
+import io.gofka.log.message.AppendRecords;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.AppendRecords.PartitionAppend;
+import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.message.DescribeDamage.Report;
+import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.ScrubLogs;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.ReplicatedShards;
 import io.gofka.log.shard.ReplicatedShards.Broker;
+import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,6 +92,54 @@ final class RottingShards {
       cluster.settle();
       assertEquals(ErrorCode.NONE, answer.get(0).error());
     }
+  }
+
+  /** Appends a batch at the leader, and returns its offset. */
+  long append(ByteBuf built, Origin origin) {
+    var append = new PartitionAppend(id, Unpooled.copiedBuffer(built));
+    built.release();
+    List<AppendResult> results = new ArrayList<>();
+    var request = new AppendRecords(List.of(append), origin, (short) 1, 1_000);
+    broker(cluster.state(id).leader()).shard().appends().append(request, results::addAll);
+    cluster.advance(100);
+    assertEquals(ErrorCode.NONE, results.get(0).error());
+    return results.get(0).baseOffset();
+  }
+
+  static RecordBatchBuilder batch(String key, Optional<String> value) {
+    var builder = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
+    builder.add(ManualShardHost.NOW, Optional.of(Batches.utf8(key)), value.map(Batches::utf8));
+    return builder;
+  }
+
+  long putInTransaction(long producerId, String key) {
+    var builder = batch(key, Optional.of("v"));
+    builder.producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
+    return append(builder.build(), Origin.COORDINATOR);
+  }
+
+  long end(long producerId, EndTxnMarker.Type type) {
+    return append(Batches.marker(type, producerId, 0, 0, ManualShardHost.NOW), Origin.MARKER);
+  }
+
+  List<RecordBatch> batches(int broker) throws IOException {
+    ByteBuf all = Unpooled.wrappedBuffer(broker(broker).bytes(id));
+    List<RecordBatch> batches = new ArrayList<>();
+    for (int at = 0; at < all.writerIndex(); at += new RecordBatch(all, at).sizeInBytes()) {
+      batches.add(new RecordBatch(all, at));
+    }
+    return batches;
+  }
+
+  /** Without confirmed ranges, the leader only names the lost offsets. */
+  GiveUpRecords.Lost giveUp(List<OffsetRange> confirmed) {
+    List<GiveUpRecords.Lost> answer = new ArrayList<>();
+    broker(cluster.state(id).leader())
+        .shard()
+        .damage()
+        .giveUp(new GiveUpRecords(id, confirmed), answer::add);
+    cluster.settle();
+    return answer.get(0);
   }
 
   /** Afterwards no record counts as just written. */

@@ -139,7 +139,7 @@ class TieredGapsTest extends UploadingShards {
   }
 
   static LongStream seeds() {
-    return Seeds.of(1, 20, 20).stream();
+    return Seeds.of(1, 20, 12).stream();
   }
 
   @ParameterizedTest

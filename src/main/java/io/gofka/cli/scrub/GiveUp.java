@@ -1,0 +1,101 @@
+package io.gofka.cli.scrub;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.PlanOptions;
+import io.gofka.client.TopicDescription;
+import io.gofka.client.admin.Partial;
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.tools.admin.BrokerSurvey;
+import io.gofka.tools.admin.ClusterDescription.Node;
+import io.gofka.tools.scrub.BrokerDamage;
+import io.gofka.tools.scrub.DamagedRange;
+import io.gofka.tools.scrub.LostRecords;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code gofka scrub --give-up}: scrubs, names the lost offsets, asks, and gives them up. */
+record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, TopicDescription topic) {
+  /** Returns the exit code. */
+  int carryOut() throws InterruptedException {
+    Partial<List<BrokerDamage>> reports = run.scrub();
+    Partial<List<LostRecords>> lost = findLost(reports.value());
+    boolean isConfirmed =
+        !lost.value().isEmpty() && plan.confirms(connection, out -> print(lost.value(), out));
+    if (isConfirmed) {
+      lost.value().forEach(each -> connection.await(each.giveUp(run.admin().tools())));
+      connection.known(run.awaitRepairs());
+      reports = run.scrub(); // The followers repair from their leader at once.
+    }
+    connection.known(lost);
+    var report = new ScrubReport(connection.known(reports));
+    if (connection.json()) {
+      JsonObject json = report.json().put("lost", json(lost.value())).put("confirmed", isConfirmed);
+      connection.out().println(connection.marked(json).encodePrettily());
+    } else if (isConfirmed) {
+      report.print(connection);
+    } else if (lost.value().isEmpty()) {
+      report.print(connection);
+      connection.out().println("Nothing was given up.");
+    } else {
+      connection.out().println("Nothing was given up.");
+    }
+    return report.exitCode(connection);
+  }
+
+  private Partial<List<LostRecords>> findLost(List<BrokerDamage> reports) {
+    List<Partial<List<LostRecords>>> answers = new ArrayList<>();
+    for (Node broker : run.brokers()) {
+      reports.stream()
+          .filter(report -> report.brokerId() == broker.id())
+          .flatMap(report -> report.ranges().stream())
+          .map(DamagedRange::partition)
+          .distinct()
+          .filter(partition -> leads(broker, partition))
+          .map(partition -> LostRecords.find(run.admin().tools(), broker, partition))
+          .forEach(answer -> answers.add(connection.await(answer)));
+    }
+    return BrokerSurvey.joined(answers);
+  }
+
+  private boolean leads(Node broker, TopicPartition partition) {
+    return topic.partitions().stream()
+        .anyMatch(
+            it -> it.number() == partition.partition() && it.leader().orElse(-1) == broker.id());
+  }
+
+  private void print(List<LostRecords> lost, PrintWriter out) {
+    out.println("No replica has a good copy of:");
+    lost.forEach(each -> each.places().forEach(place -> out.println("  " + place)));
+    out.println("Giving these offsets up can't be undone. " + consequence());
+  }
+
+  private String consequence() {
+    return switch (topic.name()) {
+      case TopicImage.CONSUMER_OFFSETS ->
+          "Groups may get older offsets, or none. Check their offsets before their consumers start.";
+      case TopicImage.TRANSACTION_STATE ->
+          "A transaction that was under way may end as committed in some partitions only.";
+      case TopicImage.SHARE_GROUP_STATE ->
+          "Share groups may deliver records again, or lose their position.";
+      case TopicImage.SCHEMAS -> "Schemas may be missing, and deleted schemas may be back.";
+      default ->
+          "Consumers will skip them. The other records of their transactions stay,"
+              + " and in a compacted topic their keys may get older values.";
+    };
+  }
+
+  private static JsonArray json(List<LostRecords> lost) {
+    var all = new JsonArray();
+    for (LostRecords each : lost) {
+      each.ranges()
+          .forEach(
+              it ->
+                  all.add(ScrubReport.offsets(each.partition(), it.startOffset(), it.endOffset())));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,35 @@
+package io.gofka.log.message;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.segment.OffsetRange;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Asks a partition's leader which damaged offsets have no good copy anywhere, and lets it give
+ * these offsets up.
+ *
+ * @param confirmed the offsets that may be given up; without any, nothing changes
+ */
+public record GiveUpRecords(TopicIdPartition partition, List<OffsetRange> confirmed) {
+  /** Of one partition. */
+  public static final int MAX_RANGES = 10_000;
+
+  /** Whether all these ranges may be given up. */
+  public boolean confirms(List<OffsetRange> lost) {
+    NavigableMap<Long, Long> endByStart = new TreeMap<>(Map.of(0L, 0L));
+    confirmed.forEach(range -> endByStart.put(range.startOffset(), range.endOffset()));
+    return lost.stream()
+        .allMatch(
+            range -> endByStart.floorEntry(range.startOffset()).getValue() >= range.endOffset());
+  }
+
+  /**
+   * @param ranges ascending
+   * @param refusal why nothing is given up, in sentences
+   */
+  public record Lost(List<OffsetRange> ranges, Optional<String> refusal) {}
+}

@@ -1,0 +1,200 @@
+package io.gofka.log.partition;
+
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.disk.Stamp;
+import io.gofka.log.message.DescribeProducers.ActiveProducer;
+import io.gofka.log.producer.ProducerMemory;
+import io.gofka.log.producer.ProducerState;
+import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.platform.disk.Disk;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.EndTxnMarker.Type;
+import io.gofka.protocol.record.Filler;
+import io.gofka.protocol.record.RecordBatch;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+
+/**
+ * Works out the transaction markers that have to stand in the place of lost offsets. Without its
+ * marker, a transaction would get the outcome of its producer's next transaction, or never end.
+ *
+ * <p>The indexes list each aborted transaction with the offset of its marker, and the producer
+ * state lists the open transactions. So all other transactional records are committed. They need a
+ * new commit marker unless an intact commit marker follows before their producer's next transaction
+ * that isn't committed.
+ */
+public final class LostMarkers {
+  // By producer: the last offset of each aborted or open transaction, by its first offset.
+  private final Map<Long, NavigableMap<Long, Long>> uncommitted = new HashMap<>();
+  // By offset: the abort markers that weren't seen yet.
+  private final NavigableMap<Long, Marker> aborts = new TreeMap<>();
+  // By producer: the last committed records that have no marker yet.
+  private final Map<Long, Unended> unended = new TreeMap<>();
+  private final List<Need> needs = new ArrayList<>();
+
+  /** What a marker's batch consists of. */
+  public record Marker(Type type, long producerId, short producerEpoch, long timestampMs) {
+    private static Marker after(RecordBatch batch, Type type) {
+      return new Marker(type, batch.producerId(), batch.producerEpoch(), batch.maxTimestamp());
+    }
+  }
+
+  private record Unended(Marker commit, long nextOffset) {}
+
+  /** A commit marker is needed from {@code startOffset} to before {@code endOffset}. */
+  private record Need(Marker commit, long startOffset, long endOffset) {}
+
+  /**
+   * @param atStart the producers before the first batch
+   * @param atEnd the producers after the last batch
+   */
+  LostMarkers(
+      List<AbortedTransaction> aborted, List<ActiveProducer> atStart, List<ActiveProducer> atEnd) {
+    for (AbortedTransaction each : aborted) {
+      addUncommitted(each.producerId(), each.firstOffset(), each.lastOffset());
+      aborts.put(
+          each.lastOffset(),
+          new Marker(Type.ABORT, each.producerId(), (short) 0, RecordBatch.NO_TIMESTAMP));
+    }
+    for (ActiveProducer each : inTransaction(atEnd)) {
+      addUncommitted(each.producerId(), each.transactionFirstOffset(), Long.MAX_VALUE);
+    }
+    for (ActiveProducer each : inTransaction(atStart)) {
+      long firstOffset = each.transactionFirstOffset();
+      if (uncommittedEnd(each.producerId(), firstOffset).isEmpty()) {
+        var commit =
+            new Marker(Type.COMMIT, each.producerId(), each.epoch(), each.lastTimestampMs());
+        unended.put(each.producerId(), new Unended(commit, firstOffset + 1));
+      }
+    }
+  }
+
+  private static List<ActiveProducer> inTransaction(List<ActiveProducer> producers) {
+    return producers.stream().filter(each -> each.transactionFirstOffset() >= 0).toList();
+  }
+
+  private void addUncommitted(long producerId, long firstOffset, long lastOffset) {
+    uncommitted.computeIfAbsent(producerId, id -> new TreeMap<>()).put(firstOffset, lastOffset);
+  }
+
+  /** The last offset of the producer's transaction at this offset; empty if it is committed. */
+  private Optional<Long> uncommittedEnd(long producerId, long offset) {
+    return Optional.ofNullable(uncommitted.get(producerId))
+        .map(transactions -> transactions.floorEntry(offset))
+        .map(Map.Entry::getValue)
+        .filter(lastOffset -> lastOffset >= offset);
+  }
+
+  /** Where the producer's next transaction begins that isn't committed. */
+  private long nextUncommitted(Unended records) {
+    return Optional.ofNullable(uncommitted.get(records.commit.producerId))
+        .map(transactions -> transactions.ceilingKey(records.nextOffset))
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Takes all batches that aren't lost, in the order of the log. */
+  public void onBatch(RecordBatch batch) {
+    if (Filler.is(batch)) {
+      unended.clear();
+    }
+    if (!batch.hasProducerId() || batch.recordsCount() == 0) {
+      return;
+    }
+    long offset = batch.baseOffset();
+    Unended before = unended.remove(batch.producerId());
+    if (before != null && (nextUncommitted(before) <= offset || !mayContinueCommit(batch))) {
+      need(before, offset);
+    }
+    if (batch.isControl()) {
+      aborts.remove(offset);
+    } else if (batch.isTransactional()) {
+      uncommittedEnd(batch.producerId(), offset)
+          .ifPresentOrElse(
+              markerOffset -> aborts.replace(markerOffset, Marker.after(batch, Type.ABORT)),
+              () ->
+                  unended.put(
+                      batch.producerId(),
+                      new Unended(Marker.after(batch, Type.COMMIT), batch.nextOffset())));
+    }
+  }
+
+  private static boolean mayContinueCommit(RecordBatch batch) {
+    return batch.isControl()
+        ? EndTxnMarker.in(batch).filter(marker -> marker.type() == Type.COMMIT).isPresent()
+        : batch.isTransactional();
+  }
+
+  private void need(Unended records, long beforeOffset) {
+    long endOffset = Math.min(beforeOffset, nextUncommitted(records));
+    needs.add(new Need(records.commit, records.nextOffset, endOffset));
+  }
+
+  /**
+   * Gives each missing marker a lost offset, after the last batch. The marker that is needed
+   * soonest chooses first, so all markers find room if they had room before the damage.
+   *
+   * @param lost ascending
+   * @param logStartOffset earlier records need no marker
+   * @return the markers by offset; empty if they don't fit
+   */
+  public Optional<NavigableMap<Long, Marker>> place(List<OffsetRange> lost, long logStartOffset) {
+    NavigableMap<Long, Marker> placed = new TreeMap<>();
+    lost.forEach(range -> placed.putAll(aborts.subMap(range.startOffset(), range.endOffset())));
+    unended.values().forEach(records -> need(records, Long.MAX_VALUE));
+    needs.removeIf(need -> need.startOffset <= logStartOffset);
+    needs.sort(Comparator.comparingLong(Need::endOffset));
+    for (Need need : needs) {
+      OptionalLong free = offsetsFor(need, lost).filter(it -> !placed.containsKey(it)).findFirst();
+      if (free.isPresent()) {
+        placed.put(free.getAsLong(), need.commit);
+      } else if (offsetsFor(need, lost).findAny().isPresent()) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(placed);
+  }
+
+  private static LongStream offsetsFor(Need need, List<OffsetRange> lost) {
+    return lost.stream()
+        .flatMapToLong(
+            range ->
+                LongStream.range(
+                    Math.max(need.startOffset, range.startOffset()),
+                    Math.min(need.endOffset, range.endOffset())));
+  }
+
+  /** See {@link LogDamage#lostMarkers}. */
+  static Callable<LostMarkers> load(PartitionLog log, Disk disk) {
+    var aborted = new AbortedLoad(disk, log, log.segments());
+    List<ActiveProducer> atEnd = log.producers().describe();
+    long start = log.logStartOffset();
+    boolean continuesBucket = log.tier().visibleStartOffset() < start;
+    return () ->
+        new LostMarkers(
+            aborted.load().values().stream().flatMap(List::stream).toList(),
+            continuesBucket ? producersAt(start, log, disk) : List.of(),
+            atEnd);
+  }
+
+  /** A transaction may have all its records in the bucket. */
+  private static List<ActiveProducer> producersAt(long offset, PartitionLog log, Disk disk)
+      throws IOException {
+    String name = LogFiles.name(offset, LogFiles.PRODUCERS);
+    return disk.readStart(LogFiles.in(log.folder(), name), LogFiles.MAX_SIDE_FILE_BYTES)
+        .flatMap(file -> Stamp.fromBinary(log.partition(), name, file))
+        .flatMap(content -> ProducerState.decode(content, Long.MAX_VALUE, new ProducerMemory(0)))
+        .map(ProducerState::describe)
+        .orElse(List.of());
+  }
+}

@@ -1,0 +1,171 @@
+package io.gofka.log.shard.damage;
+
+import io.gofka.log.message.CopyBatches;
+import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.message.GiveUpRecords;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.platform.bus.Loop;
+import io.gofka.protocol.record.RecordBatch;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reads ranges of a log in order: intact batches from its own disk, and damaged batches from the
+ * other sources. Offsets are <em>lost</em> if every source has answered that it has no intact copy.
+ */
+final class CopyWalk {
+  /**
+   * @param lost ascending, and not adjacent
+   * @param problem why the walk has ended early, as a sentence
+   */
+  record Result(List<OffsetRange> lost, Optional<String> problem) {}
+
+  private final Loop loop;
+  private final CopySources sources;
+  private final ShardPartition partition;
+  private final PartitionLog log;
+  private final Consumer<RecordBatch> visitor;
+  private final Consumer<Result> ended;
+  private final Deque<OffsetRange> ranges = new ArrayDeque<>();
+  private final Deque<OffsetRange> lost = new ArrayDeque<>();
+  private long offset;
+  private boolean isCancelled;
+
+  CopyWalk(
+      Loop loop,
+      CopySources sources,
+      ShardPartition partition,
+      Consumer<RecordBatch> visitor,
+      Consumer<Result> ended) {
+    this.loop = loop;
+    this.sources = sources;
+    this.partition = partition;
+    this.log = partition.log();
+    this.visitor = visitor;
+    this.ended = ended;
+  }
+
+  /**
+   * @param ascending the ranges; deleted records are left out
+   */
+  void start(List<OffsetRange> ascending) {
+    ranges.addAll(ascending);
+    proceedSoon();
+  }
+
+  /** Everything below it is read. */
+  long offset() {
+    return offset;
+  }
+
+  /** The visitor has seen enough. */
+  void endEarly() {
+    ranges.clear();
+  }
+
+  /** Nothing is called afterwards. */
+  void cancel() {
+    isCancelled = true;
+  }
+
+  /** A source may answer within the call, so a long walk would overflow the stack. */
+  private void proceedSoon() {
+    loop.soon(() -> whileValid(this::proceed));
+  }
+
+  private void whileValid(Runnable action) {
+    if (isCancelled) {
+      return;
+    }
+    if (partition.isOpen() && partition.log() == log) {
+      action.run();
+    } else {
+      fail("The log was closed or truncated meanwhile. Run the command again.");
+    }
+  }
+
+  private void fail(String problem) {
+    ended.accept(new Result(List.of(), Optional.of(problem)));
+  }
+
+  private void proceed() {
+    offset = Math.max(offset, log.logStartOffset());
+    ranges.removeIf(range -> range.endOffset() <= offset);
+    if (lost.size() > GiveUpRecords.MAX_RANGES) {
+      fail("More than " + GiveUpRecords.MAX_RANGES + " ranges are lost. Restore a backup.");
+    } else if (ranges.isEmpty()) {
+      ended.accept(new Result(List.copyOf(lost), Optional.empty()));
+    } else {
+      offset = Math.max(offset, ranges.element().startOffset());
+      new Step().askNext();
+    }
+  }
+
+  /** Asks one source after the other for the next offset. */
+  private final class Step {
+    private final CopyBatches request =
+        new CopyBatches(partition.id(), offset, ranges.element().endOffset(), false);
+    private final Iterator<Integer> remaining =
+        sources.of(partition, offset).stream()
+            .sorted(Comparator.comparing(source -> source != sources.own()))
+            .iterator();
+    private final List<Integer> uncertain = new ArrayList<>();
+    private long lostEndOffset = request.endOffset();
+
+    void askNext() {
+      if (remaining.hasNext()) {
+        int source = remaining.next();
+        sources.ask(source, partition, request, copy -> whileValid(() -> onAnswer(source, copy)));
+      } else if (uncertain.isEmpty()) {
+        boolean isAdjacent = !lost.isEmpty() && lost.getLast().endOffset() == offset;
+        lost.add(
+            new OffsetRange(isAdjacent ? lost.removeLast().startOffset() : offset, lostEndOffset));
+        offset = lostEndOffset;
+        proceedSoon();
+      } else {
+        fail(
+            ("A good copy of offset %s of %s may exist, because no usable answer came from %s."
+                    + " Start all replicas; a broker whose disk is lost may start with an empty disk.")
+                .formatted(offset, partition.id(), CopySources.names(uncertain)));
+      }
+    }
+
+    private void onAnswer(int source, Optional<Copy> answer) {
+      Optional<List<RecordBatch>> batches =
+          answer.flatMap(Copy::verifiedBatches).filter(this::haveOwnHistory);
+      if (batches.isPresent() && answer.get().covers(offset)) {
+        batches.get().forEach(visitor);
+        offset = answer.get().endOffset();
+        proceedSoon();
+        return;
+      }
+      long firstOffset =
+          batches
+              .map(
+                  all ->
+                      all.stream()
+                          .map(RecordBatch::baseOffset)
+                          .reduce(answer.get().startOffset(), Math::min))
+              .orElse(offset);
+      if (firstOffset <= offset) {
+        uncertain.add(source);
+      }
+      lostEndOffset = Math.min(lostEndOffset, firstOffset);
+      askNext();
+    }
+
+    private boolean haveOwnHistory(List<RecordBatch> batches) {
+      return batches.stream()
+          .filter(batch -> batch.lastOffset() >= log.logStartOffset())
+          .allMatch(batch -> batch.partitionLeaderEpoch() == log.epochAt(batch.lastOffset()));
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.gofka.log.shard.damage;
+
+import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.message.CopyBatches.Source;
+import io.gofka.log.partition.LostMarkers.Marker;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.Filler;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+
+/**
+ * Lost offsets that an operator has given up, and what a repair writes in their place: a gap as
+ * compaction leaves it, with the transaction markers that other records need.
+ *
+ * @param leaderEpoch the decision holds only for this log in this epoch
+ * @param compactedEndOffset compaction may have acted on lost records below this offset
+ */
+record GivenUp(
+    PartitionLog log,
+    int leaderEpoch,
+    List<OffsetRange> lost,
+    NavigableMap<Long, Marker> markers,
+    long compactedEndOffset) {
+
+  boolean holdsFor(ShardPartition partition) {
+    return partition.log() == log && partition.leaderEpoch() == leaderEpoch;
+  }
+
+  /** The number of lost offsets in a segment. */
+  long countIn(Segment segment) {
+    long start = Math.max(segment.baseOffset(), log.logStartOffset());
+    return lost.stream().mapToLong(range -> range.countBetween(start, segment.endOffset())).sum();
+  }
+
+  /** What replaces the beginning of a damaged range; empty if that isn't given up. */
+  Optional<Copy> replacement(OffsetRange damaged) {
+    long start = Math.max(damaged.startOffset(), log.logStartOffset());
+    return lost.stream()
+        .filter(range -> range.contains(start) && damaged.contains(start))
+        .findFirst()
+        .map(range -> gap(start, Math.min(range.endOffset(), damaged.endOffset())));
+  }
+
+  private Copy gap(long start, long end) {
+    ByteBuf batches = Unpooled.buffer();
+    markers.subMap(start, end).forEach((offset, marker) -> add(batchOf(marker), offset, batches));
+    if (!markers.containsKey(end - 1)) {
+      // Consumers and followers get past a gap at the log's end only by a batch.
+      add(Filler.withoutProducer(end - 1, end), end - 1, batches);
+    }
+    // A replica that is compacted less far may need tombstones and markers that this log doesn't.
+    long expiredEndOffset = compactedEndOffset > start ? end : 0;
+    var source = new Source(log.compaction().firstDirtyOffset(), expiredEndOffset, end, true);
+    return new Copy(start, end, batches, log.epochAt(end - 1), source);
+  }
+
+  private static ByteBuf batchOf(Marker marker) {
+    return new EndTxnMarker(marker.type(), 0)
+        .batch(
+            UnpooledByteBufAllocator.DEFAULT,
+            marker.producerId(),
+            marker.producerEpoch(),
+            marker.timestampMs());
+  }
+
+  private void add(ByteBuf batch, long offset, ByteBuf batches) {
+    new RecordBatch(batch, batch.readerIndex()).assign(offset, log.epochAt(offset));
+    batches.writeBytes(batch);
+    batch.release();
+  }
+}

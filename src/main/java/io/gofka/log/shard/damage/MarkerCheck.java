@@ -1,0 +1,126 @@
+package io.gofka.log.shard.damage;
+
+import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.partition.AwaitedMarkers;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.OffsetRange;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Checks that a compacted log keeps a commit marker for its transactional records if a repair takes
+ * a copy: the last of the {@link io.gofka.log.partition.CopyRules}. Such records aren't aborted,
+ * because compaction and the copy's source remove aborted records. For one repair.
+ */
+final class MarkerCheck {
+  private final SegmentRepair.Parts parts;
+  private final ShardPartition partition;
+  private final PartitionLog log;
+  private final long baseOffset;
+  private final AwaitedMarkers written;
+  private final AwaitedMarkers earlier = new AwaitedMarkers();
+  // The earlier segments are read only once; this is how far.
+  private long earlierEndOffset;
+  private Optional<CopyWalk> walk = Optional.empty();
+
+  /**
+   * @param baseOffset of the segment that is repaired
+   * @param written sees the batches of the new segment
+   */
+  MarkerCheck(
+      SegmentRepair.Parts parts,
+      ShardPartition partition,
+      long baseOffset,
+      AwaitedMarkers written) {
+    this.parts = parts;
+    this.partition = partition;
+    this.log = partition.log();
+    this.baseOffset = baseOffset;
+    this.written = written;
+  }
+
+  /**
+   * @param copy would continue the new segment
+   * @param passed also gets false if earlier segments are damaged
+   */
+  void run(Copy copy, Consumer<Boolean> passed) {
+    read(
+        earlierEndOffset,
+        baseOffset,
+        earlier::onBatch,
+        isRead -> {
+          if (isRead
+              && log.damage().ranges().stream().allMatch(it -> it.startOffset() >= baseOffset)) {
+            earlierEndOffset = baseOffset;
+            new Lookahead(copy, passed).start();
+          } else {
+            passed.accept(false);
+          }
+        });
+  }
+
+  /** Nothing is called afterwards. */
+  void cancel() {
+    walk.ifPresent(CopyWalk::cancel);
+  }
+
+  private void read(long from, long to, Consumer<RecordBatch> visitor, Consumer<Boolean> ended) {
+    walk =
+        Optional.of(
+            new CopyWalk(
+                parts.loop(),
+                parts.sources(),
+                partition,
+                visitor,
+                read -> ended.accept(read.problem().isEmpty())));
+    walk.get().start(from < to ? List.of(new OffsetRange(from, to)) : List.of());
+  }
+
+  /** Follows the transactions that reach into the copy, up to their markers. */
+  private final class Lookahead {
+    private final Copy copy;
+    private final Consumer<Boolean> passed;
+    private final Set<Long> awaiting = written.producers(earlier.producers(Set.of()));
+    private boolean wouldAbort;
+
+    Lookahead(Copy copy, Consumer<Boolean> passed) {
+      this.copy = copy;
+      this.passed = passed;
+    }
+
+    void start() {
+      copy.verifiedBatches().orElse(List.of()).forEach(this::onBatch);
+      long endOffset = awaiting.isEmpty() ? 0 : log.highWatermark();
+      read(
+          copy.endOffset(),
+          endOffset,
+          this::onLaterBatch,
+          isRead -> passed.accept(awaiting.isEmpty() && !wouldAbort));
+    }
+
+    private void onLaterBatch(RecordBatch batch) {
+      if (batch.isControl()) {
+        onBatch(batch);
+      }
+      if (awaiting.isEmpty()) {
+        walk.orElseThrow().endEarly();
+      }
+    }
+
+    private void onBatch(RecordBatch batch) {
+      if (batch.isControl()) {
+        Optional<EndTxnMarker> marker = EndTxnMarker.in(batch);
+        if (marker.isPresent() && awaiting.remove(batch.producerId())) {
+          wouldAbort |= marker.get().type() == EndTxnMarker.Type.ABORT;
+        }
+      } else if (batch.isTransactional() && batch.recordsCount() > 0) {
+        awaiting.add(batch.producerId());
+      }
+    }
+  }
+}

@@ -1,8 +1,8 @@
 package io.gofka.log.segment;
 
 /**
- * Remembers which end of a segment was written in the last half minute or so. Its last {@link
- * #MAX_BYTES} count as being in the page cache, and are served without a verification.
+ * Remembers which end of a segment was written in the last half minute. Its last {@link #MAX_BYTES}
+ * count as being in the page cache, and are served without a verification.
  */
 final class RecentBytes {
   /** A fast producer can write more than the page cache holds within seconds. */
@@ -13,6 +13,8 @@ final class RecentBytes {
   private long windowStartMs;
   private int windowStartPosition;
   private int recentFrom = Integer.MAX_VALUE;
+  // No byte from recentFrom on was written earlier.
+  private long recentSinceMs;
   private long lastAppendMs;
 
   /**
@@ -22,10 +24,12 @@ final class RecentBytes {
   void onAppend(int position, long nowMs) {
     if (recentFrom == Integer.MAX_VALUE || nowMs - lastAppendMs >= WINDOW_MS) {
       recentFrom = position;
+      recentSinceMs = nowMs;
       windowStartPosition = position;
       windowStartMs = nowMs;
     } else if (nowMs - windowStartMs >= WINDOW_MS) {
       recentFrom = Math.max(recentFrom, windowStartPosition);
+      recentSinceMs = windowStartMs;
       windowStartPosition = position;
       windowStartMs = nowMs;
     }
@@ -40,7 +44,12 @@ final class RecentBytes {
 
   /** The position from which everything was written recently; the largest integer for none. */
   int from(long nowMs) {
-    return nowMs - lastAppendMs < WINDOW_MS ? recentFrom : Integer.MAX_VALUE;
+    if (nowMs - lastAppendMs >= WINDOW_MS) {
+      return Integer.MAX_VALUE;
+    }
+    return nowMs - recentSinceMs < 2 * WINDOW_MS
+        ? recentFrom
+        : Math.max(recentFrom, windowStartPosition);
   }
 
   /** Only later appends count as recent. */

@@ -23,4 +23,18 @@ class RecentBytesTest {
     assertFalse(recent.covers(0, RecentBytes.WINDOW_MS));
     assertTrue(recent.covers(100, RecentBytes.WINDOW_MS));
   }
+
+  @Test
+  void noByteIsRecentForLongerThanHalfAMinute() {
+    for (int pauseMs : new int[] {100, 7_000, 14_000}) {
+      var bytes = new RecentBytes();
+      for (int appendMs = 0; appendMs < 100_000; appendMs += pauseMs) {
+        bytes.onAppend(appendMs, appendMs); // A byte's position is the time of its write.
+        for (int nowMs = appendMs; nowMs < appendMs + RecentBytes.WINDOW_MS; nowMs += 100) {
+          assertTrue(bytes.covers(appendMs, nowMs));
+          assertFalse(bytes.covers(nowMs - 30_000, nowMs), "at " + nowMs);
+        }
+      }
+    }
+  }
 }

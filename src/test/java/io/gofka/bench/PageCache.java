@@ -1,7 +1,6 @@
 package io.gofka.bench;
 
-import io.gofka.support.Hang;
-import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.SegmentFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -40,11 +39,7 @@ final class PageCache {
       try (var channel = FileChannel.open(file)) {
         channel.force(false); // The kernel keeps pages that aren't written yet.
       }
-      var command = List.of("dd", "if=" + file, "iflag=nocache", "count=0");
-      ForkedProcess.Result result = ForkedProcess.run(command, Hang.LIMIT);
-      if (result.exitCode() != 0) {
-        throw new IllegalStateException(command + " has failed: " + result.all());
-      }
+      SegmentFiles.dropFromPageCache(file);
     }
   }
 }

@@ -1,12 +1,15 @@
 package io.gofka.system;
 
+import static io.gofka.system.DamageCommands.assertHas;
+import static io.gofka.system.DamageCommands.electFirstReplica;
+import static io.gofka.system.DamageCommands.field;
+import static io.gofka.system.DamageCommands.gofka;
+import static io.gofka.system.DamageCommands.reports;
 import static io.gofka.system.KafkaClients.get;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ApacheKafkaProcess;
@@ -15,13 +18,11 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.EarlierRelease;
-import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
+import io.gofka.system.process.SegmentFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,9 +30,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -49,31 +48,10 @@ class DamageIT {
 
   private static final String FAILED_REPAIR = "orders-0: a repair has failed";
 
-  private static String gofka(Broker at, int exitCode, String line) {
-    String[] words = (line + " --timeout 600 -b " + at.bootstrap()).split(" ");
-    var result = ForkedProcess.run(GofkaProcess.shortLived("64m", List.of(), words), Hang.LIMIT);
-    assertEquals(exitCode, result.exitCode(), result.all());
-    return result.all();
-  }
-
-  private static void assertHas(String part, String text) {
-    assertTrue(text.replaceAll("\\s+", " ").contains(part), text);
-  }
-
   private static String fetch(Broker node, String path) throws IOException {
     try (var body = URI.create(node.httpAddress() + path).toURL().openStream()) {
       return new String(body.readAllBytes(), UTF_8);
     }
-  }
-
-  /** Returns each broker's report. */
-  private static List<JsonObject> scrub(Broker at, int exitCode) {
-    return new JsonObject(gofka(at, exitCode, "scrub orders --json"))
-        .getJsonArray("brokers").stream().map(JsonObject.class::cast).toList();
-  }
-
-  private static List<Integer> field(List<JsonObject> brokers, String name) {
-    return brokers.stream().map(broker -> broker.getInteger(name)).toList();
   }
 
   /** The restart makes the brokers verify these records, which they trust just after a write. */
@@ -91,40 +69,12 @@ class DamageIT {
     }
     cluster.stop();
     cluster.start();
-    try (Admin admin = KafkaClients.admin(cluster.bootstrap())) {
-      Await.until(
-          "broker 1 leads, and all replicas are in sync",
-          () -> {
-            admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
-            TopicPartitionInfo partition =
-                get(admin.describeTopics(List.of(ORDERS.topic())).allTopicNames())
-                    .get(ORDERS.topic())
-                    .partitions()
-                    .get(0);
-            return partition.isr().size() == replicas.size() && partition.leader().id() == 1;
-          });
-    }
-  }
-
-  private static List<Path> segments(Broker node) throws IOException {
-    try (var files = Files.list(node.dataDir().resolve("logs").resolve(ORDERS.toString()))) {
-      return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
-    }
+    electFirstReplica(cluster, ORDERS, replicas);
   }
 
   /** Flips one bit in the value of a record. */
   private static void damage(Broker node, int offset) throws IOException {
-    for (Path segment : segments(node)) {
-      int position = Files.readString(segment, ISO_8859_1).indexOf("<" + offset + ">x");
-      if (position >= 0) {
-        try (var file = new RandomAccessFile(segment.toFile(), "rw")) {
-          file.seek(position + 100);
-          file.write('x' ^ 1);
-        }
-        return;
-      }
-    }
-    throw new AssertionError("no segment has the record " + offset);
+    assertTrue(SegmentFiles.find(node, ORDERS, "<" + offset + ">x").flip(0));
   }
 
   /** Like librdkafka by default, this consumer would accept a false value. */
@@ -139,7 +89,7 @@ class DamageIT {
   /** Kafka's classes check each batch's CRC. */
   private static List<String> valuesOnDisk(Broker node) throws IOException {
     List<String> values = new ArrayList<>();
-    for (Path segment : segments(node)) {
+    for (Path segment : SegmentFiles.of(node, ORDERS)) {
       try (FileRecords records = FileRecords.open(segment.toFile(), false)) {
         for (RecordBatch batch : records.batches()) {
           batch.ensureValid();
@@ -170,10 +120,10 @@ class DamageIT {
       KafkaClients.send(cluster.bootstrap(), ORDERS, List.of("after"));
       expected.add("after");
 
-      List<JsonObject> first = scrub(leader, 0);
+      List<JsonObject> first = reports(leader, "scrub orders");
       assertEquals(List.of(0, 0, 0), field(first, "damagedReplicas"));
       assertEquals(1, first.get(2).getInteger("repairedRanges"), first::toString);
-      List<JsonObject> second = scrub(leader, 0);
+      List<JsonObject> second = reports(leader, "scrub orders");
       assertEquals(List.of(0, 0, 0), field(second, "foundRanges"));
       assertTrue(
           field(second, "scrubbedBytes").stream().allMatch(bytes -> bytes > 300_000),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.support.WireClient;
@@ -17,9 +18,13 @@ import io.gofka.system.process.Cluster;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Hosts;
+import io.gofka.system.process.SegmentFiles;
+import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +36,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with a limit of 1,024 open files. */
 @InCi
@@ -39,6 +47,11 @@ class OpenFilesIT {
   private static final int MAX_FILES = 1_024;
   private static final List<Compression> NATIVE_CODECS =
       List.of(Compression.zstd().build(), Compression.snappy().build());
+
+  private static final BrokerSettings LEAK_SETTINGS =
+      BrokerSettings.ofCluster("leak", "256m")
+          .with("socket.listen.backlog.size", "1024")
+          .allowingInLog("Too many open files"); // For a moment, after a burst of connections.
 
   private static final Hosts WITH_LOW_LIMIT =
       new Hosts() {
@@ -76,39 +89,79 @@ class OpenFilesIT {
     assertEquals(0, result.exitCode(), result::all);
   }
 
-  @Test
-  void leakedConnectionsLeaveFilesForLogsAndCodecs() throws Exception {
+  private static void duringALeak(Broker broker, Executable work) throws Throwable {
     List<SocketChannel> leaked = new ArrayList<>();
-    var settings =
-        BrokerSettings.ofCluster("leak", "256m")
-            .with("socket.listen.backlog.size", "1024")
-            .allowingInLog("Too many open files"); // For a moment, after a burst of connections.
-    try (var cluster = oneNode(settings)) {
+    try {
+      while (leaked.size() < MAX_FILES) {
+        leaked.add(
+            SocketChannel.open(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), broker.port())));
+      }
+      Await.until(
+          "the log names the limit",
+          () -> broker.log().contains("1024 open files allows only 768 connections"));
+      work.execute();
+    } finally {
+      for (SocketChannel socket : leaked) {
+        socket.close();
+      }
+    }
+  }
+
+  @Test
+  void leakedConnectionsLeaveFilesForLogsAndCodecs() throws Throwable {
+    try (var cluster = oneNode(LEAK_SETTINGS)) {
       cluster.start();
       Broker broker = cluster.node(1);
       assertTrue(broker.log().contains("may have only 1024 open files"));
       TopicPartition orders = createTopic(broker, "orders");
       try (var client = new WireClient(broker.bootstrap())) {
         client.apiVersions();
-        try {
-          while (leaked.size() < MAX_FILES) {
-            leaked.add(
-                SocketChannel.open(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), broker.port())));
-          }
-          Await.until(
-              "the log names the limit",
-              () -> broker.log().contains("1024 open files allows only 768 connections"));
-          for (Compression codec : NATIVE_CODECS) {
-            Await.until("records are taken", () -> produce(client, orders, codec) == Errors.NONE);
-          }
-        } finally {
-          for (SocketChannel socket : leaked) {
-            socket.close();
-          }
-        }
+        duringALeak(
+            broker,
+            () -> {
+              for (Compression codec : NATIVE_CODECS) {
+                Await.until(
+                    "records are taken", () -> produce(client, orders, codec) == Errors.NONE);
+              }
+            });
       }
       KafkaClients.send(broker.bootstrap(), orders, List.of("after the leak"));
+    }
+  }
+
+  @InLongRuns
+  @Needs(Need.KCAT)
+  @ParameterizedTest
+  @ValueSource(strings = {"zstd", "snappy"})
+  void librdkafkaFirstUsesACodecDuringALeak(String codec) throws Throwable {
+    String line = "x".repeat(100_000) + "\n";
+    String[] producing =
+        ("-P -t orders -d broker -X enable.sparse.connections=false -z " + codec).split(" ");
+    Path pipe = Kcat.createPipe();
+    try (var cluster = oneNode(LEAK_SETTINGS);
+        var input = new RandomAccessFile(pipe.toFile(), "rw")) {
+      cluster.start();
+      Broker broker = cluster.node(1);
+      TopicPartition orders = createTopic(broker, "orders");
+      try (var kcat = Kcat.start(broker.bootstrap(), pipe, producing)) {
+        Await.until(
+            "kcat is connected to broker 1", () -> kcat.err().matches("(?s).*/1: [^\n]*-> UP.*"));
+        duringALeak(
+            broker,
+            () -> {
+              try (input) {
+                input.writeBytes(line);
+              }
+              assertEquals(0, kcat.await(LIMIT).exitCode(), kcat::err);
+            });
+      }
+      Kcat.run(
+          broker.bootstrap(), Files.writeString(pipe.resolveSibling("after"), line), producing);
+
+      assertEquals(line + line, Kcat.run(broker.bootstrap(), null, "-C", "-t", "orders", "-e"));
+      assertTrue(Files.size(SegmentFiles.of(broker, orders).get(0)) < line.length(), "compressed");
+      assertFalse(broker.log().contains("No space left"));
     }
   }
 

@@ -302,6 +302,10 @@ public final class RegistryVerticle extends BusVerticle {
           ? confirmAbsence(image)
           : exchange(call, topic, topic.exchange(List.of(), 0), image);
     }
+    if (topic.isWrittenByOthers()) {
+      // The log may end in a gap, because the change with the highest id was damaged and given up.
+      known.raiseTo(HighestSchemaId.in(image).id());
+    }
     return vertx
         .executeBlocking(() -> call.rule.apply(topic), false)
         .compose(decision -> carryOut(call, decision, topic, image));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gofka.coordinator.schema.SchemaAddresses.Entry;
 import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
 import io.gofka.coordinator.schema.SchemaAddresses.Exchange;
+import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.gofka.schema.Compatibility;
@@ -61,6 +62,11 @@ final class MemoryTopic {
         .removeIf(each -> !last.containsValue(each.getKey()) || each.getValue().value().isEmpty());
   }
 
+  /** Turns the end of the log into a gap. */
+  void giveUpFrom(long offset) {
+    log.tailMap(offset).clear();
+  }
+
   LoadedTopic.Progress read() {
     return loaded.read(excerpt(loaded.offset()));
   }
@@ -87,6 +93,9 @@ final class MemoryTopic {
               batches.writeBytes(batch);
               batch.release();
             });
+    if (from < endOffset && !log.containsKey(endOffset - 1)) {
+      batches.writeBytes(Filler.withoutProducer(endOffset - 1, endOffset));
+    }
     return new Excerpt(batches, from, endOffset, 0);
   }
 

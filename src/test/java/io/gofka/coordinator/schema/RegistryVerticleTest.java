@@ -10,12 +10,14 @@ import io.gofka.common.MovableClock;
 import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
 import io.gofka.coordinator.schema.SchemaAddresses.Exchange;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.HighestSchemaId;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Version;
@@ -24,7 +26,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,7 @@ class RegistryVerticleTest {
   private Runnable meanwhile = () -> {};
   private boolean hasLostAnswer;
   private volatile boolean isLeaderOld;
+  private volatile ClusterImage image;
   private Registry registry;
 
   @BeforeEach
@@ -43,7 +48,7 @@ class RegistryVerticleTest {
     topic.register("a", "x");
     topic.register("a", "x y?");
     var partition = new PartitionImage(List.of(1), List.of(1), 1, 0, 0);
-    ClusterImage image =
+    image =
         Images.with(
             ClusterImage.EMPTY,
             new TopicImage(topic.id, TopicImage.SCHEMAS, List.of(partition)),
@@ -103,5 +108,22 @@ class RegistryVerticleTest {
         RegistryException.TIMED_OUT,
         () -> await(registry.deleteVersion("a", Version.LATEST, false)));
     assertEquals(List.of(1), await(registry.versions("a", false)));
+  }
+
+  @Test
+  void idOfAChangeThatWasGivenUpIsNotGivenAgain() throws Exception {
+    long offset = topic.loaded.offset();
+    int lostId = topic.register("b", "lost").id();
+    Map<String, String> recorded =
+        new HighestSchemaId(topic.id, lostId, 0)
+            .settings().stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    image = Images.configured(image, HighestSchemaId.RESOURCE, recorded);
+    topic.giveUpFrom(offset);
+    refused(RegistryException.NOT_PERMITTED, () -> await(registry.deleteSubject("a", false)));
+
+    await(registry.setMode(Optional.empty(), Mode.READWRITE, true));
+
+    topic.restart();
+    assertEquals(lostId + 1, topic.register("c", "other").id());
   }
 }

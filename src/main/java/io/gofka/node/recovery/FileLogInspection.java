@@ -12,8 +12,10 @@ import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.BatchScanner;
+import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.SegmentCheck;
+import io.gofka.log.segment.Span;
 import io.gofka.log.shard.replication.WatermarkCheckpoint;
 import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.recovery.Inspection.FirstBatch;
@@ -22,7 +24,6 @@ import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
-import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,39 +157,43 @@ record FileLogInspection(
       if (log.compaction().mayHaveChanged(segment)) {
         break; // Each replica compacts by itself, so the batch may differ between equal logs.
       }
-      try (DiskFile file = disk.open(segment.path());
-          var scanner =
-              new BatchScanner(
-                  file,
-                  searchStart(log, segment, file, offset),
-                  segment.sizeBytes(),
-                  0,
-                  BatchScanner.SCAN_CHUNK_BYTES)) {
-        while (scanner.next()) {
-          RecordBatch batch = scanner.header();
-          if (batch.nextOffset() > offset) {
-            return Optional.of(
-                new FirstBatch(log.partition(), Math.max(offset, batch.baseOffset()), batch.crc()));
-          }
-        }
+      try (DiskFile file = disk.open(segment.path())) {
+        return firstBatchIn(log, segment, file, offset);
       }
     }
     return Optional.empty();
   }
 
-  /** A broker also starts with a closed segment whose index can't be rebuilt. */
-  private static int searchStart(PartitionLog log, Segment segment, DiskFile file, long offset)
-      throws IOException {
-    if (offset <= segment.baseOffset()) {
-      return 0;
-    }
-    try {
-      if (!segment.isIndexed()) {
-        segment.install(segment.loadIndex(log.partition(), file, SYNCED.indexIntervalBytes()));
+  /** Empty if the batch is damaged: its offset or CRC would make equal logs look diverged. */
+  private static Optional<FirstBatch> firstBatchIn(
+      PartitionLog log, Segment segment, DiskFile file, long offset) throws IOException {
+    SegmentCheck check = log.reader().check(segment);
+    List<FirstBatch> found = new ArrayList<>();
+    long next = Math.max(offset, segment.baseOffset());
+    // An offset in a gap belongs to the span before the batch.
+    while (found.isEmpty() && next < segment.endOffset()) {
+      Span span = spanWith(check, file, next);
+      if (!span.isIntact()) {
+        break;
       }
-      return segment.searchStart(offset);
-    } catch (LogCorruptException damaged) {
-      return 0;
+      span.read(
+          file,
+          segment.path(),
+          batch -> {
+            if (found.isEmpty() && batch.nextOffset() > offset) {
+              long first = Math.max(offset, batch.baseOffset());
+              found.add(new FirstBatch(log.partition(), first, batch.crc()));
+            }
+          });
+      next = span.offsets().endOffset();
     }
+    return found.stream().findFirst();
+  }
+
+  private static Span spanWith(SegmentCheck check, DiskFile file, long offset) throws IOException {
+    return check.run(file, new OffsetRange(offset, offset + 1), 1).stream()
+        .filter(span -> span.offsets().endOffset() > offset)
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.Batches;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.partition.ClosedSegment;
 import io.gofka.log.partition.LogWithTrailingGap;
 import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.record.Images;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,5 +28,21 @@ class FileLogInspectionTest {
 
     assertTrue(log.isPrefixOf(log), "a log equals itself");
     assertEquals(records, log.endOffset());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {RecordBatch.CRC_AT, Long.BYTES - 1, RecordBatch.MAGIC_AT})
+  void batchWithADamagedHeaderIsNotCompared(int position) throws IOException {
+    MemoryDisk disk = new MemoryDisk();
+    var partition = new TopicIdPartition(Images.id("orders"), "orders", 0);
+    ClosedSegment.write(disk, partition, Batches.plain(0, "first")).closeFiles();
+    FileLogInspection intact = FileLogInspection.of(List.of(disk), 0);
+    assertEquals(1, intact.firstBatches().size());
+
+    disk.flip(LogFiles.segment("orders-0", 0), position, 0);
+
+    FileLogInspection damaged = FileLogInspection.of(List.of(disk), 0);
+    assertEquals(intact.logs(), damaged.logs());
+    assertEquals(List.of(), damaged.firstBatches());
   }
 }

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.gofka.support.Amount;
+import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.EarlierRelease;
+import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +76,7 @@ class RollingUpgradeIT {
         load.awaitProgress();
         for (int i = 0; i < TIMES; i++) {
           replace(cluster.nodes(), NOW, load, admin);
+          scrub(cluster, load.topic());
           replace(
               Amount.of(1, NODES) == 1 ? List.of(cluster.node(2)) : cluster.nodes(),
               before,
@@ -86,6 +89,15 @@ class RollingUpgradeIT {
         assertEquals(List.of(), load.history().surfaced());
       }
     }
+  }
+
+  /**
+   * Leaves the file {@code scrub-state}, which earlier releases don't know, in each log's folder.
+   */
+  private static void scrub(Cluster cluster, String topic) {
+    String[] words = {"scrub", topic, "--timeout", "600", "-b", cluster.bootstrap()};
+    var result = ForkedProcess.run(GofkaProcess.shortLived("64m", List.of(), words), Hang.LIMIT);
+    assertEquals(0, result.exitCode(), result.all());
   }
 
   @InLongRuns

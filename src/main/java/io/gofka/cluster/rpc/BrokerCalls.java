@@ -47,7 +47,10 @@ final class BrokerCalls {
           new BrokerCall<>(
               LogAddresses.LOG_COPY_BATCHES,
               NodeMethods.COPY_BATCHES,
-              new Since(Limits.REPAIR_VERSION, "the broker runs a release without repairs"),
+              new Since(
+                  Limits.REPAIR_VERSION,
+                  ErrorCode.UNSUPPORTED_VERSION,
+                  "the broker runs a release without repairs"),
               // The broker reads from its disk. The repair has other replicas to ask.
               Timeout.inAll(8_000),
               new CopyForms()),

@@ -10,7 +10,10 @@ public enum SetAsideReason {
   DAMAGED("This log is damaged, and the replica copies the leader's log again."),
   UNREPAIRED(
       "This log could not be repaired, and is copied again. Keep it until the replica is in sync."),
-  REMOVED("A reassignment has removed this replica while it was out of sync."),
+  REMOVED(
+      "A reassignment has removed this replica while it was out of sync, or while no other replica was known to be undamaged."),
+  OTHERS_DAMAGED(
+      "A reassignment has removed this replica, and all remaining in-sync replicas were damaged."),
   COMMITTED("Consumers may have read these records, but the leader doesn't have them."),
   UNCLEAN_ELECTION("A leader was elected that may lack these records. They may be committed."),
   LOST_OBJECTS("The bucket may have lost objects with these records."),

@@ -25,7 +25,9 @@
  *       elsewhere.
  *   <li>A log whose offsets the leader has deleted: deleted.
  *   <li>Its log, in a reassignment: deleted, or expiring if the replica was neither in sync nor
- *       copying.
+ *       copying. The log is also set aside unless an in-sync replica answers that it knows of no
+ *       damage, and doesn't expire before such an answer. It is kept if all in-sync replicas are
+ *       damaged.
  *   <li>A log with records whose objects the bucket has lost: kept.
  * </ul>
  *

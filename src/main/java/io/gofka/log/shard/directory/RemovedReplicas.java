@@ -4,6 +4,7 @@ import io.gofka.common.Loggers;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.shard.directory.RemainingReplicas.Verdict;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.tier.ShardTier;
@@ -24,6 +25,7 @@ public final class RemovedReplicas {
   private final ShardTier tier;
   private final ShardDirectories directories;
   private final ShardFolders folders;
+  private final RemainingReplicas remaining;
   private final ShardSetAside setAside;
 
   public RemovedReplicas(
@@ -38,6 +40,7 @@ public final class RemovedReplicas {
     this.tier = tier;
     this.directories = directories;
     this.folders = folders;
+    this.remaining = new RemainingReplicas(table, loop);
     this.setAside = setAside;
   }
 
@@ -73,9 +76,7 @@ public final class RemovedReplicas {
       boolean isSpare) {
     String folder = LogDirectory.folderOf(partition.id());
     Runnable remove =
-        isSpare
-            ? () -> folders.remove(directory, folder, partition.config().fileDeleteDelayMs())
-            : () -> setAside.keepRemoved(partition);
+        isSpare ? () -> removeSpare(partition, directory) : () -> setAside.keepRemoved(partition);
     Optional<LastCopyCheck> check =
         table
             .image()
@@ -99,6 +100,19 @@ public final class RemovedReplicas {
                     loop.after(ShardFolders.RENAME_RETRY_MS, () -> unlessStopping(retry));
                   }
                 }));
+  }
+
+  private void removeSpare(ShardPartition partition, LogDirectory directory) {
+    String folder = LogDirectory.folderOf(partition.id());
+    remaining.ask(
+        partition.id(),
+        verdict -> {
+          if (verdict == Verdict.SUFFICIENT) {
+            folders.remove(directory, folder, partition.config().fileDeleteDelayMs());
+          } else {
+            unlessStopping(() -> setAside.keepRemoved(partition));
+          }
+        });
   }
 
   /** Keeps the folder of a removed replica whose records the bucket may lack. */

@@ -8,6 +8,7 @@ import io.gofka.log.aside.SetAsideNote;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.shard.directory.RemainingReplicas.Verdict;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardWork;
@@ -43,6 +44,7 @@ public final class SetAsideExpiry {
   private final Supplier<UUID> uniqueIds;
   private final ShardDirectories directories;
   private final ShardFolders folders;
+  private final RemainingReplicas remaining;
   // Both by the name of the log directory. A directory in the map has a check pending.
   private final Map<String, List<SetAsideFolder>> watched = new HashMap<>();
   private final Set<String> shortOfRoom = new HashSet<>();
@@ -60,6 +62,7 @@ public final class SetAsideExpiry {
     this.uniqueIds = uniqueIds;
     this.directories = directories;
     this.folders = folders;
+    this.remaining = new RemainingReplicas(table, loop);
   }
 
   /** Watches the folders of earlier runs. */
@@ -75,7 +78,7 @@ public final class SetAsideExpiry {
     }
     work.inOrder(
         () -> SetAsideFolder.read(directory.disk(), name),
-        found -> found.filter(this::expiresHere).ifPresent(folder -> add(directory, folder)),
+        found -> found.filter(this::expiresHere).ifPresent(folder -> admit(directory, folder)),
         failure -> {
           LOG.debug("Failed to read {} in {}", name, directory.name(), failure);
           loop.after(ShardFolders.REMOVAL_RETRY_MS, () -> watch(directory, name));
@@ -84,6 +87,41 @@ public final class SetAsideExpiry {
 
   private boolean expiresHere(SetAsideFolder folder) {
     return folder.kind() == Kind.EXPIRING && table.covers(folder.note().partition());
+  }
+
+  /** The log of a removed replica may expire only after the remaining replicas have answered. */
+  private void admit(LogDirectory directory, SetAsideFolder folder) {
+    if (folder.note().reason() == SetAsideReason.REMOVED) {
+      askLater(directory, folder);
+    } else {
+      add(directory, folder);
+    }
+  }
+
+  private void askLater(LogDirectory directory, SetAsideFolder folder) {
+    loop.after(CHECK_INTERVAL_MS, () -> ask(directory, folder));
+  }
+
+  private void ask(LogDirectory directory, SetAsideFolder folder) {
+    if (table.isRegistered()) {
+      remaining.ask(folder.note().partition(), verdict -> onVerdict(directory, folder, verdict));
+    } else {
+      askLater(directory, folder);
+    }
+  }
+
+  private void onVerdict(LogDirectory directory, SetAsideFolder folder, Verdict verdict) {
+    if (table.isStopping()) {
+      return;
+    }
+    SetAsideNote note = folder.note();
+    if (verdict == Verdict.SUFFICIENT || reasonToKeep(note).isPresent()) {
+      add(directory, folder);
+    } else if (verdict == Verdict.DAMAGED) {
+      keep(directory, folder.name(), note.with(SetAsideReason.OTHERS_DAMAGED, note.timestampMs()));
+    } else {
+      askLater(directory, folder);
+    }
   }
 
   private void add(LogDirectory directory, SetAsideFolder folder) {

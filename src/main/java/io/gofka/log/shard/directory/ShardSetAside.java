@@ -133,7 +133,7 @@ public final class ShardSetAside {
 
   // ---- removed replicas
 
-  /** Whether the log of a replica that the image has just lost may be deleted. */
+  /** Whether the metadata allows deleting the log of a replica that the image has just lost. */
   public boolean isSpare(ShardPartition partition) {
     return SetAsideRules.stateOf(table.image(), partition.id())
         .map(
@@ -143,7 +143,7 @@ public final class ShardSetAside {
         .orElse(true);
   }
 
-  /** For a replica that isn't spare. */
+  /** For a replica that isn't spare, or that the {@link RemainingReplicas} may need. */
   void keepRemoved(ShardPartition partition) {
     PartitionImage state =
         SetAsideRules.stateOf(table.image(), partition.id()).orElse(partition.image());

@@ -452,6 +452,7 @@ class SetAsideTest {
     shards.checkAfter(0);
     assertSetAside(expected);
 
+    shards.reconnect();
     shards.checkAfter(EXPIRY_MS);
     assertEquals(afterAWeek, SetAsideFolder.list(one.disk()).size());
   }

@@ -84,19 +84,41 @@ final class TierWriter {
           new WriteTransactionMarkers(List.of(marker.inLeaderEpoch(shard.leadsInEpoch(id)))),
           written -> {});
     } else if (workload.isWriting()) {
-      write(shard, id, TURNS[(int) world.between(0, TURNS.length - 1)]);
+      write(shard, id, nextProducer(shard.standing(id).orElseThrow().logStartOffset()));
     }
+  }
+
+  /** Prefers a producer that can repeat a batch from the bucket, since that chance soon passes. */
+  private int nextProducer(long localStartOffset) {
+    for (int producer = 0; producer < PRODUCERS; producer++) {
+      boolean canRepeat =
+          batchesOf(producer).stream()
+              .limit(1)
+              .anyMatch(
+                  last ->
+                      !last.batch.isControl()
+                          && last.end() <= localStartOffset
+                          && history.mayBeInFlight(last));
+      if (canRepeat && world.chance(0.5)) {
+        return producer;
+      }
+    }
+    return TURNS[(int) world.between(0, TURNS.length - 1)];
+  }
+
+  /** The newest batch first. */
+  private List<Entry> batchesOf(int producer) {
+    return history.last(broker).stream()
+        .flatMap(it -> it.backTo(history.start()))
+        .filter(it -> it.batch.baseOffset() >= history.start())
+        .filter(it -> it.batch.producerId() % PRODUCERS == producer)
+        .filter(it -> workload.isOwnProducer(it.batch.producerId()))
+        .toList();
   }
 
   private void write(SimulatedShard shard, TopicIdPartition id, int producer) {
     workload.onTouched(broker);
-    List<Entry> own =
-        history.last(broker).stream()
-            .flatMap(it -> it.backTo(history.start()))
-            .filter(it -> it.batch.baseOffset() >= history.start())
-            .filter(it -> it.batch.producerId() % PRODUCERS == producer)
-            .filter(it -> workload.isOwnProducer(it.batch.producerId()))
-            .toList();
+    List<Entry> own = batchesOf(producer);
     Entry last = own.stream().filter(it -> !it.batch.isControl()).findFirst().orElse(null);
     if (last == null) {
       long producerId = workload.nextProducerNumber() * PRODUCERS + producer;

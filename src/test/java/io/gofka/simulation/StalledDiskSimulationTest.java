@@ -61,6 +61,31 @@ class StalledDiskSimulationTest {
     assertEquals(before, partition(cluster));
   }
 
+  @Test
+  void leaderWhoseDiskHangsKeepsItsSuccessorsInTheIsr() {
+    SequenceWorkload healthy = withLaggingFollower();
+    int tenthsUntilShrink = 0;
+    while (partition(healthy).isr().size() == 3) {
+      healthy.passSessions(0.1);
+      assertTrue(++tenthsUntilShrink < 100, "a healthy leader shrinks the ISR");
+    }
+
+    SequenceWorkload cluster = withLaggingFollower();
+    cluster.passSessions(tenthsUntilShrink / 10.0 - 0.7);
+    cluster.stalls().hang(cluster.replica(0), STALL_SESSIONS);
+    cluster.passSessions(3);
+
+    assertEquals(cluster.idOf(cluster.replica(1)), partition(cluster).leader());
+    cluster.writeCommitted(cluster.replica(1));
+  }
+
+  private static SequenceWorkload withLaggingFollower() {
+    SequenceWorkload cluster = threeBrokers();
+    cluster.disconnect(cluster.replica(0), cluster.replica(2));
+    cluster.writeLocally(cluster.replica(0));
+    return cluster;
+  }
+
   private static SequenceWorkload threeBrokers() {
     var cluster = new Cluster(new World(1, false), FaultMix.calmBrokers(), SequenceWorkload::new);
     var workload = (SequenceWorkload) cluster.workload();

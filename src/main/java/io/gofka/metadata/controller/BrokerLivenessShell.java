@@ -19,6 +19,8 @@ import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.platform.bus.Bus;
+import io.gofka.protocol.message.AlterPartitionCommand;
+import io.gofka.protocol.message.AlterPartitionReply;
 import io.gofka.protocol.message.MetadataRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -237,6 +239,14 @@ final class BrokerLivenessShell {
                   .answer(machine.decided(), machine.committed(), heartbeat, log.nowMs())
                   .withShouldFence(disks.onHeartbeat(machine.decided(), heartbeat, log.nowMs()));
             });
+  }
+
+  Future<CommandResult<AlterPartitionReply>> alterIsrs(AlterPartitionCommand command) {
+    return controller.perform(
+        decisions.alterIsrs(
+            command,
+            follower ->
+                disks.keepsInIsr(machine.decided(), command.brokerId(), follower, log.nowMs())));
   }
 
   Future<Void> onStreamBroken(BrokerHeartbeat.StreamBroken broken) {

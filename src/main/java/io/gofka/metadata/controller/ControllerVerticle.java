@@ -385,6 +385,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   private void bindCommands() {
     decisions.commands().forEach(this::decideFromMetadata);
     decide(Commands.REGISTER_BROKER, brokers::register);
+    decide(Commands.ALTER_PARTITION, brokers::alterIsrs);
     decide(Commands.REPORT_REPLICAS, elections::onReport);
     decide(Commands.ELECT_BY_LOGS, elections::elect);
     decide(Commands.ELECT_LEADERS, elections::elect);
@@ -586,7 +587,10 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   }
 
   private void maybeHandOver() {
-    if (leading && sweep.isEmpty() && handover.onTick(log.nowMs())) {
+    if (leading
+        && sweep.isEmpty()
+        && handover.onTick(log.nowMs())
+        && log.state().voters().voters().size() > 1) {
       LOG.warn("The disk of the metadata log is stalled; another voter is asked to take over");
       log.transferLeadership(Optional.empty());
     }

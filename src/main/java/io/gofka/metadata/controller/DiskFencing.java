@@ -35,7 +35,13 @@ final class DiskFencing {
   /** Time between the fencings of two brokers: the load that moves could stall the next disk. */
   static final long PAUSE_MS = 60_000;
 
-  private record Report(long brokerEpoch, DiskHealth disk, long heardMs) {}
+  /** Within this time, a disk that has become slow because it stalls is reported as stalled. */
+  static final long DETECTION_MS = 20_000;
+
+  /**
+   * @param sinceMs when the disk was first reported in this state
+   */
+  private record Report(long brokerEpoch, DiskHealth disk, long sinceMs, long heardMs) {}
 
   /** How many of a broker's partitions can do without it. */
   private record Takeover(int possible, int impossible) {
@@ -63,7 +69,10 @@ final class DiskFencing {
   boolean onHeartbeat(ClusterImage image, BrokerHeartbeat heartbeat, long nowMs) {
     int brokerId = heartbeat.brokerId();
     DiskHealth disk = heartbeat.disk();
-    if (reports.put(brokerId, new Report(heartbeat.brokerEpoch(), disk, nowMs)) == null) {
+    Report last = reports.get(brokerId);
+    long sinceMs = last != null && last.disk() == disk ? last.sinceMs() : nowMs;
+    reports.put(brokerId, new Report(heartbeat.brokerEpoch(), disk, sinceMs, nowMs));
+    if (last == null) {
       reports.keySet().retainAll(image.brokers().keySet());
     }
     if (heartbeat.wantShutDown() || !disk.isStalledOrRecovering()) {
@@ -84,6 +93,25 @@ final class DiskFencing {
       pauseEndsMs = nowMs + PAUSE_MS;
     }
     return fences;
+  }
+
+  /**
+   * Whether a leader must not remove a follower from an ISR. The follower may lag only because of
+   * the leader's disk, and is needed to take over. Unless that disk hangs, the refusal ends in
+   * time: the leader may never be fenced, and a lagging follower blocks its commits.
+   */
+  boolean keepsInIsr(ClusterImage image, int leaderId, int followerId, long nowMs) {
+    DiskHealth follower =
+        image.isActive(followerId) ? diskOf(image, followerId, nowMs) : DiskHealth.UNKNOWN;
+    if (follower != DiskHealth.QUICK && follower != DiskHealth.SLOW) {
+      return false;
+    }
+    return switch (diskOf(image, leaderId, nowMs)) {
+      case HUNG -> true;
+      case CRAWLING -> nowMs - reports.get(leaderId).sinceMs() < PAUSE_MS + DETECTION_MS;
+      case SLOW -> nowMs - reports.get(leaderId).sinceMs() < DETECTION_MS;
+      case UNKNOWN, QUICK, RECOVERING -> false;
+    };
   }
 
   private DiskHealth diskOf(ClusterImage image, int brokerId, long nowMs) {

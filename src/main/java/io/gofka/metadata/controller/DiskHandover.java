@@ -4,9 +4,9 @@ import io.gofka.common.DiskHealth;
 
 /**
  * Decides when an active controller with a stalled disk hands over to another voter. A quick commit
- * proves that a majority of the voters has quick disks, since this disk can't have taken part.
- * Without that proof the controller stays: a successor with a stalled disk could not store its
- * vote, and the quorum would have no leader. An idle controller stays too, and needs no disk.
+ * proves that a majority of the voters has quick disks for the metadata log. Without that proof the
+ * controller stays: a successor with a stalled disk could not store its vote, and the quorum would
+ * have no leader. An idle controller stays too, and needs no disk.
  *
  * <p>Pure, confined to one thread; times are monotonic.
  */

@@ -48,7 +48,8 @@ final class LeaderDecisions {
    *
    * @throws ApiException STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED
    */
-  Decision<AlterPartitionReply> alter(ClusterImage image, AlterPartitionCommand command) {
+  Decision<AlterPartitionReply> alter(
+      ClusterImage image, AlterPartitionCommand command, IntPredicate mustStay) {
     checkProcess(image, command.brokerId(), command.brokerEpoch());
     List<MetadataRecord> records = new ArrayList<>();
     List<AlterPartitionReplyPartition> results = new ArrayList<>();
@@ -56,7 +57,7 @@ final class LeaderDecisions {
     for (AlterPartitionCommandPartition change : command.partitions()) {
       ErrorCode error =
           seen.add(List.of(change.topicId(), change.partition()))
-              ? mistake(image, command.brokerId(), change)
+              ? mistake(image, command.brokerId(), change, mustStay)
               : ErrorCode.INVALID_REQUEST;
       if (error != ErrorCode.NONE) {
         results.add(refused(change, error));
@@ -160,7 +161,10 @@ final class LeaderDecisions {
   }
 
   private static ErrorCode mistake(
-      ClusterImage image, int brokerId, AlterPartitionCommandPartition change) {
+      ClusterImage image,
+      int brokerId,
+      AlterPartitionCommandPartition change,
+      IntPredicate mustStay) {
     TopicImage topic = image.topicsById().get(change.topicId());
     if (topic == null) {
       return ErrorCode.UNKNOWN_TOPIC_ID;
@@ -203,7 +207,9 @@ final class LeaderDecisions {
         return ErrorCode.INELIGIBLE_REPLICA; // KIP-841, KIP-903
       }
     }
-    return ErrorCode.NONE;
+    return state.isr().stream().anyMatch(id -> !ids.contains(id) && mustStay.test(id))
+        ? ErrorCode.INELIGIBLE_REPLICA
+        : ErrorCode.NONE;
   }
 
   /**

@@ -11,6 +11,8 @@ import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
+import io.gofka.protocol.message.AlterPartitionCommand;
+import io.gofka.protocol.message.AlterPartitionReply;
 import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.BrokerRemovalRecord;
@@ -82,7 +84,7 @@ public final class MetadataDecisions {
     decideDeclarable(
         Commands.ALTER_USER_GROUPS, (image, request) -> new UserGroupUpdate(image).decide(request));
     decideDeclarable(Commands.ALTER_CLIENT_QUOTAS, QuotaDecisions::alter);
-    decide(Commands.ALTER_PARTITION, leaders::alter);
+    decideInSteps(Commands.ALTER_PARTITION, command -> alterIsrs(command, follower -> false));
     decide(Commands.REPLICAS_FAILED, leaders::giveUp);
     decide(Commands.ALTER_PARTITION_REASSIGNMENTS, reassignments::alter);
     decideInSteps(Commands.ELECT_LEADERS, leaders::elect);
@@ -173,6 +175,14 @@ public final class MetadataDecisions {
   public Steps<AllocateProducerIdsResponse> allocateProducerIds(
       AllocateProducerIdsRequest request, long timestampMs) {
     return atOnce((image, asked) -> producerIds.allocate(image, asked, timestampMs), request);
+  }
+
+  /**
+   * @param mustStay the followers that the leader may not remove from an ISR
+   */
+  public Steps<AlterPartitionReply> alterIsrs(
+      AlterPartitionCommand command, IntPredicate mustStay) {
+    return atOnce((image, asked) -> leaders.alter(image, asked, mustStay), command);
   }
 
   public LogElections logElections() {

@@ -19,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three brokers with quick disks have the topic t; broker 1 is its leader. */
@@ -134,5 +135,23 @@ class DiskFencingTest {
     nowMs += DiskFencing.PAUSE_MS;
     reports(3, QUICK);
     assertTrue(reports(2, CRAWLING));
+  }
+
+  @ParameterizedTest
+  @EnumSource(DiskHealth.class)
+  void hungLeaderMustKeepOnlyFollowersWithWorkingDisks(DiskHealth follower) {
+    reports(1, HUNG);
+    reports(2, follower);
+    assertEquals(follower == QUICK || follower == SLOW, fencing.keepsInIsr(image, 1, 2, nowMs));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"QUICK, 0", "RECOVERING, 0", "SLOW, 20", "CRAWLING, 80", "HUNG, 300"})
+  void shrinksAreRefusedForALimitedTimeUnlessTheDiskHangs(DiskHealth leader, int seconds) {
+    for (int second = 0; second < 300; second++, nowMs += 1_000) {
+      reports(1, leader);
+      reports(2, QUICK);
+      assertEquals(second < seconds, fencing.keepsInIsr(image, 1, 2, nowMs));
+    }
   }
 }

@@ -97,7 +97,8 @@ class LeaderDecisionsTest {
         new AlterPartitionCommand()
             .brokerId(broker)
             .brokerEpoch(epoch(image, broker))
-            .partitions(List.of(changes)));
+            .partitions(List.of(changes)),
+        follower -> false);
   }
 
   @Test
@@ -124,7 +125,8 @@ class LeaderDecisionsTest {
             new AlterPartitionCommand()
                 .brokerId(1)
                 .brokerEpoch(epoch(image, 1))
-                .partitions(List.of(earlier)));
+                .partitions(List.of(earlier)),
+            follower -> false);
     assertEquals(
         ErrorCode.INVALID_UPDATE_VERSION.code(), late.reply().partitions().get(0).errorCode());
   }
@@ -181,7 +183,8 @@ class LeaderDecisionsTest {
                 .brokerId(1)
                 .brokerEpoch(epoch(image, 1))
                 .partitions(
-                    List.of(request(Images.id("t"), 0, 3, 5, inSync(image, 1, 2, 3), RECOVERED))));
+                    List.of(request(Images.id("t"), 0, 3, 5, inSync(image, 1, 2, 3), RECOVERED))),
+            follower -> false);
     assertEquals(
         ErrorCode.INELIGIBLE_REPLICA.code(), decision.reply().partitions().get(0).errorCode());
   }
@@ -198,10 +201,12 @@ class LeaderDecisionsTest {
         new AlterPartitionCommand().brokerId(9).brokerEpoch(1).partitions(List.of());
     assertEquals(
         ErrorCode.STALE_BROKER_EPOCH,
-        assertThrows(ApiException.class, () -> decisions.alter(image, stale)).errorCode());
+        assertThrows(ApiException.class, () -> decisions.alter(image, stale, follower -> false))
+            .errorCode());
     assertEquals(
         ErrorCode.BROKER_ID_NOT_REGISTERED,
-        assertThrows(ApiException.class, () -> decisions.alter(image, unknown)).errorCode());
+        assertThrows(ApiException.class, () -> decisions.alter(image, unknown, follower -> false))
+            .errorCode());
   }
 
   private Decision<Void> fail(ClusterImage image, int broker, int... partitions) {

@@ -13,4 +13,9 @@ public final class LogDamagedException extends IOException {
   public LogDamagedException(String message) {
     super(message);
   }
+
+  /** A read of an open file has failed, as at a bad sector. */
+  public static LogDamagedException unreadable(String path, IOException failure) {
+    return new LogDamagedException(path + " can't be read: " + failure.getMessage());
+  }
 }

@@ -28,14 +28,16 @@ public final class FileRejoin {
   private static final String NEW_METADATA = METADATA + ".new";
 
   private static final String WITHOUT_OTHERS =
-      "No other controller has a copy of the metadata. Restore a backup, or recover from an export: see docs/disaster-recovery.md.";
+      "This node is configured as the only controller. Restore a backup, or move the directory 'metadata' away and recover from an export or a broker's copy: see docs/disaster-recovery.md. If controllers were added since, list them in server.cluster.peers and run 'gofka metadata rejoin' instead.";
 
   private FileRejoin() {}
 
   /** What the operator of a node with damaged metadata can do, as sentences. */
   public static String remedy(ServerSettings server) {
     if (!server.isController()) {
-      return "Move the directory '" + METADATA + "' away; the node then copies the metadata again.";
+      return "This node is no controller. Move the directory '"
+          + METADATA
+          + "' away; the node then copies the metadata again.";
     }
     return isOnlyController(server)
         ? WITHOUT_OTHERS
@@ -58,8 +60,7 @@ public final class FileRejoin {
     ServerSettings server = config.server();
     if (!server.isController() || isOnlyController(server)) {
       throw new RecoveryException(
-          "Node %s isn't one of several controllers. %s"
-              .formatted(server.nodeId(), remedy(server)));
+          "Node %s can't rejoin. %s".formatted(server.nodeId(), remedy(server)));
     }
     Disk old = data.folder(METADATA);
     if (!data.contains(METADATA) || !isDamaged(old, server)) {

@@ -1,7 +1,6 @@
 package io.gofka.cli.metadata;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @InCi
 class RejoinQuorumTest {
+  private static final Map<String, String> MANY_SNAPSHOTS =
+      Map.of("kafka.metadata.log.max.record.bytes.between.snapshots", "1");
+
   @TempDir Path folder;
 
   private final List<TestNode> nodes = new ArrayList<>();
@@ -38,7 +42,7 @@ class RejoinQuorumTest {
     TestNode.closeAll(nodes);
   }
 
-  private void start(int size) throws IOException {
+  private void start(int size, Map<String, String> settings) throws IOException {
     List<String> peers = new ArrayList<>();
     List<Integer> ports = Stream.generate(Ports::free).limit(size).toList();
     for (int id = 1; id <= size; id++) {
@@ -56,7 +60,7 @@ class RejoinQuorumTest {
           """
               .formatted(id, id, ports.get(id - 1), String.join(",", peers), data(id));
       Files.writeString(folder.resolve(id + ".yaml"), yaml);
-      nodes.add(new TestNode().withYaml(yaml));
+      nodes.add(new TestNode().withYaml(yaml).with(settings));
     }
     TestNode.startAll(nodes);
   }
@@ -65,19 +69,30 @@ class RejoinQuorumTest {
     return folder.resolve("data" + id);
   }
 
-  private void damage(int id, String suffix) throws IOException {
+  private Optional<Path> metadataFile(int id, String suffix) throws IOException {
     try (Stream<Path> files = Files.list(data(id).resolve("metadata"))) {
-      Path file = files.filter(it -> it.toString().endsWith(suffix)).findFirst().orElseThrow();
-      byte[] content = Files.readAllBytes(file);
-      content[20] ^= 1;
-      Files.write(file, content);
+      return files.filter(it -> it.toString().endsWith(suffix)).max(Path::compareTo);
     }
   }
 
+  private void damage(int id, String suffix) throws IOException {
+    Path file = metadataFile(id, suffix).orElseThrow();
+    byte[] content = Files.readAllBytes(file);
+    content[20] ^= 1;
+    Files.write(file, content);
+  }
+
   private String rejoin(int id, int expectedExitCode) {
+    return metadata(expectedExitCode, "rejoin", "--json", "--config", path(id + ".yaml"));
+  }
+
+  private String path(String file) {
+    return folder.resolve(file).toString();
+  }
+
+  private static String metadata(int expectedExitCode, String... arguments) {
     var calls = new CommandLineCalls();
-    String config = folder.resolve(id + ".yaml").toString();
-    int exitCode = calls.run(List.of("metadata", "rejoin", "--json", "--config", config));
+    int exitCode = calls.run(Stream.concat(Stream.of("metadata"), Stream.of(arguments)).toList());
     String output = calls.out.toString() + calls.err;
     assertEquals(expectedExitCode, exitCode, output);
     return output;
@@ -95,13 +110,14 @@ class RejoinQuorumTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {".entries", "identity"})
+  @ValueSource(strings = {".entries", ".snapshot", "identity"})
   void commandThatTheErrorNamesGivesTheControllerItsMetadataAndANewVote(String damagedFile)
       throws Exception {
-    start(3);
+    start(3, damagedFile.equals(".snapshot") ? MANY_SNAPSHOTS : Map.of());
     TestNode third = nodes.get(2);
     createTopic(third, "before", 3);
     Uuid oldDirectory = directoryOfVoter(3).orElseThrow();
+    Await.until("the file exists", () -> metadataFile(3, damagedFile).isPresent());
     third.stop();
     assertTrue(rejoin(3, 1).contains("has no damaged metadata"));
     damage(3, damagedFile);
@@ -120,15 +136,29 @@ class RejoinQuorumTest {
   }
 
   @Test
-  void onlyControllerIsSentToItsBackup() throws Exception {
-    start(1);
-    nodes.get(0).stop();
+  void onlyControllerIsRecoveredAsItsErrorSays() throws Exception {
+    start(1, Map.of());
+    TestNode node = nodes.get(0);
+    createTopic(node, "before", 1);
+    node.producer(Map.of()).send(new ProducerRecord<>("before", "kept")).get();
+    metadata(0, "export", path("export"), "-b", node.address());
+    node.stop();
     damage(1, ".entries");
 
-    String refusal = nodes.get(0).refusedStart();
-    assertFalse(refusal.contains("rejoin"), refusal);
-    assertTrue(refusal.contains("Restore a backup"), refusal);
-    assertTrue(rejoin(1, 1).contains("Restore a backup"));
+    for (String refusal : List.of(node.refusedStart(), rejoin(1, 1))) {
+      assertTrue(
+          refusal.contains("Restore a backup, or move the directory 'metadata' away and recover"),
+          refusal);
+      assertTrue(refusal.contains("If controllers were added"), refusal);
+    }
     assertTrue(Files.exists(data(1).resolve("metadata/vote")));
+
+    Files.move(data(1).resolve("metadata"), folder.resolve("damaged"));
+    metadata(0, "inspect", path("inspection"), "--config", path("1.yaml"));
+    metadata(0, "plan", path("inspection"), path("export"), "--out", path("plan"));
+    metadata(0, "recover", path("plan"), "--yes", "--config", path("1.yaml"));
+    node.start();
+    assertEquals(
+        1, node.producer(Map.of()).send(new ProducerRecord<>("before", "next")).get().offset());
   }
 }

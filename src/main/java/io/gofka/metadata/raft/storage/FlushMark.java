@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.storage;
 
+import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.netty.buffer.ByteBuf;
@@ -33,7 +34,12 @@ final class FlushMark implements Closeable {
 
   static FlushMark open(Disk disk) throws IOException {
     DiskFile file = disk.openToWrite(NAME);
-    return new FlushMark(file, read(file).orElse(-1));
+    try {
+      return new FlushMark(file, read(file).orElse(-1));
+    } catch (IOException failure) {
+      file.close();
+      throw LogDamagedException.unreadable(disk.description() + "/" + NAME, failure);
+    }
   }
 
   /** The last index known to be on disk; -1 when unknown. */

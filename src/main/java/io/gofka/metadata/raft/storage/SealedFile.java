@@ -57,11 +57,18 @@ public final class SealedFile {
    * @throws LogDamagedException when the file is damaged
    */
   static Optional<ByteBuf> read(Disk disk, String name, String magic) throws IOException {
-    Optional<byte[]> all = disk.readStart(name, HEADER_BYTES + MAX_CONTENT_BYTES + 1);
+    String path = disk.description() + "/" + name;
+    Optional<byte[]> all;
+    try {
+      all = disk.readStart(name, HEADER_BYTES + MAX_CONTENT_BYTES + 1);
+    } catch (IOException failure) {
+      // This throws for a lack of permissions or file descriptors, which is no damage.
+      disk.openUncached(name).close();
+      throw LogDamagedException.unreadable(path, failure);
+    }
     if (all.isEmpty()) {
       return Optional.empty();
     }
-    String path = disk.description() + "/" + name;
     if (all.get().length > HEADER_BYTES + MAX_CONTENT_BYTES) {
       throw damaged(path, String.format(Locale.ROOT, "has %d bytes", disk.size(name)));
     }

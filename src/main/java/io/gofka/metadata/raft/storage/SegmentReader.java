@@ -161,7 +161,11 @@ final class SegmentReader {
     }
     window.clear().limit(wanted);
     windowStart = from;
-    file.read(window, from);
+    try {
+      file.read(window, from);
+    } catch (IOException failure) {
+      throw LogDamagedException.unreadable(name, failure);
+    }
     if (window.hasRemaining()) {
       throw new IOException(name + " has become shorter than " + size + " bytes while it was read");
     }

@@ -17,6 +17,7 @@ import io.gofka.metadata.raft.VoterSet;
 import io.gofka.metadata.raft.core.RaftEffect.Persist;
 import io.gofka.metadata.raft.storage.RaftStorage.Recovered;
 import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.ForwardingDisk;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.platform.disk.StoppingDisk;
 import io.gofka.support.Seeds;
@@ -485,5 +486,23 @@ class RaftStorageTest {
 
   private static LogEntry last(List<LogEntry> entries) {
     return entries.get(entries.size() - 1);
+  }
+
+  @Test
+  void unreadableSectorIsDamage() throws IOException {
+    try (RaftStorage storage = RaftStorage.open(disk)) {
+      storage.persist(List.of(vote(1), append(entries(1, 0, 3))));
+    }
+    Disk unreadableVote =
+        new ForwardingDisk(disk) {
+          @Override
+          public Optional<byte[]> readStart(String file, int maxBytes) throws IOException {
+            throw new IOException("Input/output error");
+          }
+        };
+    assertThrows(LogDamagedException.class, () -> RaftStorage.open(unreadableVote));
+
+    disk.makeUnreadable(EntrySegments.name(0), 20);
+    assertThrows(LogDamagedException.class, () -> RaftStorage.open(disk));
   }
 }

@@ -12,7 +12,7 @@ public enum DiskHealth {
   SLOW(2, "is no longer stalled"),
   RECOVERING(3, "answers again, but was stalled within the last minute"),
   CRAWLING(4, "is stalled: for 15 s, each synced write has taken 2 s or more"),
-  HUNG(5, "hangs: a synced write has not ended within 15 s");
+  HUNG(5, "hangs: a write or sync has not ended within 15 s");
 
   private final int code;
   private final String predicate;

@@ -28,6 +28,7 @@ import io.gofka.node.metrics.ResourcesVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.DiskFaults;
+import io.gofka.platform.disk.FileCalls;
 import io.gofka.platform.disk.watch.DiskWatchVerticle;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Registry;
@@ -247,6 +248,7 @@ public final class GofkaNode implements RunningNode {
         new DiskWatchVerticle(
             context.bus(),
             directories.probedDisks(run.disks()),
+            FileCalls::running,
             directories.dataPath(),
             DiskWatchVerticle.TICK_MS));
   }

@@ -4,6 +4,7 @@ import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.platform.disk.watch.DiskWatchVerticle;
 import io.vertx.core.Promise;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -94,7 +95,11 @@ final class DiskStalls {
         });
     loop.start(
         new DiskWatchVerticle(
-            broker.services().bus(), Map.of("/data", new MemoryDisk()), "/data", tickMs()));
+            broker.services().bus(),
+            Map.of("/data", new MemoryDisk()),
+            List::of,
+            "/data",
+            tickMs()));
   }
 
   private long tickMs() {

@@ -244,7 +244,7 @@ public final class FileDisk implements Disk {
       return;
     }
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      force(channel);
+      force(channel, folder, 0);
     }
   }
 
@@ -406,13 +406,16 @@ public final class FileDisk implements Disk {
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
       FileHandle.write(channel, ByteBuffer.wrap(content), 0);
-      force(channel);
+      force(channel, path, content.length);
     }
     return path;
   }
 
-  void force(FileChannel channel) throws IOException {
-    runAsSync(() -> channel.force(true));
+  void force(FileChannel channel, Path path, long unsyncedBytes) throws IOException {
+    try (FileCalls sync = FileCalls.open(path, unsyncedBytes)) {
+      sync.begin();
+      runAsSync(() -> channel.force(true));
+    }
   }
 
   /** A system call that waits for the device. */

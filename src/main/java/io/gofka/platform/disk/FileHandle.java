@@ -35,6 +35,10 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
   // needs no lock.
   private long channelPosition = UNKNOWN;
   private boolean syncFailed;
+  private final FileCalls writes;
+  // Without a lock: a sync needs only an estimate of its work.
+  private long writtenBytes;
+  private long writtenBytesAtLastSync = UNKNOWN;
 
   /**
    * @param writable the same channel, or null if the file could only be opened for reading
@@ -46,6 +50,7 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
     this.reserveUse = reserveUse;
     this.channel = channel;
     this.writable = writable;
+    this.writes = FileCalls.open(path, 0);
   }
 
   /** The file system may be writable again; if not, this fails like a write. */
@@ -64,20 +69,28 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
   // ---- writing
 
   /** Only a file that grows needs space. */
-  private void write(long end, FileReserve.Work<Long> write) throws IOException {
-    if (reserveUse != ReserveUse.ALL && disk.reserve().isUsed() && end > channel.size()) {
+  private void write(long position, long length, FileReserve.Work<Long> write) throws IOException {
+    if (reserveUse != ReserveUse.ALL
+        && disk.reserve().isUsed()
+        && position + length > channel.size()) {
       disk.requireRoom(reserveUse);
     }
-    if (reserveUse == ReserveUse.NONE) {
-      write.run();
-    } else {
-      disk.reserve().withRoom(write);
+    writtenBytes += length;
+    writes.begin();
+    try {
+      if (reserveUse == ReserveUse.NONE) {
+        write.run();
+      } else {
+        disk.reserve().withRoom(write);
+      }
+    } finally {
+      writes.end();
     }
   }
 
   @Override
   public void write(ByteBuf bytes, int index, int length, long position) throws IOException {
-    write(position + length, () -> writeAll(bytes, index, length, position));
+    write(position, length, () -> writeAll(bytes, index, length, position));
   }
 
   private long writeAll(ByteBuf bytes, int index, int length, long position) throws IOException {
@@ -97,7 +110,7 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
     for (ByteBuf part : parts) {
       length += part.readableBytes();
     }
-    write(position + length, () -> writeAll(parts, position));
+    write(position, length, () -> writeAll(parts, position));
   }
 
   private long writeAll(List<ByteBuf> parts, long position) throws IOException {
@@ -168,11 +181,18 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
     }
     try {
       FileChannel written = writable;
-      disk.force(written == null ? channel : written);
+      disk.force(written == null ? channel : written, path, takeUnsyncedBytes());
     } catch (IOException failure) {
       syncFailed = true;
       throw failure;
     }
+  }
+
+  /** The first sync also covers what was written before the file was opened. */
+  private long takeUnsyncedBytes() throws IOException {
+    long before = writtenBytesAtLastSync;
+    writtenBytesAtLastSync = writtenBytes;
+    return before == UNKNOWN ? channel.size() : writtenBytesAtLastSync - before;
   }
 
   @Override
@@ -234,6 +254,7 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
 
   @Override
   protected void deallocate() {
+    writes.close();
     FileChannel written = writable;
     try {
       channel.close();

@@ -10,6 +10,8 @@ import com.sun.management.ThreadMXBean;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.buffer.UnpooledHeapByteBuf;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -21,8 +23,10 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +63,7 @@ class FileDiskTest {
     FileChannel closed = FileChannel.open(Files.createFile(root.resolve(NAME)));
     closed.close();
 
-    assertThrows(IOException.class, () -> disk.force(closed));
+    assertThrows(IOException.class, () -> disk.force(closed, root, 0));
 
     assertFalse(disk.isSyncing());
   }
@@ -143,5 +147,33 @@ class FileDiskTest {
 
   private FileTime accessed() throws IOException {
     return Files.readAttributes(root.resolve(NAME), BasicFileAttributes.class).lastAccessTime();
+  }
+
+  @Test
+  void eachWriteIsSeenAsAnotherCallWhileItRuns() throws IOException {
+    Set<FileCalls.Call> seen = new HashSet<>();
+    var observing =
+        new UnpooledHeapByteBuf(UnpooledByteBufAllocator.DEFAULT, 1, 1) {
+          @Override
+          public int nioBufferCount() {
+            seen.addAll(runningCalls());
+            return 1;
+          }
+        };
+    try (DiskFile file = disk.open(NAME)) {
+      file.write(observing, 0, 1, 0);
+      file.write(List.of(observing.writerIndex(1)), 1);
+      file.sync();
+      assertThrows(IllegalArgumentException.class, () -> file.write(observing, 0, 1, -1));
+
+      assertEquals(3, seen.size());
+      assertEquals(List.of(), runningCalls());
+    }
+  }
+
+  private List<FileCalls.Call> runningCalls() {
+    return FileCalls.running().stream()
+        .filter(call -> Path.of(call.file()).startsWith(root))
+        .toList();
   }
 }

@@ -9,12 +9,19 @@ import io.gofka.platform.bus.Pool;
 import io.gofka.platform.bus.VertxLoop;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.FileCalls.Call;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -33,6 +40,7 @@ public final class DiskWatchVerticle extends BusVerticle {
 
   private final Map<String, Disk> disks;
   private final String dataDirectory;
+  private final Supplier<List<Call>> runningCalls;
   private final long tickMs;
   private final Pool probes;
   private final SortedMap<String, DiskWatch> watches = new TreeMap<>();
@@ -41,11 +49,18 @@ public final class DiskWatchVerticle extends BusVerticle {
 
   /**
    * @param disks where the probes write, by the path of the data or log directory
+   * @param runningCalls may include calls outside these directories
    */
-  public DiskWatchVerticle(Bus bus, Map<String, Disk> disks, String dataDirectory, long tickMs) {
+  public DiskWatchVerticle(
+      Bus bus,
+      Map<String, Disk> disks,
+      Supplier<List<Call>> runningCalls,
+      String dataDirectory,
+      long tickMs) {
     super(bus);
     this.disks = Map.copyOf(disks);
     this.dataDirectory = dataDirectory;
+    this.runningCalls = runningCalls;
     this.tickMs = tickMs;
     this.probes = Pool.background("disk-probe", disks.size());
     disks.keySet().forEach(directory -> watches.put(directory, new DiskWatch()));
@@ -66,13 +81,23 @@ public final class DiskWatchVerticle extends BusVerticle {
   private void onTick() {
     // Not periodic: after a pause of the process, a periodic timer fires all missed ticks at once.
     loop.after(tickMs, this::onTick);
+    Map<Optional<String>, List<Call>> calls =
+        runningCalls.get().stream().collect(Collectors.groupingBy(this::directoryOf));
     watches.forEach(
         (directory, watch) -> {
           if (watch.onTick()) {
             probe(disks.get(directory), watch);
           }
+          watch.onCalls(calls.getOrDefault(Optional.of(directory), List.of()));
         });
     maybeAnnounce();
+  }
+
+  /** A log directory may lie inside the data directory. */
+  private Optional<String> directoryOf(Call call) {
+    return watches.keySet().stream()
+        .filter(directory -> Path.of(call.file()).startsWith(Path.of(directory).normalize()))
+        .max(Comparator.comparingInt(String::length));
   }
 
   private void probe(Disk disk, DiskWatch watch) {
@@ -119,6 +144,10 @@ public final class DiskWatchVerticle extends BusVerticle {
         .forEach(
             (directory, health) ->
                 LOG.atLevel(health.isStalled() ? Level.WARN : Level.INFO)
-                    .log("The disk of {} {}", directory, health.predicate()));
+                    .log(
+                        "The disk of {} {}{}",
+                        directory,
+                        health.predicate(),
+                        watches.get(directory).hungFile().map(file -> ", in " + file).orElse("")));
   }
 }

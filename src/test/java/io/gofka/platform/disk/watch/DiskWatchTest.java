@@ -8,6 +8,7 @@ import static io.gofka.common.DiskHealth.SLOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.DiskHealth;
+import io.gofka.platform.disk.FileCalls.Call;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -111,5 +112,40 @@ class DiskWatchTest {
     pass(100, 20);
     pass(20, 4);
     assertEquals(List.of(QUICK, SLOW, HUNG, CRAWLING), states);
+  }
+
+  private void passWithCall(int ticks, long number, long syncedBytes) {
+    for (int i = 0; i < ticks; i++) {
+      pass(1, 0);
+      watch.onCalls(List.of(new Call("segment", 1, number, syncedBytes)));
+    }
+  }
+
+  @Test
+  void diskHangsWhileOneFileHangsAlthoughProbesAreQuick() {
+    passWithCall(15, 1, 0);
+    assertEquals(SLOW, watch.health());
+    passWithCall(1, 1, 0);
+    assertEquals(HUNG, watch.health());
+    passWithCall(100, 1, 0);
+    watch.onCalls(List.of());
+    pass(60, 0);
+    assertEquals(List.of(QUICK, SLOW, HUNG, RECOVERING, QUICK), states);
+  }
+
+  @Test
+  void fileThatIsWrittenAtEveryTickDoesNotHang() {
+    for (int number = 0; number < 100; number++) {
+      passWithCall(1, number, 0);
+    }
+    assertEquals(List.of(QUICK), states);
+  }
+
+  @Test
+  void syncOfAWholeSegmentMayTakeMinutes() {
+    passWithCall(257, 1, 1 << 30);
+    assertEquals(List.of(QUICK), states);
+    passWithCall(15, 1, 1 << 30);
+    assertEquals(HUNG, watch.health());
   }
 }

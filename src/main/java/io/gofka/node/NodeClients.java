@@ -18,7 +18,6 @@ import io.gofka.node.listener.KafkaListeners;
 import io.gofka.node.listener.LeadershipWatchVerticle;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.listener.QuotaVerticle;
-import io.gofka.node.listener.StalledBrokerVerticle;
 import io.gofka.node.login.FirstUserSetup;
 import io.gofka.node.login.ListenerWarnings;
 import io.gofka.node.login.NodePortWarning;
@@ -106,7 +105,6 @@ final class NodeClients {
       Supplier<Future<Void>> beforeOpening) {
     return prepare(brokerId, apis)
         .compose(prepared -> answerDashboards(prepared.handlers(0)).map(prepared))
-        .compose(prepared -> followStalls(prepared).map(prepared))
         .compose(prepared -> beforeOpening.get().map(prepared))
         .compose(
             prepared -> {
@@ -129,16 +127,11 @@ final class NodeClients {
             });
   }
 
-  /** Only in a cluster can another broker take over. */
-  private Future<Void> followStalls(KafkaListeners listeners) {
-    return config.opensNodePort()
-        ? node.stages().control(new StalledBrokerVerticle(node.bus(), listeners.gate()))
-        : Future.succeededFuture();
-  }
-
   /** Sends clients to other brokers if these take over. Called when the broker listens. */
   Future<Void> watchLeaderships() {
-    return node.stages().control(new LeadershipWatchVerticle(node.bus(), ofBroker.gate()));
+    return node.stages()
+        .control(
+            new LeadershipWatchVerticle(node.bus(), config.server().nodeId(), ofBroker.gate()));
   }
 
   /** Warns about open listeners: these of the broker, and the controller's. */

@@ -18,12 +18,12 @@ import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -62,7 +62,8 @@ public final class ConnectionGate {
     /** The one that was silent for longest, if there is any. */
     Future<Optional<Idlest>> idlest();
 
-    void disconnectProducersAndConsumers(String why);
+    /** Called on any loop. */
+    void evict(Eviction eviction);
   }
 
   /**
@@ -71,14 +72,13 @@ public final class ConnectionGate {
    */
   record Idlest(long silentSinceMs, Supplier<Future<Void>> close) {}
 
-  private volatile boolean closesWaiting;
   private final Context context;
   private final ConnectionQuota quota;
   private final ClientQuotas rates;
   private final Map<String, ConnectionPace> paces = new HashMap<>();
   private final Map<Long, Arrival> arrivals = new HashMap<>();
   private final Map<String, Set<Channel>> pausedAcceptors = new HashMap<>();
-  private final Set<Server> servers = new LinkedHashSet<>();
+  private final Set<Server> servers = new CopyOnWriteArraySet<>();
   private final LogLimiter queues = new LogLimiter(LOG);
   private ConnectionLimits limits = ConnectionLimits.NONE;
 
@@ -107,23 +107,14 @@ public final class ConnectionGate {
         });
   }
 
-  /** Closes the connections that have produced or fetched. Their clients then ask for metadata. */
-  public void disconnectProducersAndConsumers(String why) {
-    context.runOnContext(now -> servers.forEach(it -> it.disconnectProducersAndConsumers(why)));
+  /** Sends clients to other brokers. Avoids the gate's loop, which a disk may have blocked. */
+  public void evict(Eviction eviction) {
+    servers.forEach(server -> server.evict(eviction));
   }
 
   /** The id of another connection, unique in the process. */
   static long nextId() {
     return LAST_ID.incrementAndGet();
-  }
-
-  /** Whether the listeners close each connection whose response is late. Called on any loop. */
-  public void closeWaitingConnections(boolean closes) {
-    closesWaiting = closes;
-  }
-
-  boolean closesWaitingConnections() {
-    return closesWaiting;
   }
 
   void open(Server server) {

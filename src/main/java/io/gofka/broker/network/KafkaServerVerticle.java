@@ -73,6 +73,8 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
   /** Connections that are being closed to make room for others; completed when they are gone. */
   private final Map<ClientConnection, Promise<Void>> closedForRoom = new HashMap<>();
 
+  private final LoopSockets sockets = new LoopSockets();
+
   private Optional<TlsHandshakes> handshakes = Optional.empty();
 
   private final LogLimiter closings = new LogLimiter(LOG);
@@ -171,6 +173,7 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     channel.config().setAutoRead(false);
     Connection identity =
         new Connection(ConnectionGate.nextId(), settings.listener(), local, remote);
+    sockets.add(channel);
     arrivals.add(socket);
     socket.closeHandler(
         gone -> {
@@ -297,13 +300,23 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
   }
 
   @Override
-  public void disconnectProducersAndConsumers(String why) {
+  public void evict(Eviction eviction) {
+    boolean stalled = eviction == Eviction.STALLED_DISK;
+    if (stalled && sockets.endIfBlocked()) {
+      return;
+    }
     context.runOnContext(
-        now ->
-            connections.stream()
-                .filter(ClientConnection::carriesRecords)
-                .toList()
-                .forEach(connection -> connection.close(why)));
+        now -> {
+          sockets.onLoopRuns();
+          connections.stream()
+              .filter(it -> it.carriesRecords() || (stalled && isLate(it)))
+              .toList()
+              .forEach(connection -> connection.close(eviction.why()));
+        });
+  }
+
+  private static boolean isLate(ClientConnection connection) {
+    return !connection.idle() && nowMs() - connection.lastActivityMs() > LATE_RESPONSE_MS;
   }
 
   private Future<Void> closeForRoom(ClientConnection idlest) {
@@ -345,12 +358,6 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     }
     for (ClientConnection connection : overdue) {
       connection.close("silent for " + (nowMs - connection.lastActivityMs()) + " ms");
-    }
-    if (gate.closesWaitingConnections()) {
-      connections.stream()
-          .filter(it -> !it.idle() && nowMs - it.lastActivityMs() > LATE_RESPONSE_MS)
-          .toList()
-          .forEach(it -> it.close("its request waits, and the broker's disk is stalled"));
     }
   }
 

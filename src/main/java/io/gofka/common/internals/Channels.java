@@ -4,9 +4,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.nio.AbstractNioChannel;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
 import io.vertx.core.Future;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
 
 /** Netty's channel below a socket of Vert.x. The socket's own methods copy what they read. */
@@ -46,5 +51,18 @@ public final class Channels {
   /** Closes a channel on its event loop, so that no handler can send a last message. */
   public static void closeAbruptly(Channel channel) {
     channel.unsafe().close(channel.voidPromise());
+  }
+
+  /** Ends a connection for the peer, from any thread, while the channel's event loop is blocked. */
+  public static void shutDownOutput(Channel channel) {
+    try {
+      if (channel.unsafe() instanceof AbstractNioChannel.NioUnsafe nio) {
+        ((SocketChannel) nio.ch()).shutdownOutput();
+      } else if (channel instanceof UnixChannel unix && unix.fd() instanceof Socket socket) {
+        socket.shutdown(false, true);
+      }
+    } catch (IOException closed) {
+      // The connection has ended already.
+    }
   }
 }

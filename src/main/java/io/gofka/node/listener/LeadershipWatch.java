@@ -1,6 +1,8 @@
 package io.gofka.node.listener;
 
+import io.gofka.broker.network.Eviction;
 import io.gofka.common.Backoff;
+import io.gofka.common.DiskHealth;
 import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.metadata.image.BrokerLease;
 import java.util.ArrayList;
@@ -12,25 +14,29 @@ import java.util.List;
  *
  * <ul>
  *   <li>They confirm that it still leads: only the controllers are missing, and nothing changes.
+ *   <li>All other brokers refuse connections: they are down, and nothing changes.
  *   <li>They don't answer: they may be down, or may have taken over. The broker goes on serving,
  *       but disconnects producers and consumers at growing intervals. A disconnected client asks
  *       another broker for metadata, and returns unless it finds a later leader.
  *   <li>They know a later leader: the broker also describes itself as fenced.
  * </ul>
  *
+ * <p>A broker that is fenced with a stalled disk knows that it is replaced. It disconnects clients
+ * at each tick, because their requests would wait for the disk.
+ *
  * <p>Confined to one thread, without I/O or clock; {@code nowMs} is monotonic.
  */
 final class LeadershipWatch {
   sealed interface Effect {}
 
-  /** Ask the other brokers, and call {@link #onVerdict} exactly once. */
+  /** Ask the other brokers, and call {@link #onVerdict} or {@link #onOthersDown} exactly once. */
   record Confirm() implements Effect {}
 
   /** The broker is known to be replaced from now on, or no longer. */
   record Replaced(boolean isReplaced) implements Effect {}
 
   /** Close the connections of producers and consumers. */
-  record Disconnect(String why) implements Effect {}
+  record Disconnect(Eviction eviction) implements Effect {}
 
   static final long FIRST_PAUSE_MS = 2_000;
   static final long MAX_PAUSE_MS = 30_000;
@@ -38,6 +44,7 @@ final class LeadershipWatch {
   private final Backoff pauses = Backoff.withoutJitter(FIRST_PAUSE_MS, MAX_PAUSE_MS);
   private BrokerLease lease = BrokerLease.ENDLESS;
   private boolean wasOver;
+  private boolean isStalled;
   private boolean isAsking;
   private boolean isReplaced;
   private long nextDisconnectMs = Long.MIN_VALUE;
@@ -51,8 +58,22 @@ final class LeadershipWatch {
     return judge(Verdict.CONFIRMED, nowMs);
   }
 
+  void onDisk(DiskHealth worst) {
+    isStalled = worst.isStalled();
+  }
+
+  boolean isFencedForItsDisk() {
+    return isStalled && lease.isRefused();
+  }
+
   /** After a pause of the process, a heartbeat has until the second tick to renew the lease. */
   List<Effect> onTick(long nowMs) {
+    if (isFencedForItsDisk()) {
+      wasOver = false; // A pending verdict no longer counts.
+      List<Effect> effects = becomeReplaced(true);
+      effects.add(new Disconnect(Eviction.STALLED_DISK));
+      return effects;
+    }
     boolean asks = wasOver && !isAsking;
     wasOver = lease.isOver(nowMs);
     isAsking |= asks;
@@ -64,22 +85,28 @@ final class LeadershipWatch {
     return wasOver ? judge(verdict, nowMs) : List.of();
   }
 
-  private List<Effect> judge(Verdict verdict, long nowMs) {
+  /** No other broker runs, so clients can find no other leader. */
+  List<Effect> onOthersDown(long nowMs) {
+    return onVerdict(Verdict.CONFIRMED, nowMs);
+  }
+
+  private List<Effect> becomeReplaced(boolean replaced) {
     List<Effect> effects = new ArrayList<>();
-    if (isReplaced != (verdict == Verdict.SUPERSEDED)) {
-      isReplaced = !isReplaced;
-      effects.add(new Replaced(isReplaced));
+    if (isReplaced != replaced) {
+      isReplaced = replaced;
+      effects.add(new Replaced(replaced));
     }
+    return effects;
+  }
+
+  private List<Effect> judge(Verdict verdict, long nowMs) {
+    List<Effect> effects = becomeReplaced(verdict == Verdict.SUPERSEDED);
     if (verdict == Verdict.CONFIRMED) {
       pauses.reset();
       nextDisconnectMs = Long.MIN_VALUE;
     } else if (nowMs >= nextDisconnectMs) {
       nextDisconnectMs = nowMs + pauses.nextMs();
-      effects.add(
-          new Disconnect(
-              isReplaced
-                  ? "other brokers have taken over this broker's partitions"
-                  : "neither the controllers nor the other replicas answer, so the client should look for a new leader"));
+      effects.add(new Disconnect(isReplaced ? Eviction.REPLACED : Eviction.UNCONFIRMED));
     }
     return effects;
   }

@@ -6,6 +6,9 @@ import io.gofka.common.Loggers;
 import io.gofka.log.message.SampleLeaderships;
 import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.command.ProbeNode;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.node.listener.LeadershipWatch.Confirm;
 import io.gofka.node.listener.LeadershipWatch.Disconnect;
@@ -13,6 +16,7 @@ import io.gofka.node.listener.LeadershipWatch.Effect;
 import io.gofka.node.listener.LeadershipWatch.Replaced;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
+import io.gofka.platform.disk.watch.DiskAddresses;
 import io.vertx.core.Future;
 import java.util.List;
 import org.slf4j.Logger;
@@ -23,21 +27,26 @@ public final class LeadershipWatchVerticle extends BusVerticle {
   private static final long TICK_MS = 1_000;
 
   private final LeadershipWatch watch = new LeadershipWatch();
+  private final String nodeId;
   private final ConnectionGate gate;
 
   /**
    * @param gate of the broker's listeners
    */
-  public LeadershipWatchVerticle(Bus bus, ConnectionGate gate) {
+  public LeadershipWatchVerticle(Bus bus, String nodeId, ConnectionGate gate) {
     super(bus);
+    this.nodeId = nodeId;
     this.gate = gate;
   }
 
   @Override
   public Future<?> start() {
     every(TICK_MS, () -> perform(watch.onTick(Clock.SYSTEM.nowMs())));
-    return handlers.listen(
-        ImageAddresses.BROKER_LEASE, lease -> perform(watch.onLease(lease, Clock.SYSTEM.nowMs())));
+    return Future.all(
+        handlers.listen(DiskAddresses.DISK_STATES_CHANGED, disks -> watch.onDisk(disks.worst())),
+        handlers.listen(
+            ImageAddresses.BROKER_LEASE,
+            lease -> perform(watch.onLease(lease, Clock.SYSTEM.nowMs()))));
   }
 
   private void perform(List<Effect> effects) {
@@ -47,13 +56,13 @@ public final class LeadershipWatchVerticle extends BusVerticle {
             .otherwise(Verdict.UNCONFIRMED)
             .onSuccess(this::onVerdict);
       } else if (effect instanceof Replaced replaced) {
-        if (replaced.isReplaced()) {
+        if (replaced.isReplaced() && !watch.isFencedForItsDisk()) {
           LOG.warn(
               "Other brokers have taken over partitions of this broker, which gets no metadata. It sends its clients to them. Check the network between the nodes");
         }
         bus.announce(ImageAddresses.BROKER_REPLACED, replaced.isReplaced());
       } else if (effect instanceof Disconnect disconnect) {
-        gate.disconnectProducersAndConsumers(disconnect.why());
+        gate.evict(disconnect.eviction());
       } else {
         throw new IllegalStateException("unknown effect: " + effect);
       }
@@ -61,8 +70,35 @@ public final class LeadershipWatchVerticle extends BusVerticle {
   }
 
   private void onVerdict(Verdict verdict) {
-    if (!isStopped()) {
-      perform(watch.onVerdict(verdict, Clock.SYSTEM.nowMs()));
-    }
+    Future<Boolean> othersDown =
+        verdict == Verdict.UNCONFIRMED ? areOthersDown() : Future.succeededFuture(false);
+    othersDown.onSuccess(
+        down -> {
+          long nowMs = Clock.SYSTEM.nowMs();
+          if (!isStopped()) {
+            perform(down ? watch.onOthersDown(nowMs) : watch.onVerdict(verdict, nowMs));
+          }
+        });
+  }
+
+  private Future<Boolean> areOthersDown() {
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .compose(
+            image ->
+                Future.all(
+                    image.brokers().values().stream()
+                        .filter(broker -> !broker.nodeId().equals(nodeId))
+                        .map(this::isDown)
+                        .toList()))
+        .map(down -> !down.list().contains(false))
+        .otherwise(false);
+  }
+
+  private Future<Boolean> isDown(BrokerImage broker) {
+    return broker.address().isEmpty()
+        ? Future.succeededFuture(false)
+        : bus.request(
+                CommandAddresses.PROBE_NODE, new ProbeNode(broker.nodeId(), broker.address().get()))
+            .map(result -> result.outcome() == ProbeNode.Outcome.REFUSED);
   }
 }

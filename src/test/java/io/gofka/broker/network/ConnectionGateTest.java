@@ -73,7 +73,7 @@ class ConnectionGateTest {
           }
 
           @Override
-          public void disconnectProducersAndConsumers(String why) {
+          public void evict(Eviction why) {
             throw new AssertionError(why);
           }
         });

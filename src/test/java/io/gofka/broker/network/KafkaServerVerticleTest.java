@@ -23,6 +23,8 @@ import io.gofka.protocol.message.HeartbeatResponse;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.WireClient;
+import io.gofka.system.process.Await;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -43,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +60,7 @@ class KafkaServerVerticleTest {
   private final BlockingQueue<Promise<Reply>> heartbeats = new LinkedBlockingQueue<>();
   private final Queue<Promise<Reply>> everyHeartbeat = new ConcurrentLinkedQueue<>();
   private volatile boolean closing;
+  private volatile Context serverLoop;
   private final Queue<Socket> sockets = new ArrayDeque<>();
   private KafkaServerVerticle server;
   private String deployment;
@@ -82,6 +86,7 @@ class KafkaServerVerticleTest {
     @Override
     public Future<Reply> handle(HeartbeatRequest request, RequestContext context) {
       Promise<Reply> answer = Promise.promise();
+      serverLoop = Vertx.currentContext();
       heartbeats.add(answer);
       everyHeartbeat.add(answer);
       if (closing) {
@@ -375,13 +380,48 @@ class KafkaServerVerticleTest {
     sendHeartbeat(waiting, 1);
     nextHeartbeat();
 
-    gate.closeWaitingConnections(true);
-    assertClosed(waiting);
+    var closed =
+        CompletableFuture.runAsync(() -> assertClosed(waiting), task -> new Thread(task).start());
+    Await.until(
+        "the response is late",
+        () -> {
+          gate.evict(Eviction.STALLED_DISK);
+          awaitTurnOfLoop();
+          return closed.isDone();
+        });
+    closed.join();
 
-    gate.closeWaitingConnections(false);
     sendHeartbeat(idle, 2);
     nextHeartbeat().complete(Reply.of(new HeartbeatResponse()));
     assertEquals(2, readResponse(idle));
+  }
+
+  private void awaitTurnOfLoop() throws Exception {
+    await(Future.<Void>future(turn -> serverLoop.runOnContext(turn::complete)));
+  }
+
+  @Test
+  void stalledBrokerEndsOldAndNewConnectionsWhileItsLoopIsBlocked() throws Exception {
+    start(true);
+    Socket waiting = connect();
+    sendHeartbeat(waiting, 1);
+    nextHeartbeat();
+    var disk = new CompletableFuture<Void>();
+    serverLoop.runOnContext(now -> disk.join());
+    try {
+      gate.evict(Eviction.STALLED_DISK);
+      gate.evict(Eviction.STALLED_DISK);
+      assertClosed(waiting);
+      assertClosed(connect());
+    } finally {
+      disk.complete(null);
+    }
+
+    awaitTurnOfLoop();
+    Socket later = connect();
+    sendHeartbeat(later, 2);
+    nextHeartbeat().complete(Reply.of(new HeartbeatResponse()));
+    assertEquals(2, readResponse(later));
   }
 
   @Test

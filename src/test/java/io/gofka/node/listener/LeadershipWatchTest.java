@@ -3,6 +3,8 @@ package io.gofka.node.listener;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.gofka.broker.network.Eviction;
+import io.gofka.common.DiskHealth;
 import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.node.listener.LeadershipWatch.Confirm;
@@ -66,5 +68,28 @@ class LeadershipWatchTest {
     assertEquals(List.of(), watch.onTick(2_000));
     assertEquals(List.of(), watch.onLease(new BrokerLease(9_000), 2_500));
     assertEquals(List.of(), watch.onVerdict(Verdict.UNCONFIRMED, 3_000));
+  }
+
+  @Test
+  void lastRunningBrokerKeepsItsClientsAndGoesOnAsking() {
+    assertEquals(CONFIRM, watch.onTick(1_000));
+    assertEquals(List.of(), watch.onOthersDown(1_000));
+    assertEquals(List.of(new Disconnect(Eviction.UNCONFIRMED)), check(Verdict.UNCONFIRMED, 2_000));
+  }
+
+  @Test
+  void stalledBrokerDisconnectsAtEachTickOnceItIsFenced() {
+    var disconnect = new Disconnect(Eviction.STALLED_DISK);
+    watch.onDisk(DiskHealth.HUNG);
+    assertEquals(CONFIRM, watch.onTick(1_000));
+
+    watch.onLease(BrokerLease.NONE, 1_500);
+    assertEquals(List.of(new Replaced(true), disconnect), watch.onTick(2_000));
+    assertEquals(List.of(), watch.onVerdict(Verdict.CONFIRMED, 2_500));
+    assertEquals(List.of(disconnect), watch.onTick(3_000));
+
+    watch.onDisk(DiskHealth.RECOVERING);
+    assertEquals(List.of(), watch.onTick(4_000));
+    assertEquals(List.of(new Replaced(false)), check(Verdict.CONFIRMED, 5_000));
   }
 }

@@ -161,7 +161,8 @@ final class GreetingCheck {
         address + " accepts connections, but closes them without an answer.",
         "Check that this is the port of a Kafka listener, and that the broker has started. Behind"
             + " a container's port mapping, the listener must be bound to 0.0.0.0. A broker also"
-            + " closes connections beyond max.connections.per.ip.");
+            + " closes connections beyond max.connections.per.ip, or while its disk is stalled,"
+            + " which its /health/ready tells.");
   }
 
   private void fail(Obstacle obstacle) {

@@ -21,6 +21,7 @@ public enum Need {
   BINDFS(debian("bindfs")),
   CHROMIUM(debian("chromium and chromium-driver")),
   COMPOSE("Docker Compose and make. Run .ci/install"),
+  CONFLUENT_PYTHON(debian("python3-confluent-kafka")),
   FISH(debian("fish")),
   GCC(debian("gcc and libc6-dev")),
   GIT(debian("git")),
@@ -124,6 +125,8 @@ public enum Need {
       case BINDFS -> isOnPath("bindfs");
       case CHROMIUM -> Files.isExecutable(CHROMIUM_PROGRAM) && Files.isExecutable(CHROMIUM_DRIVER);
       case COMPOSE -> Files.isExecutable(COMPOSE_PROGRAM) && isOnPath("make");
+      case CONFLUENT_PYTHON ->
+          Files.isExecutable(Path.of(PYTHON)) && succeeds(PYTHON, "-c", "import confluent_kafka");
       case FISH -> isOnPath("fish");
       case GCC -> isOnPath("gcc");
       case GIT -> isOnPath("git");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.support.WireClient;
@@ -25,6 +26,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.junit.jupiter.api.Test;
@@ -117,6 +122,59 @@ class ReplacedLeaderIT {
       Await.until(
           "it is back",
           () -> metadataOf(replaced).brokers().size() == 3 && leaderKnownTo(replaced) != -1);
+    }
+  }
+
+  @Test
+  @InLongRuns
+  @Needs(Need.CONFLUENT_PYTHON)
+  void librdkafkaLeavesALeaderThatHearsNoOtherNode() throws Exception {
+    try (var network = NetworkNamespaces.create(3);
+        var cluster = Cluster.combined(3, settings("firewall"), GofkaProcess::new, network)) {
+      cluster.start();
+      int leader = cluster.activeController() % 3 + 1;
+      List<Integer> others = List.of(leader % 3 + 1, (leader + 1) % 3 + 1);
+      createOrders(cluster, List.of(leader, others.get(0), others.get(1)));
+      try (var producer = new CountingProducer(cluster.node(leader).bootstrap(), ORDERS.topic())) {
+        producer.awaitWrite();
+
+        long beginNanos = System.nanoTime();
+        others.forEach(other -> network.cut(other, leader));
+
+        producer.awaitWrite();
+        System.out.printf(
+            "Writes go on after %d ms%n", (System.nanoTime() - beginNanos) / 1_000_000);
+        network.healAll();
+        producer.assertAllIsReadOnce(cluster.node(others.get(0)).bootstrap());
+      } finally {
+        network.healAll();
+      }
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void lastRunningBrokerKeepsItsClients() throws Exception {
+    try (var cluster = Cluster.combined(3, settings("survivor"))) {
+      cluster.start();
+      createOrders(cluster, List.of(1, 2, 3));
+      Broker survivor = cluster.node(1);
+      KafkaClients.send(survivor.bootstrap(), ORDERS, List.of("before"));
+      try (var consumer = new WireClient(survivor.bootstrap())) {
+        cluster.node(2).kill();
+        cluster.node(3).kill();
+
+        // This fetch outlasts the broker's lease by several checks of its leadership.
+        var topic =
+            new FetchTopic()
+                .setTopic(ORDERS.topic())
+                .setPartitions(
+                    List.of(new FetchPartition().setFetchOffset(1).setPartitionMaxBytes(1_000)));
+        var fetch =
+            new FetchRequestData().setMinBytes(1).setMaxWaitMs(15_000).setTopics(List.of(topic));
+        var answer = consumer.ask(fetch, 12, FetchResponseData.class);
+        assertEquals(1, answer.responses().get(0).partitions().get(0).highWatermark());
+      }
     }
   }
 }

@@ -138,14 +138,14 @@ class DamageIT {
   }
 
   @Test
-  void rangeWithoutAGoodCopyIsNamedUntilItIsDeleted() throws Exception {
+  void rangeWithoutAGoodCopyIsNamedUntilItIsGivenUp() throws Exception {
     var settings = BrokerSettings.ofCluster("damage-alone", "128m").allowingInLog(FAILED_REPAIR);
     try (Cluster cluster = Cluster.combined(1, settings)) {
       writeAndRestart(cluster, List.of(1));
       Broker node = cluster.node(1);
       damage(node, 45);
       String range = "orders-0 on broker 1, offsets 40 to 49";
-      String remedy = "records delete orders --partition 0 --before 50";
+      String remedy = "scrub orders --give-up";
 
       String scrubbed = gofka(node, 1, "scrub orders");
       assertHas("Damaged: " + range, scrubbed);
@@ -170,6 +170,7 @@ class DamageIT {
       KafkaClients.send(node.bootstrap(), ORDERS, List.of("after"));
 
       gofka(node, 0, remedy + " --yes");
+      assertEquals(VALUES.subList(50, 300), read(node.bootstrap(), 40, 250).subList(0, 250));
       assertHas("No damage is known.", gofka(node, 0, "scrub"));
     }
   }

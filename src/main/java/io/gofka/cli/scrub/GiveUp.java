@@ -71,6 +71,7 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     out.println("No replica has a good copy of:");
     lost.forEach(each -> each.places().forEach(place -> out.println("  " + place)));
     out.println("Giving these offsets up can't be undone. " + consequence());
+    out.println("If 'gofka set-aside' lists a folder of the partition, it may have the records.");
   }
 
   private String consequence() {
@@ -81,7 +82,10 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
           "A transaction that was under way may end as committed in some partitions only.";
       case TopicImage.SHARE_GROUP_STATE ->
           "Share groups may deliver records again, or lose their position.";
-      case TopicImage.SCHEMAS -> "Schemas may be missing, and deleted schemas may be back.";
+      case TopicImage.SCHEMAS ->
+          "Schemas may be missing, and deleted schemas may be back. Running brokers may still know"
+              + " the lost schemas: save these with 'gofka schemas show' before a restart."
+              + " If the registry then refuses changes, run 'gofka schemas take-over'.";
       default ->
           "Consumers will skip them. The other records of their transactions stay,"
               + " and in a compacted topic their keys may get older values.";

@@ -33,7 +33,7 @@ public final class CopyRules {
   }
 
   /** Where the copy may lack tombstones or markers; 0 if it has them all. */
-  private static long expiredEndOffset(long startOffset, Copy copy) {
+  public static long expiredEndOffset(long startOffset, Copy copy) {
     long end = Math.min(copy.source().expiredEndOffset(), copy.endOffset());
     return end > startOffset ? end : 0;
   }

@@ -78,6 +78,10 @@ public final class LogDamage {
     return ranges().isEmpty();
   }
 
+  public boolean existsBefore(long offset) {
+    return !within(log.logStartOffset(), offset).isEmpty();
+  }
+
   private List<OffsetRange> within(long startOffset, long endOffset) {
     List<OffsetRange> found = new ArrayList<>();
     for (OffsetRange range : stored) {
@@ -109,7 +113,7 @@ public final class LogDamage {
     return added;
   }
 
-  private boolean isKnown(OffsetRange range) {
+  public boolean isKnown(OffsetRange range) {
     long start = Math.max(range.startOffset(), log.logStartOffset());
     return stored.stream()
         .anyMatch(each -> each.startOffset() <= start && range.endOffset() <= each.endOffset());
@@ -153,8 +157,8 @@ public final class LogDamage {
   /**
    * Loads what the log knows of its transactions now. For the worker that runs disk tasks in order.
    */
-  public Callable<LostMarkers> lostMarkers() {
-    return LostMarkers.load(log, disk);
+  public Callable<RestoredMarkers> restoredMarkers() {
+    return RestoredMarkers.load(log, disk);
   }
 
   // ---- the scrub

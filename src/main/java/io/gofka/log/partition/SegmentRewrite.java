@@ -1,5 +1,6 @@
 package io.gofka.log.partition;
 
+import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.partition.LogCleaning.Cleaned;
@@ -16,6 +17,7 @@ import io.gofka.log.segment.SegmentScan.Part;
 import io.gofka.log.segment.Span;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
@@ -53,6 +55,7 @@ public final class SegmentRewrite {
   private final CleanedSegment.Target target;
   private final String path;
   private final long nextBaseOffset;
+  private final boolean isCompacted;
   private final AbortedLoad abortedLoad;
   private final DiskFile file;
   private final AwaitedMarkers awaited = new AwaitedMarkers();
@@ -61,6 +64,7 @@ public final class SegmentRewrite {
   private Optional<CleanedSegment> output = Optional.empty();
   private Optional<Indexed> old = Optional.empty();
   private List<AbortedTransaction> aborted = List.of();
+  private boolean knowsAborted;
   // Everything below it is written.
   private long offset;
 
@@ -86,6 +90,7 @@ public final class SegmentRewrite {
             log.config().indexIntervalBytes());
     this.path = segment.path();
     this.nextBaseOffset = log.compaction().nextBaseOffset(LogCompaction.shape(segment));
+    this.isCompacted = log.config().compact() || log.compaction().firstDirtyOffset() > 0;
     this.abortedLoad = abortedLoad;
     this.offset = segment.baseOffset();
     this.file = segment.file().retain();
@@ -108,7 +113,7 @@ public final class SegmentRewrite {
   public Optional<OffsetRange> copyIntact() throws IOException {
     if (output.isEmpty()) {
       old = Optional.of(check.indexed(file));
-      aborted = abortedLoad.load(target.baseOffset());
+      loadAborted();
       beginOutput();
     }
     if (spans.isEmpty() && !isAtEnd()) {
@@ -123,6 +128,15 @@ public final class SegmentRewrite {
     return spans.isEmpty()
         ? Optional.empty()
         : Optional.of(new OffsetRange(offset, spans.element().offsets().endOffset()));
+  }
+
+  private void loadAborted() throws IOException {
+    try {
+      aborted = abortedLoad.load(target.baseOffset());
+      knowsAborted = true;
+    } catch (LogCorruptException | UnreadableException indexAndSegmentAreDamaged) {
+      // Every copy is refused, so that the log is copied again.
+    }
   }
 
   private void add(RecordBatch batch) throws IOException {
@@ -152,7 +166,7 @@ public final class SegmentRewrite {
   public Filled fill(Copy copy, boolean mayDiffer) throws IOException {
     Span span = spans.element();
     Optional<List<RecordBatch>> batches = batchesOf(copy, span);
-    if (batches.isEmpty()) {
+    if (batches.isEmpty() || !knowsAborted) {
       return Filled.REFUSED;
     }
     boolean isSame = isSame(span, copy, batches.get());
@@ -184,8 +198,9 @@ public final class SegmentRewrite {
   }
 
   /**
-   * The index proves the headers. It can't prove the records, since compaction may leave different
-   * records of equal size. But of each damaged batch, either the CRC or the rest is usually intact.
+   * The index proves the headers. In a compacted log it can't prove the records, since compaction
+   * may leave different records of equal size. But of each damaged batch, either the CRC or the
+   * rest is usually intact.
    */
   private boolean isSame(Span span, Copy copy, List<RecordBatch> batches) {
     int length = span.to() - span.from();
@@ -198,6 +213,9 @@ public final class SegmentRewrite {
         || copy.batches().readableBytes() != length
         || hash != span.hashAfter()) {
       return false;
+    }
+    if (!isCompacted) {
+      return true;
     }
     ByteBuf damaged;
     try {
@@ -267,6 +285,9 @@ public final class SegmentRewrite {
 
   /** Makes the new segment durable, and reads it back from the disk. */
   public Indexed complete() throws IOException {
+    if (!knowsAborted) {
+      throw new IOException("the aborted transactions of " + path + " can't be read");
+    }
     CleanedSegment written = output.orElseThrow();
     written.complete(nextBaseOffset, aborted);
     Indexed indexed = written.indexed();

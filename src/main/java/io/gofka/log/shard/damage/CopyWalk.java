@@ -97,7 +97,9 @@ final class CopyWalk {
   }
 
   private void proceed() {
-    offset = Math.max(offset, log.logStartOffset());
+    // A tiered log may start within its first segment. The bucket has the batches before that.
+    long first = Math.max(log.segments().get(0).baseOffset(), log.tier().visibleStartOffset());
+    offset = Math.max(offset, Math.min(first, log.logStartOffset()));
     ranges.removeIf(range -> range.endOffset() <= offset);
     if (lost.size() > GiveUpRecords.MAX_RANGES) {
       fail("More than " + GiveUpRecords.MAX_RANGES + " ranges are lost. Restore a backup.");
@@ -133,7 +135,7 @@ final class CopyWalk {
       } else {
         fail(
             ("A good copy of offset %s of %s may exist, because no usable answer came from %s."
-                    + " Start all replicas; a broker whose disk is lost may start with an empty disk.")
+                    + " Try again when each answers. A broker whose disk is lost can start with an empty disk.")
                 .formatted(offset, partition.id(), CopySources.names(uncertain)));
       }
     }

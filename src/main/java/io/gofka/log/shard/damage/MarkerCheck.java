@@ -54,8 +54,7 @@ final class MarkerCheck {
         baseOffset,
         earlier::onBatch,
         isRead -> {
-          if (isRead
-              && log.damage().ranges().stream().allMatch(it -> it.startOffset() >= baseOffset)) {
+          if (isRead && !log.damage().existsBefore(baseOffset)) {
             earlierEndOffset = baseOffset;
             new Lookahead(copy, passed).start();
           } else {

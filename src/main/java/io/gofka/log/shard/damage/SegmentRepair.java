@@ -265,7 +265,8 @@ final class SegmentRepair {
 
     private void onNoCopy() {
       Optional<Copy> gap = givenUp.flatMap(lost -> lost.replacement(range));
-      if (gap.isEmpty() || !unfitting.isEmpty()) {
+      // The markers are planned for gaps that are left in the order of the log.
+      if (gap.isEmpty() || !unfitting.isEmpty() || hasEarlierDamage()) {
         discard(new Uncopied(range, silent, undamaged, unfitting));
       } else if (isProbe) {
         copyIntact();
@@ -298,10 +299,7 @@ final class SegmentRepair {
     }
 
     private void onCopy(Copy copy) {
-      // The bucket doesn't tell how its records were compacted.
-      boolean isAllowed =
-          !(source == CopySources.BUCKET && isCompacted())
-              && rules.allow(range.startOffset(), copy);
+      boolean isAllowed = mayDiffer(copy);
       if (isProbe) {
         probe(copy, isAllowed);
       } else if (isAllowed && rules.mayLackMarkers(range.startOffset(), copy)) {
@@ -310,6 +308,19 @@ final class SegmentRepair {
       } else {
         fill(this, copy, isAllowed, this::onUnfitting);
       }
+    }
+
+    private boolean mayDiffer(Copy copy) {
+      // The bucket doesn't tell how its records were compacted.
+      boolean isUnknown = source == CopySources.BUCKET && isCompacted();
+      // A lagging follower would drop its log, which may have the only copy of earlier damage.
+      boolean expiresTooEarly =
+          CopyRules.expiredEndOffset(range.startOffset(), copy) > 0 && hasEarlierDamage();
+      return !isUnknown && !expiresTooEarly && rules.allow(range.startOffset(), copy);
+    }
+
+    private boolean hasEarlierDamage() {
+      return log.damage().existsBefore(segment.baseOffset());
     }
 
     private void probe(Copy copy, boolean mayDiffer) {

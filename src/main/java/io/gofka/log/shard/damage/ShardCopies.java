@@ -117,7 +117,7 @@ public final class ShardCopies {
             Source now = source.withDamage(!log.damage().isEmpty());
             reply.accept(
                 damage.stream()
-                    .filter(range -> range.contains(Math.max(start, segment.baseOffset())))
+                    .filter(range -> range.contains(start))
                     .findFirst()
                     .map(range -> Copy.none(range.endOffset(), now))
                     .orElseGet(() -> copyOf(log, start, reading.endOffset, reading.batches, now)));
@@ -164,7 +164,8 @@ public final class ShardCopies {
       this.offsets = offsets;
       this.aborted = aborted;
       this.maxBytes = maxBytes;
-      this.endOffset = offsets.startOffset();
+      // A gap before the segment needs no intact batch.
+      this.endOffset = Math.max(offsets.startOffset(), check.segment().baseOffset());
     }
 
     /** Returns the damage that it has met. */

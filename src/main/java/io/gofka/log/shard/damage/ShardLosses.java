@@ -2,8 +2,8 @@ package io.gofka.log.shard.damage;
 
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.GiveUpRecords.Lost;
-import io.gofka.log.partition.LostMarkers;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.partition.RestoredMarkers;
 import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.shard.damage.SegmentRepair.Parts;
 import io.gofka.log.shard.table.PartitionTable;
@@ -85,12 +85,12 @@ final class ShardLosses {
       parts
           .work()
           .inOrder(
-              log.damage().lostMarkers(),
+              log.damage().restoredMarkers(),
               markers -> read(all, markers),
-              failure -> fail("The aborted transactions can't be read: " + failure + "."));
+              failure -> fail("The state of transactions can't be read: " + failure + "."));
     }
 
-    private void read(OffsetRange all, LostMarkers markers) {
+    private void read(OffsetRange all, RestoredMarkers markers) {
       if (!table.isReadable(partition)) {
         preparations.remove(partition);
         return;
@@ -108,10 +108,12 @@ final class ShardLosses {
       walk.get().start(List.of(all));
     }
 
-    private void onRead(List<OffsetRange> lost, LostMarkers markers) {
+    private void onRead(List<OffsetRange> lost, RestoredMarkers markers) {
       var placed = markers.place(lost, partition.visibleStartOffset());
       if (!request.confirms(lost)) {
         fail(UNCONFIRMED);
+      } else if (!lost.stream().allMatch(log.damage()::isKnown)) {
+        fail("Some of the offsets were repaired meanwhile. Run the command again.");
       } else if (placed.isEmpty()) {
         fail("The lost offsets have no room for the missing transaction markers.");
       } else {

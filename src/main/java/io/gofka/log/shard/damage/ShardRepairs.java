@@ -313,7 +313,7 @@ final class ShardRepairs {
         + "."
         + sentence(" No answer came from %s.", uncopied.silent())
         + sentence(
-            " Compaction or an election has changed them on %s. The replica is copied again once"
+            " The copy from %s doesn't fit this log, as after compaction or an election. The replica is copied again once"
                 + " an undamaged replica can lead, and min.insync.replicas other replicas are in sync.",
             uncopied.unfitting());
   }

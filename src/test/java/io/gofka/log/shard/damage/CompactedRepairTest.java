@@ -11,6 +11,7 @@ import io.gofka.log.KeyValues;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.partition.Cleanings;
+import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
@@ -202,8 +203,7 @@ class CompactedRepairTest {
     damageAndRepair(2, tombstone);
 
     String problem = shards.report(2).damage().get(0).problem().orElseThrow();
-    assertTrue(
-        problem.contains("has changed them on broker 1. The replica is copied again"), problem);
+    assertTrue(problem.contains("The copy from broker 1 doesn't fit this log"), problem);
   }
 
   @Test
@@ -317,6 +317,48 @@ class CompactedRepairTest {
     assertSameTable();
     assertTrue(KeyValues.of(shards.batches(2)).values().containsKey("committed"));
     assertFalse(hasRecordAt(2, lost));
+  }
+
+  @Test
+  void gapBeforeADamagedSegmentIsNotLost() throws IOException {
+    stop();
+    start(1);
+    keep();
+    keep();
+    long replaced = put("key", "old");
+    long lost = keep();
+    put("key", "new");
+    finishSegment();
+    finishSegment();
+    assertTrue(compact(1));
+    assertEquals(replaced, shards.log(1).segments().get(0).endOffset());
+    shards.flip(1, lost, IN_RECORDS);
+    shards.scrub(1);
+
+    shards.giveUp(List.of(new OffsetRange(lost, lost + 1)));
+    shards.cluster.advance(2_000);
+
+    shards.assertRepaired();
+  }
+
+  /** A lagging follower would have to drop its log, which may have the only copy of that damage. */
+  @Test
+  void noTombstoneExpiresByARepairBehindEarlierDamage() {
+    long first = keep();
+    finishSegment();
+    long second = keep();
+    delete("gone");
+    finishSegment();
+    compactUntilTombstonesExpire(2);
+    assertTrue(compact(1));
+    shards.flip(1, first, IN_RECORDS);
+    shards.flip(2, first, IN_RECORDS);
+    shards.makeUnreadable(1, second);
+
+    shards.scrub(1);
+    shards.cluster.advance(2_000);
+
+    assertFalse(hasExpired(1));
   }
 
   @Test

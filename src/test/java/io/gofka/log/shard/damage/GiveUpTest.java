@@ -4,8 +4,10 @@ import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.log.Batches;
 import io.gofka.log.KeyValues;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.ScrubLogs;
 import io.gofka.log.segment.AbortedTransaction;
@@ -13,7 +15,6 @@ import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.TieredShards;
 import io.gofka.protocol.record.EndTxnMarker;
-import io.gofka.protocol.record.EndTxnMarker.Type;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.Seeds;
 import io.netty.buffer.Unpooled;
@@ -30,6 +31,8 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Segments have 12 batches here, and an index entry for every fourth batch. */
 class GiveUpTest {
@@ -155,6 +158,60 @@ class GiveUpTest {
     assertEquals(List.of(), missing(1));
   }
 
+  /** The restored marker would take offset 1, which is in the same segment as offset 5 only. */
+  @ParameterizedTest
+  @ValueSource(ints = {5, 20})
+  void nothingIsGivenUpIfThePlaceOfARestoredMarkerComesBack(int markerOffset) throws IOException {
+    shards = new RottingShards(1, Map.of());
+    shards.putInTransaction(7, "key");
+    shards.append(markerOffset - 1);
+    shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.flip(1, 1, IN_RECORDS);
+    shards.flip(1, markerOffset, IN_RECORDS);
+    shards.scrub(1);
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+
+    shards.broker(1).disk().removeRot();
+    shards.flip(1, markerOffset, IN_RECORDS);
+    shards.cluster.advance(5_000);
+
+    assertEquals(List.of(new OffsetRange(markerOffset, markerOffset + 1)), scrubAndGiveUp());
+    shards.assertRepaired();
+    assertTrue(shards.batches(1).get(markerOffset).isControl());
+  }
+
+  @Test
+  void restoredMarkerStillFencesItsProducer() throws IOException {
+    shards = new RottingShards(1, Map.of());
+    shards.putInTransaction(7, "key");
+    shards.append(
+        Batches.marker(EndTxnMarker.Type.ABORT, 7, 4, 0, ManualShardHost.NOW),
+        AppendRecords.Origin.MARKER);
+    shards.flip(1, 0, RecordBatch.MAGIC_AT);
+
+    scrubAndGiveUp();
+
+    assertEquals(4, shards.batches(1).get(0).producerEpoch());
+  }
+
+  @Test
+  void replicaThatHasCopiedAGapIsRepairedAsUsual() throws IOException {
+    shards = new RottingShards(2, Map.of("min.insync.replicas", "1"));
+    shards.isolate(2);
+    shards.cluster.lead("t", 1, 2, 1);
+    shards.append(RECORDS);
+    shards.age();
+    shards.flip(1, 17, IN_RECORDS);
+    shards.connect();
+    scrubAndGiveUp();
+
+    shards.makeUnreadable(2, 5);
+    shards.scrub(2);
+    shards.cluster.advance(2_000);
+
+    shards.assertRepaired();
+  }
+
   @Test
   void powerFailureAtAnyStepLosesNoOtherRecord() throws IOException {
     boolean hasDied = true;
@@ -184,7 +241,7 @@ class GiveUpTest {
     tiered.raiseStart(0);
     tiered.produceInTransaction(7, 0);
     tiered.log(1).rollEarly(ManualShardHost.NOW);
-    tiered.end(7, Type.COMMIT);
+    tiered.end(7, EndTxnMarker.Type.COMMIT);
     tiered.upload(1);
     tiered.cluster.advance(20_000);
     assertEquals(List.of(1L, 2L), tiered.local(1));
@@ -200,7 +257,8 @@ class GiveUpTest {
     tiered.cluster.advance(5_000);
 
     var restored = new RecordBatch(Unpooled.wrappedBuffer(broker.bytes(tiered.id)), 0);
-    assertEquals(Optional.of(new EndTxnMarker(Type.COMMIT, 0)), EndTxnMarker.in(restored));
+    assertEquals(
+        Optional.of(new EndTxnMarker(EndTxnMarker.Type.COMMIT, 0)), EndTxnMarker.in(restored));
     tiered.cluster.stop();
   }
 
@@ -228,7 +286,8 @@ class GiveUpTest {
       expected.undecided().removeIf(isLost);
       assertEquals(expected, KeyValues.of(shards.batches(1)));
       // The repair of a segment with gaps waits for open transactions.
-      LongStream.range(0, MAX_PRODUCERS).forEach(producerId -> shards.end(producerId, Type.ABORT));
+      LongStream.range(0, MAX_PRODUCERS)
+          .forEach(producerId -> shards.end(producerId, EndTxnMarker.Type.ABORT));
       expected.undecided().clear();
       shards.scrub(2);
       shards.cluster.advance(5_000);
@@ -248,7 +307,8 @@ class GiveUpTest {
       if (random.nextInt(5) < 3) {
         shards.putInTransaction(producerId, String.valueOf(offset));
       } else {
-        shards.end(producerId, random.nextBoolean() ? Type.COMMIT : Type.ABORT);
+        shards.end(
+            producerId, random.nextBoolean() ? EndTxnMarker.Type.COMMIT : EndTxnMarker.Type.ABORT);
       }
     }
   }
@@ -281,7 +341,7 @@ class GiveUpTest {
               .findFirst()
               .orElseThrow();
       assertEquals(aborted.lastOffset(), marker.baseOffset());
-      assertEquals(Type.ABORT, EndTxnMarker.in(marker).orElseThrow().type());
+      assertEquals(EndTxnMarker.Type.ABORT, EndTxnMarker.in(marker).orElseThrow().type());
     }
   }
 }

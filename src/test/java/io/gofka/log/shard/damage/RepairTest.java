@@ -14,6 +14,7 @@ import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.TieredShards;
 import io.gofka.log.shard.damage.RottingShards.Consumed;
+import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -287,6 +288,33 @@ class RepairTest {
     assertAllIsRight();
     assertEquals(
         List.of("KEPT UNREPAIRED 0-10"), DivergingShards.setAside(shards.broker(1).disk()));
+  }
+
+  @Test
+  void replicaIsCopiedAgainIfItsAbortedTransactionsCannotBeRead() throws IOException {
+    shards = new RottingShards(3, Map.of());
+    shards.putInTransaction(7, "key");
+    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
+    shards.append(RECORDS);
+    written = shards.broker(1).bytes(shards.id);
+    shards.isolate(2);
+    shards.broker(2).restart();
+    shards.cluster.lead("t", 1, 2, 1, 3);
+    shards.broker(2).disk().delete(LogFiles.index(shards.log(2).folder(), 0));
+    shards.flip(2, marker, IN_RECORDS);
+    shards.connect();
+    shards.scrub(2);
+
+    for (int i = 0; i < 16; i++) {
+      shards.cluster.advance(ShardRepairs.COPY_AGAIN_MS / 5);
+    }
+
+    shards.cluster.lead("t", 1, 3, 1, 3); // As the controller does for an offline replica.
+    shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
+
+    assertAllIsRight();
+    assertEquals(
+        List.of("KEPT UNREPAIRED 0-42"), DivergingShards.setAside(shards.broker(2).disk()));
   }
 
   // ---- the bucket

@@ -9,7 +9,6 @@ import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.OffsetRange;
 import io.gofka.platform.disk.Disk;
 import io.gofka.protocol.record.EndTxnMarker;
-import io.gofka.protocol.record.EndTxnMarker.Type;
 import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
@@ -34,18 +33,22 @@ import java.util.stream.LongStream;
  * new commit marker unless an intact commit marker follows before their producer's next transaction
  * that isn't committed.
  */
-public final class LostMarkers {
+public final class RestoredMarkers {
   // By producer: the last offset of each aborted or open transaction, by its first offset.
   private final Map<Long, NavigableMap<Long, Long>> uncommitted = new HashMap<>();
   // By offset: the abort markers that weren't seen yet.
   private final NavigableMap<Long, Marker> aborts = new TreeMap<>();
   // By producer: the last committed records that have no marker yet.
   private final Map<Long, Unended> unended = new TreeMap<>();
+  // By producer that the log still knows: its last epoch, and where its last intact batch is.
+  private final Map<Long, Short> lastEpochs = new HashMap<>();
+  private final Map<Long, Long> lastOffsets = new HashMap<>();
   private final List<Need> needs = new ArrayList<>();
 
   /** What a marker's batch consists of. */
-  public record Marker(Type type, long producerId, short producerEpoch, long timestampMs) {
-    private static Marker after(RecordBatch batch, Type type) {
+  public record Marker(
+      EndTxnMarker.Type type, long producerId, short producerEpoch, long timestampMs) {
+    private static Marker after(RecordBatch batch, EndTxnMarker.Type type) {
       return new Marker(type, batch.producerId(), batch.producerEpoch(), batch.maxTimestamp());
     }
   }
@@ -59,13 +62,18 @@ public final class LostMarkers {
    * @param atStart the producers before the first batch
    * @param atEnd the producers after the last batch
    */
-  LostMarkers(
+  RestoredMarkers(
       List<AbortedTransaction> aborted, List<ActiveProducer> atStart, List<ActiveProducer> atEnd) {
     for (AbortedTransaction each : aborted) {
       addUncommitted(each.producerId(), each.firstOffset(), each.lastOffset());
       aborts.put(
           each.lastOffset(),
-          new Marker(Type.ABORT, each.producerId(), (short) 0, RecordBatch.NO_TIMESTAMP));
+          new Marker(
+              EndTxnMarker.Type.ABORT, each.producerId(), (short) 0, RecordBatch.NO_TIMESTAMP));
+    }
+    for (ActiveProducer each : atEnd) {
+      lastEpochs.put(each.producerId(), each.epoch());
+      lastOffsets.put(each.producerId(), -1L);
     }
     for (ActiveProducer each : inTransaction(atEnd)) {
       addUncommitted(each.producerId(), each.transactionFirstOffset(), Long.MAX_VALUE);
@@ -74,7 +82,8 @@ public final class LostMarkers {
       long firstOffset = each.transactionFirstOffset();
       if (uncommittedEnd(each.producerId(), firstOffset).isEmpty()) {
         var commit =
-            new Marker(Type.COMMIT, each.producerId(), each.epoch(), each.lastTimestampMs());
+            new Marker(
+                EndTxnMarker.Type.COMMIT, each.producerId(), each.epoch(), each.lastTimestampMs());
         unended.put(each.producerId(), new Unended(commit, firstOffset + 1));
       }
     }
@@ -112,6 +121,7 @@ public final class LostMarkers {
       return;
     }
     long offset = batch.baseOffset();
+    lastOffsets.replace(batch.producerId(), offset);
     Unended before = unended.remove(batch.producerId());
     if (before != null && (nextUncommitted(before) <= offset || !mayContinueCommit(batch))) {
       need(before, offset);
@@ -121,17 +131,21 @@ public final class LostMarkers {
     } else if (batch.isTransactional()) {
       uncommittedEnd(batch.producerId(), offset)
           .ifPresentOrElse(
-              markerOffset -> aborts.replace(markerOffset, Marker.after(batch, Type.ABORT)),
+              markerOffset ->
+                  aborts.replace(markerOffset, Marker.after(batch, EndTxnMarker.Type.ABORT)),
               () ->
                   unended.put(
                       batch.producerId(),
-                      new Unended(Marker.after(batch, Type.COMMIT), batch.nextOffset())));
+                      new Unended(
+                          Marker.after(batch, EndTxnMarker.Type.COMMIT), batch.nextOffset())));
     }
   }
 
   private static boolean mayContinueCommit(RecordBatch batch) {
     return batch.isControl()
-        ? EndTxnMarker.in(batch).filter(marker -> marker.type() == Type.COMMIT).isPresent()
+        ? EndTxnMarker.in(batch)
+            .filter(marker -> marker.type() == EndTxnMarker.Type.COMMIT)
+            .isPresent()
         : batch.isTransactional();
   }
 
@@ -162,7 +176,16 @@ public final class LostMarkers {
         return Optional.empty();
       }
     }
+    placed.replaceAll(this::withLastEpoch);
     return Optional.of(placed);
+  }
+
+  /** A producer's last batch tells a new replica which epochs are fenced. */
+  private Marker withLastEpoch(long offset, Marker marker) {
+    long id = marker.producerId;
+    return offset > lastOffsets.getOrDefault(id, Long.MAX_VALUE)
+        ? new Marker(marker.type, id, lastEpochs.get(id), marker.timestampMs)
+        : marker;
   }
 
   private static LongStream offsetsFor(Need need, List<OffsetRange> lost) {
@@ -174,14 +197,14 @@ public final class LostMarkers {
                     Math.min(need.endOffset, range.endOffset())));
   }
 
-  /** See {@link LogDamage#lostMarkers}. */
-  static Callable<LostMarkers> load(PartitionLog log, Disk disk) {
+  /** See {@link LogDamage#restoredMarkers}. */
+  static Callable<RestoredMarkers> load(PartitionLog log, Disk disk) {
     var aborted = new AbortedLoad(disk, log, log.segments());
     List<ActiveProducer> atEnd = log.producers().describe();
-    long start = log.logStartOffset();
+    long start = log.segments().get(0).baseOffset();
     boolean continuesBucket = log.tier().visibleStartOffset() < start;
     return () ->
-        new LostMarkers(
+        new RestoredMarkers(
             aborted.load().values().stream().flatMap(List::stream).toList(),
             continuesBucket ? producersAt(start, log, disk) : List.of(),
             atEnd);
@@ -195,6 +218,6 @@ public final class LostMarkers {
         .flatMap(file -> Stamp.fromBinary(log.partition(), name, file))
         .flatMap(content -> ProducerState.decode(content, Long.MAX_VALUE, new ProducerMemory(0)))
         .map(ProducerState::describe)
-        .orElse(List.of());
+        .orElseThrow(() -> new IOException(name + " is missing or damaged"));
   }
 }

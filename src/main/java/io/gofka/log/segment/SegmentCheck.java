@@ -5,7 +5,10 @@ import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.SegmentScan.Part;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +23,8 @@ import java.util.Optional;
 public final class SegmentCheck {
   /** A failed read can take seconds, so a run ends early after so many. */
   private static final int MAX_FAILED_READS = 8;
+
+  private static final int MAX_CORRECTED_BYTES = 2 << 20;
 
   private final TopicIdPartition partition;
   private final Segment segment;
@@ -106,6 +111,29 @@ public final class SegmentCheck {
       spans.addAll(run(file, SegmentScan.around(indexed(file), at, summary.sizeBytes())));
     }
     return spans;
+  }
+
+  /** The batches between two index entries, on the heap. */
+  public record Corrected(List<RecordBatch> batches, long endOffset) {}
+
+  /** The batches around a damaged offset, if a {@link HeaderCorrection} restores them. */
+  public Optional<Corrected> correct(DiskFile file, long offset) throws IOException {
+    Indexed indexed = indexed(file);
+    int position = indexed.index().positionForOffset(offset - segment.baseOffset());
+    Span span = span(indexed, SegmentScan.around(indexed, position, position + 1), false);
+    if (span.to() - span.from() > MAX_CORRECTED_BYTES) {
+      return Optional.empty();
+    }
+    byte[] bytes = new byte[span.to() - span.from()];
+    try {
+      file.read(ByteBuffer.wrap(bytes), span.from());
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+    return Optional.of(
+            new HeaderCorrection(Unpooled.wrappedBuffer(bytes), span, summary.lastEpoch()).run())
+        .filter(batches -> !batches.isEmpty())
+        .map(batches -> new Corrected(batches, span.offsets().endOffset()));
   }
 
   private boolean isIntact(DiskFile file, Indexed indexed, Part part) {

@@ -117,7 +117,7 @@ public final class ShardCopies {
             Source now = source.withDamage(!log.damage().isEmpty());
             reply.accept(
                 damage.stream()
-                    .filter(range -> range.contains(start))
+                    .filter(range -> reading.endOffset <= start && range.contains(start))
                     .findFirst()
                     .map(range -> Copy.none(range.endOffset(), now))
                     .orElseGet(() -> copyOf(log, start, reading.endOffset, reading.batches, now)));
@@ -180,9 +180,16 @@ public final class ShardCopies {
         if (first.isPresent()) {
           endOffset = Math.min(offsets.endOffset(), first.get().offsets().endOffset());
           first.get().read(file, check.segment().path(), this::add);
+        } else {
+          check.correct(file, offsets.startOffset()).ifPresent(this::add);
         }
         return Span.damageOf(spans);
       }
+    }
+
+    private void add(SegmentCheck.Corrected corrected) {
+      endOffset = Math.min(offsets.endOffset(), corrected.endOffset());
+      corrected.batches().forEach(this::add);
     }
 
     private void add(RecordBatch batch) {

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
  */
 class CompactedRepairTest {
   private static final long RETENTION_MS = 10_000;
-  private static final int HEADER = RecordBatch.MAGIC_AT;
 
   private RottingShards shards;
   private int fillers;
@@ -106,7 +105,7 @@ class CompactedRepairTest {
   }
 
   private void damageAndRepair(int broker, long offset) {
-    shards.flip(broker, offset, HEADER);
+    shards.ruinHeader(broker, offset);
     shards.scrub(broker);
     assertEquals(1, shards.damage(broker).size());
     shards.cluster.advance(2_000);
@@ -146,8 +145,8 @@ class CompactedRepairTest {
     put("other", "new");
     finishSegment();
     assertTrue(compact(1));
-    shards.flip(1, first, HEADER);
-    shards.flip(2, second, HEADER);
+    shards.ruinHeader(1, first);
+    shards.ruinHeader(2, second);
     shards.scrub(1);
     shards.scrub(2);
 
@@ -250,7 +249,7 @@ class CompactedRepairTest {
     shards.end(7, EndTxnMarker.Type.COMMIT);
     compactOneRoundAhead("key");
 
-    shards.flip(2, first, HEADER);
+    shards.ruinHeader(2, first);
     shards.makeUnreadable(1, second);
     shards.scrub(1);
     shards.scrub(2);

@@ -79,7 +79,7 @@ class GiveUpTest {
   @Test
   void onlyOffsetsThatNoReplicaHasAreGivenUp() throws IOException {
     start(3);
-    shards.flip(1, 16, RecordBatch.MAGIC_AT); // Costs the leader offsets 16 to 19.
+    shards.ruinHeader(1, 16); // Costs the leader offsets 16 to 19.
     shards.flip(1, 22, IN_RECORDS);
 
     assertEquals(OFFSET_17, scrubAndGiveUp());
@@ -187,7 +187,7 @@ class GiveUpTest {
     shards.append(
         Batches.marker(EndTxnMarker.Type.ABORT, 7, 4, 0, ManualShardHost.NOW),
         AppendRecords.Origin.MARKER);
-    shards.flip(1, 0, RecordBatch.MAGIC_AT);
+    shards.ruinHeader(1, 0);
 
     scrubAndGiveUp();
 
@@ -319,8 +319,10 @@ class GiveUpTest {
     for (long offset : random.longs(random.nextInt(1, 12), 0, RECORDS).distinct().toArray()) {
       int spared = random.nextInt(6);
       for (int broker : List.of(1, 2)) {
-        if (broker != spared) {
-          shards.flip(broker, offset, random.nextInt(3) == 0 ? RecordBatch.MAGIC_AT : IN_RECORDS);
+        if (broker != spared && random.nextInt(3) == 0) {
+          shards.ruinHeader(broker, offset);
+        } else if (broker != spared) {
+          shards.flip(broker, offset, IN_RECORDS);
         }
       }
       if (spared != 1 && spared != 2) {

@@ -127,6 +127,22 @@ class RepairTest {
   }
 
   @Test
+  void flippedBitsInTheHeadersOfNeighbouringBatchesAreRepaired() throws IOException {
+    start(2);
+    for (int bit = 0; bit < RecordBatch.BASE_TIMESTAMP_AT * Byte.SIZE; bit++) {
+      for (int broker : List.of(1, 2)) {
+        shards.flipBit(broker, 16 + (bit + broker) % 4, bit / Byte.SIZE, bit % Byte.SIZE);
+      }
+
+      shards.scrub(1);
+      shards.scrub(2);
+      shards.cluster.advance(200);
+
+      assertAllIsRight();
+    }
+  }
+
+  @Test
   void repairWaitsForTheOnlyGoodCopyAndLetsOtherSegmentsGoFirst() throws IOException {
     start(3);
     shards.isolate(3);
@@ -235,13 +251,13 @@ class RepairTest {
   // ---- truncation
 
   /** Broker 1 has four records of its own behind offset 6, in the same segment. */
-  private void divergeAndFlip(long offset, int byteOfBatch) throws IOException {
+  private void divergeAnd(Runnable damage) throws IOException {
     shards = new RottingShards(3, Map.of());
     shards.append(6);
     written = shards.broker(1).bytes(shards.id);
     shards.isolate(1);
     shards.append(4);
-    shards.flip(1, offset, byteOfBatch);
+    damage.run();
     shards.cluster.lead("t", 2, 2, 2, 3);
     shards.cluster.advance(100);
     shards.append(1);
@@ -269,7 +285,7 @@ class RepairTest {
 
   @Test
   void divergedReplicaIsRepairedAndThenTruncated() throws IOException {
-    divergeAndFlip(1, IN_RECORDS);
+    divergeAnd(() -> shards.flip(1, 1, IN_RECORDS));
     shards.cluster.advance(5_000);
     assertAllIsRight();
     assertEquals(1, shards.report(1).counts().repairedRanges());
@@ -277,7 +293,8 @@ class RepairTest {
 
   @Test
   void replicaIsCopiedAgainIfNoCopyFits() throws IOException {
-    divergeAndFlip(5, RecordBatch.MAGIC_AT); // Costs offsets 4 to 7, which no other replica has.
+    // Costs offsets 4 to 7, which no other replica has.
+    divergeAnd(() -> shards.ruinHeader(1, 5));
     shards.cluster.advance(10_000);
     assertEquals(List.of("4-8"), shards.damage(1));
 
@@ -327,7 +344,7 @@ class RepairTest {
     var broker = tiered.cluster.broker(1);
     byte[] before = broker.bytes(tiered.id);
     Segment segment = tiered.log(1).segments().get(0);
-    broker.disk().flip(segment.path(), RecordBatch.MAGIC_AT, 0);
+    broker.disk().makeUnreadable(segment.path(), RecordBatch.MAGIC_AT);
     tiered.cluster.advance(20_000);
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, tiered.read(1, 0).error());
 

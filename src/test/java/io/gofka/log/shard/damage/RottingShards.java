@@ -148,7 +148,19 @@ final class RottingShards {
   }
 
   void flip(int broker, long offset, int byteOfBatch) {
-    broker(broker).disk().flip(segment(broker, offset).path(), at(broker, offset) + byteOfBatch, 0);
+    flipBit(broker, offset, byteOfBatch, 0);
+  }
+
+  /** Costs the batches between two index entries, which only another replica can repair. */
+  void ruinHeader(int broker, long offset) {
+    flip(broker, offset, RecordBatch.MAGIC_AT);
+    flip(broker, offset, RecordBatch.PARTITION_LEADER_EPOCH_AT);
+  }
+
+  void flipBit(int broker, long offset, int byteOfBatch, int bit) {
+    broker(broker)
+        .disk()
+        .flip(segment(broker, offset).path(), at(broker, offset) + byteOfBatch, bit);
   }
 
   void makeUnreadable(int broker, long offset) {

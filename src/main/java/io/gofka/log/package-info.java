@@ -70,8 +70,10 @@
  *           replaces: see below</td></tr>
  *   <tr><td>{@code <offset>.missing}</td>
  *       <td>empty; the log has gone on without the segments before that offset</td></tr>
+ *   <tr><td>{@code unreported-cut}</td>
+ *       <td>empty; recovery has cut off damage, and the start has not reported the loss yet</td></tr>
  *   <tr><td>{@code *.damaged}</td>
- *       <td>segments that recovery could not use, and the bytes of records that were given up, kept for a manual inspection</td></tr>
+ *       <td>segments and tails that recovery could not use, and the bytes of records that were given up, kept for a manual inspection</td></tr>
  * </table>
  *
  * <p>Next to the folders, {@code replication-offset-checkpoint} has the high watermarks of a few

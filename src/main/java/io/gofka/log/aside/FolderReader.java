@@ -218,7 +218,7 @@ final class FolderReader {
   private boolean hasRecords(String file) {
     OptionalLong cleaned = LogFiles.offset(file, LogFiles.SEGMENT + LogFiles.CLEANED);
     return LogFiles.offset(file, LogFiles.SEGMENT).isPresent()
-        || file.endsWith(LogFiles.SEGMENT + LogFiles.DAMAGED)
+        || (file.contains(LogFiles.SEGMENT) && file.endsWith(LogFiles.DAMAGED))
         || (cleaned.isPresent()
             && names.contains(LogFiles.name(cleaned.getAsLong(), LogFiles.SWAP)));
   }

@@ -26,6 +26,9 @@ public final class LogFiles {
   /** The damaged bytes of records that were given up, from the offset in the name. */
   public static final String LOST = ".lost" + DAMAGED;
 
+  /** An empty file: recovery has cut off damage, and the controller may not know of the loss. */
+  public static final String UNREPORTED_CUT = "unreported-cut";
+
   public static final String CLEANED = ".cleaned";
   public static final String SWAP = ".swap";
   public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";

@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
@@ -43,7 +44,7 @@ final class InvalidTail {
     return mayBeHeader(header) && header.sizeInBytes() > end - from && !reachesCrc(header.crc());
   }
 
-  /** Then the batch is complete, and only its length is damaged. */
+  /** Then the batch is complete, and only a field before its CRC is damaged. */
   private boolean reachesCrc(long expected) throws IOException {
     var crc = new CRC32C();
     for (long at = from + RecordBatch.ATTRIBUTES_AT; at < end; at += CHUNK_BYTES) {
@@ -58,9 +59,9 @@ final class InvalidTail {
     return false;
   }
 
-  /** Whether a complete batch seems to follow the damage. */
-  boolean hasLaterBatch() throws IOException {
-    for (long at = from + 1; at < end; at += CHUNK_BYTES) {
+  /** Whether a batch seems to be complete, even if it is damaged. Not for an unfinished write. */
+  boolean hasCompleteBatch() throws IOException {
+    for (long at = from; at < end; at += CHUNK_BYTES) {
       ByteBuf chunk = read(at, CHUNK_BYTES + RecordBatch.HEADER_BYTES);
       for (int i = 0; i + RecordBatch.HEADER_BYTES <= chunk.writerIndex(); i++) {
         var header = new RecordBatch(chunk, i);
@@ -69,7 +70,7 @@ final class InvalidTail {
         }
       }
     }
-    return false;
+    return reachesCrc(new RecordBatch(read(from, RecordBatch.HEADER_BYTES), 0).crc());
   }
 
   private boolean mayBeHeader(RecordBatch header) {
@@ -79,8 +80,11 @@ final class InvalidTail {
         && header.baseOffset() - offset <= Integer.MAX_VALUE;
   }
 
-  /** Copies the bytes into a durable file of their own, and returns its path. */
-  String keep(Disk disk, String folder) throws IOException {
+  /**
+   * Copies the bytes into a durable file of their own, and returns its path. Empty on a full disk:
+   * a log that stays closed could not free any space.
+   */
+  Optional<String> keep(Disk disk, String folder) throws IOException {
     // With the size in its name, a second attempt replaces the copy, and another tail doesn't.
     String path = LogFiles.segment(folder, offset) + "." + (end - from) + LogFiles.DAMAGED;
     try (DiskFile copy = disk.open(path)) {
@@ -89,9 +93,16 @@ final class InvalidTail {
         copy.write(chunk, 0, chunk.writerIndex(), at - from);
       }
       copy.sync();
+    } catch (IOException failure) {
+      boolean lacksRoom = disk.refusesWrites(end - from);
+      disk.delete(path);
+      if (lacksRoom) {
+        return Optional.empty();
+      }
+      throw failure;
     }
     disk.syncFolder(folder);
-    return path;
+    return Optional.of(path);
   }
 
   private ByteBuf read(long position, int maxBytes) throws IOException {

@@ -23,7 +23,8 @@ import java.util.Optional;
  * </ol>
  *
  * <p>A log with a short tail behind its recovery point stores only its synced offset. Reading that
- * tail at the next start costs less than writing and reading an index, a snapshot and the epochs.
+ * tail at the next start costs less than writing and reading an index, a snapshot and the epochs. A
+ * damaged log always gets its index: recovery refuses a log whose synced tail is damaged.
  */
 public final class LogClosing {
   private final PartitionLog log;
@@ -54,9 +55,11 @@ public final class LogClosing {
     return log;
   }
 
-  /** False for a short tail that an earlier sync or stop has made durable. */
+  /** False for the short tail of an undamaged log that an earlier sync or stop has made durable. */
   public boolean hasWork() {
-    return !keepsRecoveryPoint || log.durability().storedSyncedOffset() < log.logEndOffset();
+    return !keepsRecoveryPoint
+        || !log.damage().isEmpty()
+        || log.durability().storedSyncedOffset() < log.logEndOffset();
   }
 
   /** The tasks to be run before the folders are synced. */
@@ -79,7 +82,7 @@ public final class LogClosing {
 
   /** The last task of the log. */
   public Optional<DiskTask> finish() throws IOException {
-    if (!end.equals(currentEnd())) {
+    if (!end.equals(currentEnd()) || (keepsRecoveryPoint && !log.damage().isEmpty())) {
       return log.close();
     }
     if (keepsRecoveryPoint) {

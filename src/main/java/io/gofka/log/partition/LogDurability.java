@@ -25,10 +25,12 @@ public final class LogDurability {
   private final SegmentList segments;
   private final SyncedOffsetFile syncedOffset;
   private final boolean hasCutDamage;
+  private final boolean hasUnreportedCut;
   private LogConfig config;
   private long flushedOffset;
   // What recovery has read from the page cache: it has to be written again before a sync counts.
   private Optional<TailRewrite> unproven;
+  private Optional<TailRewrite.Damage> tailDamage = Optional.empty();
   // Removed from the log, but part of it again after a power failure now.
   private final List<Segment> leaving = new ArrayList<>(0);
 
@@ -54,11 +56,24 @@ public final class LogDurability {
                         new SegmentCheck(partition, segments.last(), config.indexIntervalBytes()),
                         tail));
     this.hasCutDamage = recovered.hasCutDamage();
+    this.hasUnreportedCut = recovered.hasUnreportedCut();
   }
 
   /** Whether recovery has cut off bytes that only a power failure or a faulty disk can explain. */
   public boolean hasCutDamage() {
     return hasCutDamage;
+  }
+
+  /** The same, but also for an earlier start that ended before it had reported the loss. */
+  public boolean hasUnreportedCut() {
+    return hasUnreportedCut;
+  }
+
+  /** The damage that the {@link TailRewrite} has met; returned only once. */
+  public Optional<TailRewrite.Damage> takeTailDamage() {
+    Optional<TailRewrite.Damage> taken = tailDamage;
+    tailDamage = Optional.empty();
+    return taken;
   }
 
   void updateConfig(LogConfig changed) {
@@ -87,7 +102,7 @@ public final class LogDurability {
 
               @Override
               public void done() {
-                unproven = Optional.empty();
+                onTailRewritten();
               }
             });
   }
@@ -178,9 +193,14 @@ public final class LogDurability {
     return found;
   }
 
+  private void onTailRewritten() {
+    unproven.ifPresent(tail -> tailDamage = tail.damage());
+    unproven = Optional.empty();
+  }
+
   private void onSynced(long upTo) {
     flushedOffset = Math.max(flushedOffset, upTo);
-    unproven = Optional.empty();
+    onTailRewritten();
     leaving.removeIf(each -> each.endOffset() <= flushedOffset);
   }
 }

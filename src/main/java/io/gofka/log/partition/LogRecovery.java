@@ -235,6 +235,7 @@ public final class LogRecovery {
         synced,
         proven.unproven(),
         found.hasCutDamage(),
+        found.hasCutDamage() || names.contains(LogFiles.UNREPORTED_CUT),
         epochs,
         snapshot.state(),
         snapshots,

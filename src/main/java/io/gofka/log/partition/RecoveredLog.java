@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param syncedOffset according to the {@link SyncedOffsetFile}
  * @param unproven the part of the last segment that has to be written again before a sync counts
  * @param hasCutDamage see {@link LogDurability#hasCutDamage}
+ * @param hasUnreportedCut see {@link LogDurability#hasUnreportedCut}
  */
 record RecoveredLog(
     List<Segment> segments,
@@ -25,6 +26,7 @@ record RecoveredLog(
     long syncedOffset,
     Optional<SegmentTail> unproven,
     boolean hasCutDamage,
+    boolean hasUnreportedCut,
     LeaderEpochs epochs,
     ProducerState producers,
     LogSnapshots snapshots,
@@ -45,6 +47,7 @@ record RecoveredLog(
         0,
         0,
         Optional.empty(),
+        false,
         false,
         epochs,
         producers,

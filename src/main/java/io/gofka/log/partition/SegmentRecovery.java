@@ -432,15 +432,18 @@ final class SegmentRecovery {
 
   private void prepareCut(InvalidTail tail, Segment segment, long bytes) throws IOException {
     hasCutDamage = !tail.isUnfinishedWrite();
-    if (hasCutDamage && tail.hasLaterBatch()) {
-      String kept = tail.keep(disk, folder);
+    if (hasCutDamage) {
+      noteCut();
+    }
+    if (hasCutDamage && tail.hasCompleteBatch()) {
+      Optional<String> kept = tail.keep(disk, folder);
       LOG.error(
-          "{}: a power failure or the disk has damaged {} at offset {}, which was not synced. The log ends there, and its last {} bytes are kept as {}",
+          "{}: a power failure or the disk has damaged {} at offset {}, which was not synced. The log ends there, and its last {} bytes are {}",
           partition,
           segment.path(),
           segment.endOffset(),
           bytes,
-          kept);
+          kept.map(path -> "kept as " + path).orElse("deleted: the disk has no room for a copy"));
     } else {
       LOG.warn(
           "{}: removed an incomplete write of {} bytes from the end of {}, at offset {}",
@@ -448,6 +451,17 @@ final class SegmentRecovery {
           bytes,
           segment.path(),
           segment.endOffset());
+    }
+  }
+
+  /** Needs no sync: after a power failure, no election relies on unsynced records. */
+  private void noteCut() throws IOException {
+    try {
+      disk.open(LogFiles.in(folder, LogFiles.UNREPORTED_CUT)).release();
+    } catch (IOException failure) {
+      if (!disk.refusesWrites(1)) {
+        throw failure;
+      }
     }
   }
 

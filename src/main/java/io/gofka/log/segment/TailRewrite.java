@@ -4,6 +4,8 @@ import io.gofka.log.disk.LogCorruptException;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.UnreadableException;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes the end of a log again that recovery has read, before its first sync: an earlier process
@@ -17,11 +19,20 @@ public final class TailRewrite {
   private final SegmentCheck check;
   private final SegmentTail tail;
   private boolean isRewritten;
+  private volatile Optional<Damage> damage = Optional.empty();
+
+  /** What the disk has damaged since the recovery. */
+  public record Damage(Segment segment, List<OffsetRange> ranges) {}
 
   public TailRewrite(SegmentCheck check, SegmentTail tail) {
     this.segment = check.segment();
     this.check = check;
     this.tail = tail;
+  }
+
+  /** On any thread. */
+  public Optional<Damage> damage() {
+    return damage;
   }
 
   /** A repair has written the tail again and synced it. */
@@ -44,10 +55,12 @@ public final class TailRewrite {
     isRewritten = true;
   }
 
-  /** A read or a scrub finds the other batches. Their repair waits for this sync. */
+  /** The repair of the other batches waits for this sync. */
   private void rewriteIntactBatches(DiskFile file) throws IOException {
     long durableOffset = Math.max(tail.durableOffset(), tail.nextOffset());
-    for (Span span : check.runFrom(file, tail.from())) {
+    List<Span> spans = check.runFrom(file, tail.from());
+    damage = Optional.of(new Damage(segment, Span.damageOf(spans)));
+    for (Span span : spans) {
       if (span.isIntact()) {
         new SegmentTail(
                 span.from(),

@@ -255,6 +255,8 @@ class FolderReaderTest {
     assertEquals(List.of("a"), read());
     write(LogFiles.name(10, LogFiles.SEGMENT + LogFiles.DAMAGED), new byte[1]);
     assertEquals(List.of("a", DAMAGE), read());
+    write(LogFiles.name(10, LogFiles.SEGMENT + ".1" + LogFiles.DAMAGED), new byte[1]);
+    assertEquals(List.of("a", DAMAGE, DAMAGE), read());
   }
 
   @Test

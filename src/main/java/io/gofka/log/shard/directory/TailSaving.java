@@ -98,7 +98,7 @@ public final class TailSaving {
   }
 
   private void onFailure(Throwable failure) {
-    failures.onFailure(partition, failure);
+    failures.onFailure(partition, failure, note.reason());
     // Only the last sync may have failed. The log still has the records.
     folders.remove(directory, copy.name(), 1);
     giveUp();

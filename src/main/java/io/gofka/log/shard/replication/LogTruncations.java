@@ -197,7 +197,7 @@ public final class LogTruncations {
                   saved)
               .start();
         },
-        failure -> fail(partition, failure, done));
+        failure -> fail(partition, failure, reason, done));
   }
 
   private void empty(
@@ -214,7 +214,7 @@ public final class LogTruncations {
     try {
       log.syncBefore(log.logEndOffset());
     } catch (IOException failure) {
-      fail(partition, failure, done);
+      fail(partition, failure, reason.get(), done);
       return;
     }
     SetAsideNote note = note(partition, log.logStartOffset(), reason.get());
@@ -262,11 +262,12 @@ public final class LogTruncations {
   }
 
   /** The disk has failed before the log was changed. */
-  private void fail(ShardPartition partition, Throwable failure, Consumer<Boolean> done) {
+  private void fail(
+      ShardPartition partition, Throwable failure, SetAsideReason reason, Consumer<Boolean> done) {
     if (failure instanceof DamagedRangesException damage) {
       failures.onDamage(partition, damage.segment(), damage.ranges());
     } else {
-      failures.onFailure(partition, failure);
+      failures.onFailure(partition, failure, reason);
     }
     goOn(partition, done, false);
   }
@@ -303,7 +304,7 @@ public final class LogTruncations {
         },
         failure -> {
           if (failure instanceof DamagedRangesException) {
-            fail(partition, failure, done);
+            fail(partition, failure, SetAsideReason.DAMAGED, done);
             return;
           }
           partition.held(false);

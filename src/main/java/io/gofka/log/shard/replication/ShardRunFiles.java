@@ -4,6 +4,7 @@ import io.gofka.common.Counts;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.WarningInterval;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
@@ -23,6 +24,7 @@ import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +62,12 @@ public final class ShardRunFiles {
 
   /** Logs that go on syncing against their settings, until no file says SYNCED. */
   private final Set<ShardPartition> revoked = new LinkedHashSet<>();
+
+  /** A {@link LogFiles#UNREPORTED_CUT}. */
+  private record CutFile(LogDirectory directory, String path) {}
+
+  /** Deleted once the losses are reported. */
+  private final List<CutFile> cutFiles = new ArrayList<>(0);
 
   /** Empty until the losses are reported, and on a single node. */
   private Optional<BrokerRun> run = Optional.empty();
@@ -109,6 +117,9 @@ public final class ShardRunFiles {
       return;
     }
     if (self.isEmpty()) {
+      if (!cutFiles.isEmpty()) {
+        writeInOrder(Map.of(), stored -> {}); // No controller takes a report.
+      }
       started.run();
       return;
     }
@@ -177,7 +188,7 @@ public final class ShardRunFiles {
             log.logEndOffset(),
             partition.log().lastBatchEpoch(),
             watermarks.storedAtStart(partition),
-            partition.log().durability().hasCutDamage());
+            partition.log().durability().hasUnreportedCut());
     Verdict verdict =
         check.judge(
             partition.id(),
@@ -190,6 +201,11 @@ public final class ShardRunFiles {
   }
 
   public void onOpened(ShardPartition partition) {
+    PartitionLog log = partition.log();
+    if (log.durability().hasUnreportedCut()) {
+      cutFiles.add(
+          new CutFile(partition.directory(), LogFiles.in(log.folder(), LogFiles.UNREPORTED_CUT)));
+    }
     if (unopened.remove(partition.id()) || partition.config().syncsEachRecord()) {
       storeSoon();
     }
@@ -270,7 +286,32 @@ public final class ShardRunFiles {
     if (changed.isEmpty()) {
       ended.accept(Map.of());
     } else {
-      work.inOrder(() -> write(changed), ended, failure -> ended.accept(Map.of()));
+      writeInOrder(changed, ended);
+    }
+  }
+
+  private void writeInOrder(Map<String, RunFile> files, Consumer<Map<String, RunFile>> ended) {
+    List<CutFile> reported = List.copyOf(cutFiles);
+    cutFiles.clear();
+    work.inOrder(
+        () -> {
+          reported.forEach(ShardRunFiles::delete);
+          return write(files);
+        },
+        ended,
+        failure -> ended.accept(Map.of()));
+  }
+
+  /** On the worker thread. */
+  private static void delete(CutFile file) {
+    try {
+      file.directory().disk().delete(file.path());
+    } catch (IOException failure) {
+      LOG.warn(
+          "{}: failed to delete {}, so elections may distrust the replica after a crash: {}",
+          file.directory().name(),
+          file.path(),
+          failure.toString());
     }
   }
 

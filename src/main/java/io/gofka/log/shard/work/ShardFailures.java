@@ -1,6 +1,7 @@
 package io.gofka.log.shard.work;
 
 import io.gofka.common.Loggers;
+import io.gofka.log.aside.SetAsideFolder.Kind;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.SyncFailedException;
@@ -8,6 +9,7 @@ import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.segment.TailRewrite;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.UnreadableException;
@@ -63,8 +65,14 @@ public final class ShardFailures {
    * LogCorruptException} the partition goes offline, and is copied again.
    */
   public void onFailure(ShardPartition partition, Throwable failure) {
+    onFailure(partition, failure, SetAsideReason.DAMAGED);
+  }
+
+  /** The same while records are set aside. If they must be kept, a damaged log is kept instead. */
+  public void onFailure(ShardPartition partition, Throwable failure, SetAsideReason reason) {
     if (failure instanceof LogCorruptException || isUnreadableFollower(partition, failure)) {
-      onTooDamaged(partition, failure);
+      onTooDamaged(
+          partition, failure, reason.kind() == Kind.KEPT ? reason : SetAsideReason.DAMAGED);
       return;
     }
     if (failure instanceof SyncFailedException) {
@@ -110,6 +118,29 @@ public final class ShardFailures {
     }
   }
 
+  /** A successful sync may have met damage. */
+  void onDiskTasksDone(ShardPartition partition) {
+    PartitionLog log = partition.log();
+    log.durability()
+        .takeTailDamage()
+        .filter(damage -> log.reader().contains(damage.segment()))
+        .ifPresent(damage -> onTailDamage(partition, damage));
+  }
+
+  private void onTailDamage(ShardPartition partition, TailRewrite.Damage damage) {
+    onDamage(partition, damage.segment(), damage.ranges());
+    // A stopping shard ignores findings, but the closing of the log depends on this damage.
+    List<OffsetRange> added = partition.log().damage().add(damage.ranges());
+    if (!added.isEmpty()) {
+      LOG.warn(
+          "{}: the disk has damaged {} in {}/{}. The repair begins after the next start",
+          partition.id(),
+          added.get(0),
+          partition.directoryName(),
+          damage.segment().path());
+    }
+  }
+
   /** The partition's log was read from its folder: at the start, after a truncation or a move. */
   public void onOpened(ShardPartition partition) {
     if (!partition.log().damage().isEmpty()) {
@@ -139,7 +170,7 @@ public final class ShardFailures {
       onBug(partition, failure);
     } else if (failure instanceof LogCorruptException
         || (partition.state() == LogState.UNOPENED && isUnreadableFollower(partition, failure))) {
-      onTooDamaged(partition, failure);
+      onTooDamaged(partition, failure, SetAsideReason.DAMAGED);
     } else if (partition.state() == LogState.OPENING) {
       becomeUnopened(partition, failure);
       listener.onUnopened(partition);
@@ -153,10 +184,10 @@ public final class ShardFailures {
         && !partition.leads();
   }
 
-  private void onTooDamaged(ShardPartition partition, Throwable failure) {
+  private void onTooDamaged(ShardPartition partition, Throwable failure, SetAsideReason reason) {
     if (partition.state().canBecome(LogState.OFFLINE)) {
       takeOffline(partition, failure.getMessage(), Optional.empty());
-      listener.onDamaged(partition, SetAsideReason.DAMAGED);
+      listener.onDamaged(partition, reason);
     }
   }
 
@@ -181,7 +212,7 @@ public final class ShardFailures {
   /** The log was truncated, or moved to another directory, but could not be reopened afterwards. */
   public void onReopenFailed(ShardPartition partition, Throwable failure) {
     if (failure instanceof LogCorruptException || isUnreadableFollower(partition, failure)) {
-      onTooDamaged(partition, failure);
+      onTooDamaged(partition, failure, SetAsideReason.DAMAGED);
       return;
     }
     if (partition.isGone() || partition.isDown()) {

@@ -162,6 +162,7 @@ public final class ShardWork {
       queue.failed();
       run.failed().accept(result.failure().get());
     } else {
+      failures.onDiskTasksDone(partition);
       runDiskTasks(partition); // Completed tasks may have led to new ones.
       if (run.repair() && !queue.isRunning()) {
         run(partition, run);

@@ -8,9 +8,11 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogWithTrailingGap;
+import io.gofka.log.partition.PartitionMetadata;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.report.RunFile;
 import io.gofka.log.report.RunFile.State;
@@ -92,6 +94,29 @@ class ShardRunFilesTest {
   }
 
   @Test
+  void cutDamageCountsAsALossUntilAStartHasReportedIt() throws IOException {
+    String folder = LogDirectory.folderOf(ORDERS);
+    disk.createFolder(folder);
+    disk.put(LogFiles.in(folder, LogFiles.PARTITION_METADATA), PartitionMetadata.encode(ORDERS));
+    disk.put(LogFiles.segment(folder, 0), new byte[100]);
+    killAndStartInIsr();
+    assertTrue(sent.remove().report().losses().get(0).lost());
+
+    killAndStartInIsr();
+    assertFalse(started);
+    assertTrue(answer().losses().get(0).lost());
+
+    killAndStartInIsr();
+    assertTrue(sent.isEmpty());
+  }
+
+  private void killAndStartInIsr() throws IOException {
+    host.forgetWork();
+    disk.kill();
+    start(state(List.of(2, 1), List.of(), 1));
+  }
+
+  @Test
   void stopIsNoted() throws IOException {
     start();
     answer();
@@ -166,6 +191,10 @@ class ShardRunFilesTest {
   }
 
   private void start() throws IOException {
+    start(state(List.of(), List.of(1), 1));
+  }
+
+  private void start(PartitionImage state) throws IOException {
     image =
         Images.apply(
             Images.cluster(2),
@@ -174,7 +203,7 @@ class ShardRunFilesTest {
                 .fenced(true)
                 .lastServedId(Uuids.ZERO),
             new TopicRecord().topicId(ORDERS.topicId()).name("orders"),
-            ToRecord.partition(ORDERS.topicId(), 0, state(List.of(), List.of(1), 1)));
+            ToRecord.partition(ORDERS.topicId(), 0, state));
     host.serveAtOnce(
         ReplicaAddresses.REPLICA_REPORT,
         (report, answer, failure) -> sent.add(new Sent(report, answer, failure)));

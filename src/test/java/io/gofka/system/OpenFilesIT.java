@@ -131,6 +131,23 @@ class OpenFilesIT {
   }
 
   @InLongRuns
+  @Test
+  void nodeWritesToMorePartitionsThanItMayOpenFiles() throws Exception {
+    int partitions = 1_200;
+    try (var cluster = oneNode(BrokerSettings.ofCluster("many-files", "256m"))) {
+      cluster.start();
+      try (Admin admin = KafkaClients.admin(cluster.bootstrap());
+          var client = new WireClient(cluster.bootstrap())) {
+        KafkaClients.createTopic(admin, "wide", partitions, Map.of());
+        for (int i = 0; i < 2 * partitions; i++) {
+          var partition = new TopicPartition("wide", i % partitions);
+          assertEquals(Errors.NONE, produce(client, partition, Compression.NONE));
+        }
+      }
+    }
+  }
+
+  @InLongRuns
   @Needs(Need.KCAT)
   @ParameterizedTest
   @ValueSource(strings = {"zstd", "snappy"})

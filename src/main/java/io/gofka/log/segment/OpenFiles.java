@@ -1,5 +1,6 @@
 package io.gofka.log.segment;
 
+import io.gofka.common.FileDescriptors;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -34,7 +35,8 @@ public final class OpenFiles {
 
   /** The share of one of {@code shards} shards. */
   public static OpenFiles ofShard(int shards) {
-    return new OpenFiles(Math.max(1, MAX_PER_NODE / shards));
+    int perNode = Math.min(MAX_PER_NODE, FileDescriptors.ofProcess().limit() / 2);
+    return new OpenFiles(Math.max(1, perNode / shards));
   }
 
   /** The segment has opened its file, which is not counted here yet. */

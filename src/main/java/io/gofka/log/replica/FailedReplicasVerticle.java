@@ -59,6 +59,7 @@ public final class FailedReplicasVerticle extends ImageVerticle {
   public Future<?> start() {
     return followMetadata()
         .compose(known -> handlers.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable))
+        .compose(listening -> handlers.listen(ReplicaAddresses.REPLICA_HANDS_OVER, this::handOver))
         .compose(listening -> handlers.serve(ReplicaAddresses.REPLICA_REPORT, this::forward));
   }
 
@@ -89,22 +90,22 @@ public final class FailedReplicasVerticle extends ImageVerticle {
     }
   }
 
+  private Optional<BrokerImage> self() {
+    return image().broker(brokerId).filter(broker -> broker.incarnationId().equals(incarnationId));
+  }
+
+  /** The shard repeats the announcement for as long as it leads. */
+  private void handOver(TopicIdPartition partition) {
+    self().ifPresent(self -> tell(self, List.of(partition)));
+  }
+
   private void maybeTell() {
-    Optional<BrokerImage> self =
-        image().broker(brokerId).filter(broker -> broker.incarnationId().equals(incarnationId));
+    Optional<BrokerImage> self = self();
     if (pausing || unusable.isEmpty() || self.isEmpty()) {
       return;
     }
-    List<ReplicasFailedCommandPartition> replicas =
-        unusable.values().stream()
-            .flatMap(List::stream)
-            .filter(this::othersMayLead)
-            .map(
-                partition ->
-                    new ReplicasFailedCommandPartition()
-                        .topicId(partition.topicId())
-                        .partition(partition.partition()))
-            .toList();
+    List<TopicIdPartition> replicas =
+        unusable.values().stream().flatMap(List::stream).filter(this::othersMayLead).toList();
     if (replicas.isEmpty()) {
       return;
     }
@@ -119,12 +120,24 @@ public final class FailedReplicasVerticle extends ImageVerticle {
         "Broker {} reports {} failed replicas to the controller: their disk has failed",
         brokerId,
         replicas.size());
+    tell(self.get(), replicas);
+  }
+
+  private void tell(BrokerImage self, List<TopicIdPartition> partitions) {
+    List<ReplicasFailedCommandPartition> replicas =
+        partitions.stream()
+            .map(
+                partition ->
+                    new ReplicasFailedCommandPartition()
+                        .topicId(partition.topicId())
+                        .partition(partition.partition()))
+            .toList();
     ForwardingVerticle.ask(
             bus,
             Commands.REPLICAS_FAILED,
             new ReplicasFailedCommand()
                 .brokerId(brokerId)
-                .brokerEpoch(self.get().epoch())
+                .brokerEpoch(self.epoch())
                 .partitions(replicas),
             Principal.ANONYMOUS)
         .onFailure(

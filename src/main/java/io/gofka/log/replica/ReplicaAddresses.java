@@ -1,6 +1,7 @@
 package io.gofka.log.replica;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.SampleLeaderships;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
@@ -84,6 +85,13 @@ public final class ReplicaAddresses {
    */
   public static final Announcement<ReplicasUnusable> REPLICAS_UNUSABLE =
       new Announcement<>("replica.unusable");
+
+  /**
+   * This broker leads the partition with damage that it can't repair, and another replica should
+   * lead. The replica leaves the ISR for that, and joins it again as a follower.
+   */
+  public static final Announcement<TopicIdPartition> REPLICA_HANDS_OVER =
+      new Announcement<>("replica.hands-over");
 
   /**
    * Sends losses and logs to the active controller, in the name of this process. Answered by

@@ -32,10 +32,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -159,12 +161,17 @@ public class ManualShardHost implements Loop {
     handler.handle(message, answered, failed);
   }
 
+  /** The partitions whose leadership the shard wants to hand over. */
+  public final Set<TopicIdPartition> handedOver = new HashSet<>();
+
   @Override
   public <T> void announce(Announcement<T> announcement, T event) {
     if (event instanceof LogDirState.Changed changed) {
       directories = changed.directories();
     } else if (event instanceof ReplicasUnusable replicas) {
       unusable = replicas.partitions();
+    } else if (event instanceof TopicIdPartition partition) {
+      handedOver.add(partition);
     } else {
       brokenDirectories = Optional.of(((LogDirState.AllBroken) event).why());
     }

@@ -5,6 +5,7 @@ import io.gofka.common.Loggers;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.DescribeDamage.Counts;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.damage.SegmentRepair.Failed;
@@ -279,32 +280,34 @@ final class ShardRepairs {
   }
 
   private void maybeCopyAgain(ShardPartition partition, PartitionLog log, Uncopied uncopied) {
-    if (parts.holds().mayHold(partition)
-        && partition.log() == log
-        && !partition.appends().isWriting()
-        && isReplaceable(partition, uncopied.undamaged())) {
-      parts
-          .failures()
-          .onBeyondRepair(
-              partition, "no copy of " + uncopied.range() + " fits, so the log is copied again");
+    if (!parts.holds().mayHold(partition)
+        || partition.log() != log
+        || partition.appends().isWriting()) {
+      return;
     }
-  }
-
-  /** Whether writes go on without this replica, under a leader that knows of no damage. */
-  private boolean isReplaceable(ShardPartition partition, Set<Integer> undamaged) {
     PartitionImage state = partition.image();
+    // In the order in which they would take over from a leader.
     List<Integer> others =
         state.replicas().stream()
             .filter(id -> id != table.brokerId() && state.isr().contains(id))
             .toList();
-    if (others.isEmpty()
-        || !state.hasLeader()
-        || (others.size() < state.isr().size()
-            && others.size() < partition.config().minInsyncReplicas())) {
-      return false;
+    Set<Integer> undamaged = uncopied.undamaged();
+    boolean writesGoOn =
+        others.size() == state.isr().size()
+            || others.size() >= partition.config().minInsyncReplicas();
+    // A damaged successor hands over in its turn.
+    boolean hasSource =
+        others.stream()
+            .anyMatch(id -> undamaged.contains(id) && (partition.leads() || id == state.leader()));
+    if (hasSource && writesGoOn) {
+      parts
+          .failures()
+          .onBeyondRepair(
+              partition, "no copy of " + uncopied.range() + " fits, so the log is copied again");
+    } else if (hasSource && partition.leads() && undamaged.contains(others.get(0))) {
+      LOG.info("{}: hands over to broker {}, which has no damage", partition.id(), others.get(0));
+      loop.announce(ReplicaAddresses.REPLICA_HANDS_OVER, partition.id());
     }
-    // The first of the other in-sync replicas takes over from a leader.
-    return undamaged.contains(partition.leads() ? others.get(0) : state.leader());
   }
 
   private static String problemOf(Uncopied uncopied) {
@@ -314,7 +317,7 @@ final class ShardRepairs {
         + sentence(" No answer came from %s.", uncopied.silent())
         + sentence(
             " The copy from %s doesn't fit this log, as after compaction or an election. The replica is copied again once"
-                + " an undamaged replica can lead, and min.insync.replicas other replicas are in sync.",
+                + " min.insync.replicas other replicas are in sync, and one of them is undamaged.",
             uncopied.unfitting());
   }
 

@@ -10,8 +10,9 @@
  *   <li>{@link ShardRepairs} starts a {@link SegmentRepair}, which writes the segment anew. It gets
  *       the damaged batches from the {@link CopySources}: the {@link ShardCopies} of other
  *       replicas, or the bucket. A damaged replica gives its intact batches too.
- *   <li>A repair that finds no usable copy is tried again for as long as the damage exists. If the
- *       leader has no damage, the replica is set aside after a while, and copied again.
+ *   <li>A repair that finds no usable copy is tried again for as long as the damage exists. If
+ *       another in-sync replica has no damage, the replica is set aside after a while, and copied
+ *       again. A leader that the ISR needs only hands over.
  *   <li>If no source has a good copy, an operator can give the offsets up: see {@link ShardLosses}.
  * </ol>
  */

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -358,6 +359,21 @@ class CompactedRepairTest {
     shards.cluster.advance(2_000);
 
     assertFalse(hasExpired(1));
+  }
+
+  @Test
+  void leaderWithoutAFittingCopyHandsOverAndKeepsItsLog() {
+    put("key", "old");
+    finishSegment();
+    long tombstone = delete("key");
+    finishSegment();
+    compactUntilTombstonesExpire(2);
+
+    damageAndRepair(1, tombstone);
+    shards.cluster.advance(ShardRepairs.COPY_AGAIN_MS + ShardRepairs.MAX_PAUSE_MS);
+
+    assertEquals(Set.of(shards.id), shards.broker(1).host().handedOver);
+    assertEquals(1, shards.damage(1).size());
   }
 
   @Test

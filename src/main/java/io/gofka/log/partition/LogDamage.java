@@ -33,6 +33,7 @@ public final class LogDamage {
   private List<OffsetRange> stored = List.of();
   private long scrubbedAtMs;
   private long scrubOffset;
+  private volatile boolean hasDamagedDerivedFile;
 
   LogDamage(PartitionLog log, Disk disk) {
     this.log = log;
@@ -159,6 +160,15 @@ public final class LogDamage {
    */
   public Callable<RestoredMarkers> restoredMarkers() {
     return RestoredMarkers.load(log, disk);
+  }
+
+  /** A {@link TruncationCheck} has found that an opening would read the whole log; any thread. */
+  void onDamagedDerivedFile() {
+    hasDamagedDerivedFile = true;
+  }
+
+  boolean hasDamagedDerivedFile() {
+    return hasDamagedDerivedFile;
   }
 
   // ---- the scrub

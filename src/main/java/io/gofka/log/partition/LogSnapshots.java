@@ -100,7 +100,8 @@ final class LogSnapshots {
     return knownComplete.contains(offset);
   }
 
-  private boolean readsAsComplete(long offset) {
+  /** Changes no state, so a worker may call it. */
+  boolean readsAsComplete(long offset) {
     String name = LogFiles.name(offset, LogFiles.PRODUCERS);
     try {
       return disk.readStart(LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)

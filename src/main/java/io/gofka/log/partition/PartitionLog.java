@@ -443,6 +443,10 @@ public final class PartitionLog {
     retention.deleteBefore(offset);
   }
 
+  Disk disk() {
+    return disk;
+  }
+
   LogSnapshots snapshots() {
     return snapshots;
   }
@@ -671,8 +675,16 @@ public final class PartitionLog {
    * Issues the disk tasks that sync everything written so far, and write the files that make a
    * recovery of it unnecessary.
    */
-  void proveUpToNow() throws IOException {
+  public void proveUpToNow() throws IOException {
     tasks.add(proof());
+  }
+
+  /**
+   * When the first record behind the recovery point was appended (monotonic). The largest value if
+   * there is none, and the smallest if all are from before the log was opened.
+   */
+  public long unprovenSinceMs() {
+    return recoveryPoint.unprovenSinceMs(active());
   }
 
   private DiskTask proof() throws IOException {

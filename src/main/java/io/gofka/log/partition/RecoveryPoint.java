@@ -28,6 +28,7 @@ import java.util.Optional;
  *   <li>after {@link #INTERVAL_BYTES}, if they were appended over at least {@link #WRITTEN_BACK_MS}
  *       or the log has become idle;
  *   <li>after {@link #MAX_BYTES} in any case;
+ *   <li>after about an hour, see {@code ShardTidying};
  *   <li>when records are durable in a segment that has no index yet.
  * </ul>
  *
@@ -141,6 +142,14 @@ final class RecoveryPoint {
   boolean isLeftBehind(Segment active, long sinceMs) {
     boolean idle = !appended || lastAppendMs - sinceMs < 0;
     return idle && unprovenBytes(active) >= thresholds.intervalBytes();
+  }
+
+  /** See {@link PartitionLog#unprovenSinceMs}. */
+  long unprovenSinceMs(Segment active) {
+    if (unprovenBytes(active) == 0) {
+      return Long.MAX_VALUE;
+    }
+    return appended ? firstAppendMs : Long.MIN_VALUE;
   }
 
   private int unprovenBytes(Segment active) {

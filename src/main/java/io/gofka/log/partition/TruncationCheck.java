@@ -1,6 +1,10 @@
 package io.gofka.log.partition;
 
+import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.disk.Stamp;
+import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
@@ -8,6 +12,7 @@ import io.gofka.log.segment.Span;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Verifies the records that a truncation keeps and reads again: the segment that it cuts, and the
@@ -15,43 +20,41 @@ import java.util.List;
  * log is open. The log's owner creates the check, and a worker runs it.
  */
 public final class TruncationCheck {
+  private final PartitionLog log;
   private final long offset;
   private final long logStartOffset;
+  private final long snapshotOffset;
+  private final long fromOffset;
   private final List<SegmentCheck> checks;
-  private final boolean hasKnownDamage;
 
   public TruncationCheck(PartitionLog log, long offset) {
+    this.log = log;
     this.offset = offset;
     this.logStartOffset = log.logStartOffset();
-    List<Segment> read = segmentsToRead(log, offset);
-    this.checks = read.stream().map(log.reader()::check).toList();
-    this.hasKnownDamage =
-        !read.isEmpty()
-            && log.damage().ranges().stream()
-                .anyMatch(
-                    range ->
-                        range.startOffset() < offset
-                            && range.endOffset() > read.get(0).baseOffset());
+    this.snapshotOffset = log.snapshots().newestUpTo(offset);
+    List<Segment> kept =
+        offset <= logStartOffset || offset >= log.logEndOffset()
+            ? List.of()
+            : log.segments().stream().filter(each -> each.baseOffset() < offset).toList();
+    this.checks =
+        kept.stream().filter(each -> each.sizeBytes() > 0).map(log.reader()::check).toList();
+    this.fromOffset =
+        kept.isEmpty() ? Long.MAX_VALUE : firstOffsetToRead(kept.get(kept.size() - 1));
   }
 
-  private static List<Segment> segmentsToRead(PartitionLog log, long offset) {
-    List<Segment> kept =
-        log.segments().stream().filter(each -> each.baseOffset() < offset).toList();
-    if (kept.isEmpty() || offset <= log.logStartOffset() || offset >= log.logEndOffset()) {
-      return List.of();
-    }
-    Segment cut = kept.get(kept.size() - 1);
-    long snapshotOffset = log.snapshots().newestUpTo(offset);
+  private long firstOffsetToRead(Segment cut) {
     // See AbortedRecovery.findBefore.
     boolean rebuildsAborts =
         snapshotOffset > cut.baseOffset() && offset < cut.endOffset() && cut.abortedCount() > 0;
-    long from = rebuildsAborts ? 0 : Math.min(snapshotOffset, cut.baseOffset());
-    return kept.stream().filter(each -> each.endOffset() > from && each.sizeBytes() > 0).toList();
+    return rebuildsAborts || log.damage().hasDamagedDerivedFile()
+        ? 0
+        : Math.min(snapshotOffset, cut.baseOffset());
   }
 
-  /** Whether the truncation has to wait for a repair that has begun. */
+  /** Whether the truncation has to wait for a repair that has begun; for the log's owner. */
   public boolean hasKnownDamage() {
-    return hasKnownDamage;
+    return log.damage().ranges().stream()
+        .anyMatch(range -> range.startOffset() < offset && range.endOffset() > fromOffset);
   }
 
   /**
@@ -59,7 +62,38 @@ public final class TruncationCheck {
    * @throws LogCorruptException when only deleted records are damaged, which get no repair
    */
   public void run() throws IOException {
-    for (SegmentCheck check : checks) {
+    List<SegmentCheck> earlier =
+        checks.stream().filter(check -> check.summary().endOffset() <= fromOffset).toList();
+    if (earlier.isEmpty() || areDerivedFilesIntact(earlier)) {
+      requireIntact(checks.subList(earlier.size(), checks.size()));
+    } else {
+      log.damage().onDamagedDerivedFile();
+      requireIntact(checks);
+    }
+  }
+
+  /** Otherwise recovery rebuilds them from the earlier segments. */
+  private boolean areDerivedFilesIntact(List<SegmentCheck> earlier) throws IOException {
+    for (SegmentCheck check : earlier) {
+      long baseOffset = check.segment().baseOffset();
+      if (read(LogFiles.name(baseOffset, LogFiles.INDEX), IndexFile.HEADER_BYTES)
+          .flatMap(header -> IndexFile.decodeSummary(header, log.partition(), baseOffset))
+          .isEmpty()) {
+        return false;
+      }
+    }
+    return log.snapshots().readsAsComplete(snapshotOffset)
+        && read(LogFiles.LEADER_EPOCHS, LogFiles.MAX_SIDE_FILE_BYTES)
+            .flatMap(file -> Stamp.fromText(log.partition(), LogFiles.LEADER_EPOCHS, file))
+            .isPresent();
+  }
+
+  private Optional<byte[]> read(String name, int maxBytes) throws IOException {
+    return DerivedFiles.read(log.disk(), LogFiles.in(log.folder(), name), maxBytes);
+  }
+
+  private void requireIntact(List<SegmentCheck> needed) throws IOException {
+    for (SegmentCheck check : needed) {
       Segment segment = check.segment();
       try (DiskFile file = segment.openAnother()) {
         var kept = new OffsetRange(segment.baseOffset(), offset);

@@ -16,6 +16,7 @@ import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -27,6 +28,13 @@ public final class ShardTidying {
   /** Files that were not used for this long are closed. */
   public static final long IDLE_FILE_MS = 300_000;
 
+  /** Records behind the recovery point get an index after this time. */
+  private static final long MAX_UNPROVEN_MS = 3_600_000;
+
+  /** Each recovery point takes a few syncs, for which other disk tasks wait. */
+  private static final int MAX_PROOFS_PER_ROUND = 32;
+
+  private final long startedMs;
   private final PartitionTable table;
   private final Loop loop;
   private final ShardWork work;
@@ -45,6 +53,7 @@ public final class ShardTidying {
       ShardDirectories directories,
       SetAsideExpiry expiry,
       ShardReplication replication) {
+    this.startedMs = loop.nowMs();
     this.table = table;
     this.loop = loop;
     this.work = work;
@@ -58,6 +67,33 @@ public final class ShardTidying {
   /** Applies retention, removes expired producers, closes idle files. */
   void tidy() {
     table.partitions().forEach(this::tidy);
+    proveOldTails();
+  }
+
+  /**
+   * Damage behind the recovery point costs the rest of the log after a crash, and a log with little
+   * traffic would keep all its records there.
+   */
+  private void proveOldTails() {
+    long oldMs = loop.nowMs() - MAX_UNPROVEN_MS;
+    if (oldMs < startedMs || table.isStopping()) {
+      return;
+    }
+    List<ShardPartition> oldest =
+        table.partitions().stream()
+            .filter(each -> each.state() == LogState.SERVING && !each.appends().isWriting())
+            .filter(each -> each.log().unprovenSinceMs() <= oldMs)
+            .sorted(Comparator.comparingLong(each -> each.log().unprovenSinceMs()))
+            .limit(MAX_PROOFS_PER_ROUND)
+            .toList();
+    for (ShardPartition partition : oldest) {
+      try {
+        partition.log().proveUpToNow();
+        work.runDiskTasks(partition);
+      } catch (IOException failure) {
+        failures.onFailure(partition, failure);
+      }
+    }
   }
 
   /** The directory accepts no records: those that are in the bucket make room. */

@@ -107,6 +107,18 @@ class OpeningOverDamageTest {
     assertHealed("EXPIRING DIVERGED 18-48");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {LogFiles.INDEX, LogFiles.PRODUCERS, LogFiles.LEADER_EPOCHS})
+  void truncationThatRebuildsAFileWaitsForTheRepairOfEarlierSegments(String suffix)
+      throws IOException {
+    start(3, 18);
+    diverge(2);
+    disk.files(suffix).forEach(file -> disk.flip(file, 0, 0));
+    damage(5, UNREADABLE);
+    followBroker2();
+    assertHealed("EXPIRING DIVERGED 18-20");
+  }
+
   @Test
   void wholeLogIsSetAsideIfItsDivergedEndIsUnreadable() throws IOException {
     start(3, 14);
@@ -266,6 +278,31 @@ class OpeningOverDamageTest {
     assertEquals(17, shards.log(1).logEndOffset());
     assertFalse(shards.log(1).durability().hasCutDamage());
     assertEquals(List.of(), disk.files(LogFiles.DAMAGED));
+  }
+
+  @Test
+  void lastBatchWithALeaderEpochThatNeverBeganIsReplaced() throws IOException {
+    start(3, 18);
+    damage(17, RecordBatch.PARTITION_LEADER_EPOCH_AT);
+    kill();
+    followBroker2();
+    assertHealed("KEPT COMMITTED 17-18");
+  }
+
+  @Test
+  void oldTailGetsAnIndexSoThatItsDamageCostsARangeAfterACrash() throws IOException {
+    start(1, 6);
+    shards.broker(1).shard().tidy();
+    shards.cluster.advance(3_600_000);
+    assertEquals(List.of(), disk.files(LogFiles.INDEX));
+    shards.append(1);
+    shards.broker(1).shard().tidy();
+    shards.cluster.settle();
+    damage(2, IN_RECORDS);
+    kill();
+    shards.scrub(1);
+    assertEquals(List.of("2-3"), shards.damage(1));
+    assertEquals(7, shards.consume(3).nextOffset());
   }
 
   // ---- transactions

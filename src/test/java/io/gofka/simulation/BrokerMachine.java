@@ -41,6 +41,12 @@ final class BrokerMachine {
     disk.losePower(new Random(world.random().nextLong()));
   }
 
+  /** Starts again, and has lost no write. */
+  void reboot() {
+    boots++;
+    disk.keepAllWrites();
+  }
+
   /** Starts again, and has exactly these files. */
   void rebootWith(Map<String, byte[]> files) {
     boots++;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * One seed of a cluster with {@link RottingDisks} among its other faults. Consumers and followers
- * get no false byte, and in the end all damage is repaired.
+ * One seed of a cluster with {@link RottingDisks} and {@link DiskStalls} among its other faults.
+ * Consumers and followers get no false byte, and in the end all damage is repaired.
  */
 final class DamageSimulation {
   /** Records must grow old before they can rot. */
@@ -72,6 +72,8 @@ final class DamageSimulation {
     ReplicationWorkload workload = (ReplicationWorkload) cluster.workload();
     Nemesis nemesis = new Nemesis(cluster);
     Liveness liveness = new Liveness(cluster);
+    workload.stalls().watch();
+    workload.stalls().strikeSoon();
     cluster.nodes().forEach(SimulatedNode::start);
     workload.start();
     nemesis.start();

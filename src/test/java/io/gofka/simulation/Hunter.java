@@ -22,6 +22,7 @@ public enum Hunter implements LongConsumer {
   REPLICATION,
   LAST_COPY,
   COMPACTION,
+  DAMAGE,
   SCHEMAS,
   MIRRORS,
   TIERS,
@@ -42,6 +43,7 @@ public enum Hunter implements LongConsumer {
       case REPLICATION -> ReplicationMutants.all();
       case LAST_COPY -> LastCopyMutants.all();
       case COMPACTION -> CompactionMutants.all();
+      case DAMAGE -> DamageMutants.all();
       case SCHEMAS -> SchemaMutants.all();
       case MIRRORS -> MirrorMutants.all();
       case TIERS -> TierMutants.all();
@@ -76,6 +78,7 @@ public enum Hunter implements LongConsumer {
       }
       case LAST_COPY -> LastCopySimulation.run(seed, false).check();
       case COMPACTION -> CompactionSimulation.run(seed, false).check();
+      case DAMAGE -> DamageSimulation.run(seed, false).check();
       case SCHEMAS -> SchemaSimulation.run(seed, false).check();
       case MIRRORS -> MirrorSimulation.run(seed, false).check();
       case TIERS -> TierSimulation.run(seed, false).check();

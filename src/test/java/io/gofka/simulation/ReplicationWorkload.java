@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +43,7 @@ class ReplicationWorkload extends MetadataWorkload {
   /** Brokers that have lost writes, and aren't in sync everywhere yet. */
   private final Set<SimulatedBroker> lossy = new HashSet<>();
 
-  private BooleanSupplier sparesCopies = () -> false;
+  private Optional<RottingDisks> rot = Optional.empty();
   private ClusterImage watchedIn;
   private List<Watched> watched = List.of();
 
@@ -166,6 +165,7 @@ class ReplicationWorkload extends MetadataWorkload {
   @Override
   void begin(SimulatedBroker broker, Runnable whenReady) {
     ids.put(broker, broker.registration().brokerId());
+    rot.ifPresent(disks -> beforeStart(broker, disks));
     SimulatedReplicas begun = new SimulatedReplicas(this, broker, disk(broker));
     replicas.put(broker, begun);
     begun.start(whenReady);
@@ -432,7 +432,7 @@ class ReplicationWorkload extends MetadataWorkload {
       lossy.add(broker);
       broker.machine().losePower(world);
     } else {
-      broker.machine().rebootWith(disk(broker).image());
+      broker.machine().reboot();
     }
   }
 
@@ -446,12 +446,29 @@ class ReplicationWorkload extends MetadataWorkload {
   }
 
   private boolean mayLoseWrites(SimulatedBroker broker) {
-    return mayLoseLastCopies() || !(hasTheLastCopy(broker) || sparesCopies.getAsBoolean());
+    return mayLoseLastCopies()
+        || !(hasTheLastCopy(broker)
+            || rot.filter(disks -> disks.hasLastIntactCopy(broker)).isPresent());
   }
 
-  /** Meanwhile any broker may have a last good copy, and so loses no writes. */
-  final void spareCopiesWhile(BooleanSupplier condition) {
-    sparesCopies = condition;
+  /** From now on, the last intact copy of a batch survives too. */
+  final void rotBy(RottingDisks disks) {
+    rot = Optional.of(disks);
+  }
+
+  /** Whether the broker may lack records, although the controllers count on it. */
+  final boolean isLossy(SimulatedBroker broker) {
+    return lossy.contains(broker);
+  }
+
+  /** Rot that can cost a starting broker a log counts as a loss of writes. */
+  private void beforeStart(SimulatedBroker broker, RottingDisks disks) {
+    disks.maybeRotTail(broker);
+    if (!mayLoseWrites(broker)) {
+      disks.spareLogsOf(broker);
+    } else if (disks.endangersLogsOf(broker)) {
+      lossy.add(broker);
+    }
   }
 
   /** All brokers at once, also those that are down, lose any part of what they have not synced. */

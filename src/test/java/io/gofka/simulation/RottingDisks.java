@@ -1,6 +1,9 @@
 package io.gofka.simulation;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.segment.IndexFile;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.shard.SimulatedShard.ColdBatch;
 import io.gofka.metadata.image.PartitionImage;
@@ -8,31 +11,50 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Flips bits and makes bytes unreadable in the segments of a {@link ReplicationWorkload}, and has
+ * Flips bits and makes bytes unreadable in the logs of a {@link ReplicationWorkload}, and has
  * brokers scrub now and then. The invariants keep seeing the bytes as they were written.
  *
- * <p>Only batches rot that have left the page cache, and that an index covers. Each batch stays
- * whole on some replica: it rots on one replica at most, and no broker loses writes meanwhile.
+ * <p>Batches rot once they have left the page cache; indexes, snapshots and leader epochs rot at
+ * any time. Each batch stays intact on a replica that can be elected. A start can lose a log to rot
+ * that no index or snapshot covers, so such rot vanishes if the starting broker has a last copy.
  */
 final class RottingDisks {
   /** Behind this byte of a batch, a flipped bit costs only that batch. */
   private static final int LAST_HEADER_BYTE = RecordBatch.ATTRIBUTES_AT + 5;
 
-  /** A file with rot, and the offsets that the rot may cost. */
+  private static final List<String> DERIVED_FILES =
+      List.of(LogFiles.INDEX, LogFiles.PRODUCERS, LogFiles.LEADER_EPOCHS);
+
+  /** A rotten byte, and the offsets that it may cost; none outside a segment. */
   private record Rotten(
       SimulatedBroker broker,
       TopicIdPartition partition,
       String path,
+      int position,
       long startOffset,
-      long endOffset) {}
+      long endOffset) {
+    boolean isInSegment() {
+      return path.endsWith(LogFiles.SEGMENT);
+    }
+
+    boolean overlaps(Rotten other) {
+      return partition.equals(other.partition)
+          && startOffset < other.endOffset
+          && other.startOffset < endOffset;
+    }
+  }
 
   private final ReplicationWorkload workload;
   private final World world;
   private final List<Rotten> rotten = new ArrayList<>();
+  private final Map<TopicIdPartition, List<Integer>> replicas = new HashMap<>();
   private int strikes;
 
   RottingDisks(ReplicationWorkload workload) {
@@ -41,7 +63,7 @@ final class RottingDisks {
   }
 
   void start() {
-    workload.spareCopiesWhile(this::exists);
+    workload.rotBy(this);
     strikeSoon();
   }
 
@@ -49,16 +71,16 @@ final class RottingDisks {
     return strikes;
   }
 
-  /** Whether a file of a log has rot. */
-  boolean exists() {
-    rotten.removeIf(each -> !workload.disk(each.broker).hasRot(each.path));
-    return !rotten.isEmpty();
+  private List<Rotten> remaining() {
+    rotten.removeIf(each -> !workload.disk(each.broker).hasRot(each.path, each.position));
+    return List.copyOf(rotten);
   }
 
   private void strikeSoon() {
     world.after(
         world.about(workload.sessionTimeoutMs() * World.MILLIS / 20),
         () -> {
+          spareAfterReassignments();
           if (!workload.isHealed()) {
             strike(world.oneOf(workload.brokers()));
             strikeSoon();
@@ -75,59 +97,180 @@ final class RottingDisks {
       broker.afterwards(0, shard.get()::scrub);
       return;
     }
-    TopicImage topic = world.oneOf(workload.topics());
-    int index = (int) world.between(0, topic.partitions().size() - 1);
-    PartitionImage state = topic.partitions().get(index);
-    TopicIdPartition partition = topic.partition(index);
-    if (state.isr().size() < 2 || !state.isr().containsAll(state.replicas())) {
+    TopicIdPartition partition = anyPartition();
+    if (world.chance(0.1)) {
+      rotDerivedFile(broker, partition);
       return;
     }
-    List<ColdBatch> cold = shard.get().coldBatches(partition, workload.disk(broker));
+    // No other replica may have an uncommitted batch, which an election would commit.
+    long endOffset =
+        stateOf(partition).hadAllRecords(workload.idOf(broker))
+            ? shard.get().highWatermark(partition)
+            : Long.MAX_VALUE;
+    List<ColdBatch> cold =
+        shard.get().coldBatches(partition, workload.disk(broker)).stream()
+            .filter(batch -> batch.nextBatch() <= endOffset)
+            .toList();
     if (!cold.isEmpty()) {
-      rot(broker, partition, state, world.oneOf(cold));
+      rotBatch(broker, partition, world.oneOf(cold));
     }
   }
 
-  private void rot(
-      SimulatedBroker broker, TopicIdPartition partition, PartitionImage state, ColdBatch batch) {
-    boolean isUnreadable = world.chance(0.2);
-    int byteOfBatch = (int) world.between(0, batch.sizeBytes() - 1);
-    var next =
-        isUnreadable || byteOfBatch <= LAST_HEADER_BYTE
-            ? new Rotten(broker, partition, batch.path(), batch.segmentStart(), batch.segmentEnd())
-            : new Rotten(broker, partition, batch.path(), batch.baseOffset(), batch.nextBatch());
-    if (!isWholeElsewhere(next, state, batch)) {
+  private TopicIdPartition anyPartition() {
+    TopicImage topic = world.oneOf(workload.topics());
+    return topic.partition((int) world.between(0, topic.partitions().size() - 1));
+  }
+
+  private static List<String> files(MemoryDisk disk, TopicIdPartition partition, String suffix) {
+    String folder = LogDirectory.folderOf(partition) + "/";
+    return disk.files(suffix).stream()
+        .filter(path -> path.startsWith(folder) && disk.content(path).length > 0)
+        .toList();
+  }
+
+  private static long baseOffsetOf(String path) {
+    return LogFiles.offset(path.substring(path.indexOf('/') + 1), LogFiles.SEGMENT).orElseThrow();
+  }
+
+  /** For a broker that is down: under load, the end of a log never leaves the page cache. */
+  void maybeRotTail(SimulatedBroker broker) {
+    if (workload.isHealed() || workload.topics().isEmpty() || world.chance(0.6)) {
       return;
     }
+    TopicIdPartition partition = anyPartition();
     MemoryDisk disk = workload.disk(broker);
-    if (isUnreadable) {
-      disk.makeUnreadable(batch.path(), batch.position() + byteOfBatch);
-    } else {
-      disk.flip(batch.path(), batch.position() + byteOfBatch, (int) world.between(0, 7));
+    List<String> paths = files(disk, partition, LogFiles.SEGMENT);
+    if (!paths.isEmpty()) {
+      String path = paths.get(paths.size() - 1);
+      int position = (int) world.between(0, disk.content(path).length - 1);
+      var next = new Rotten(broker, partition, path, position, baseOffsetOf(path), Long.MAX_VALUE);
+      if (!isIndexed(next)) {
+        rot(next, world.chance(0.2));
+      }
     }
-    broker.trace("rots in byte %d of %s, unreadable: %s", byteOfBatch, batch, isUnreadable);
+  }
+
+  private void rotDerivedFile(SimulatedBroker broker, TopicIdPartition partition) {
+    MemoryDisk disk = workload.disk(broker);
+    List<String> paths = files(disk, partition, world.oneOf(DERIVED_FILES));
+    if (!paths.isEmpty()) {
+      String path = world.oneOf(paths);
+      int position = (int) world.between(0, disk.content(path).length - 1);
+      rot(new Rotten(broker, partition, path, position, 0, 0), world.chance(0.2));
+    }
+  }
+
+  private void rotBatch(SimulatedBroker broker, TopicIdPartition partition, ColdBatch batch) {
+    boolean isUnreadable = world.chance(0.2);
+    int byteOfBatch = (int) world.between(0, batch.sizeBytes() - 1);
+    int position = batch.position() + byteOfBatch;
+    var next =
+        isUnreadable || byteOfBatch <= LAST_HEADER_BYTE
+            ? new Rotten(
+                broker, partition, batch.path(), position, batch.segmentStart(), batch.segmentEnd())
+            : new Rotten(
+                broker, partition, batch.path(), position, batch.baseOffset(), batch.nextBatch());
+    if (Stream.concat(Stream.of(next), remaining().stream().filter(next::overlaps))
+        .allMatch(each -> isIntactWithout(broker, each))) {
+      broker.trace("rots in byte %d of the batch at %d", byteOfBatch, batch.baseOffset());
+      rot(next, isUnreadable);
+    }
+  }
+
+  private void rot(Rotten next, boolean isUnreadable) {
+    MemoryDisk disk = workload.disk(next.broker);
+    if (isUnreadable) {
+      disk.makeUnreadable(next.path, next.position);
+    } else {
+      disk.flip(next.path, next.position, (int) world.between(0, 7));
+    }
+    next.broker.trace(
+        "rots in byte %d of %s, unreadable: %s", next.position, next.path, isUnreadable);
     rotten.add(next);
+    replicas.putIfAbsent(next.partition, stateOf(next.partition).replicas());
     strikes++;
   }
 
-  private boolean isWholeElsewhere(Rotten next, PartitionImage state, ColdBatch batch) {
-    boolean allHaveIt =
-        state.replicas().stream()
-            .map(id -> workload.broker(id).flatMap(workload::replicas))
-            .allMatch(
-                there ->
-                    there.isPresent()
-                        && there.get().shard().highWatermark(next.partition) >= batch.indexedEnd());
-    return allHaveIt
-        && (!exists()
-            || rotten.stream()
-                .noneMatch(
-                    other ->
-                        other.broker != next.broker
-                            && other.partition.equals(next.partition)
-                            && other.startOffset < next.endOffset
-                            && next.startOffset < other.endOffset));
+  // ---- the last intact copy
+
+  private PartitionImage stateOf(TopicIdPartition partition) {
+    return workload.topic(partition.topic()).orElseThrow().partitions().get(partition.partition());
   }
+
+  private boolean isIntactWithout(SimulatedBroker broker, Rotten place) {
+    PartitionImage state = stateOf(place.partition);
+    List<SimulatedBroker> damaged =
+        remaining().stream().filter(place::overlaps).map(Rotten::broker).toList();
+    return Stream.concat(state.isr().stream(), state.elr().stream())
+        .filter(id -> !state.removingReplicas().contains(id))
+        .flatMap(id -> workload.broker(id).stream())
+        .anyMatch(other -> other != broker && !workload.isLossy(other) && !damaged.contains(other));
+  }
+
+  /**
+   * Rot vanishes if the operator has removed the replica that may have had the last intact copy.
+   */
+  private void spareAfterReassignments() {
+    replicas.replaceAll(
+        (partition, before) -> {
+          List<Integer> now = stateOf(partition).replicas();
+          if (!now.containsAll(before)) {
+            remaining().stream()
+                .filter(
+                    each -> each.partition.equals(partition) && !isIntactWithout(each.broker, each))
+                .forEach(this::remove);
+          }
+          return now;
+        });
+  }
+
+  private void remove(Rotten place) {
+    workload.disk(place.broker).removeRot(place.path, place.position);
+  }
+
+  /** Whether another replica may need this broker for a repair. */
+  boolean hasLastIntactCopy(SimulatedBroker broker) {
+    return remaining().stream()
+        .anyMatch(each -> each.isInSegment() && !isIntactWithout(broker, each));
+  }
+
+  boolean endangersLogsOf(SimulatedBroker broker) {
+    return !uncovered(broker).isEmpty();
+  }
+
+  void spareLogsOf(SimulatedBroker broker) {
+    uncovered(broker).forEach(this::remove);
+  }
+
+  /** The rot in batches that a start may have to read. */
+  private List<Rotten> uncovered(SimulatedBroker broker) {
+    return remaining().stream()
+        .filter(each -> each.broker == broker && each.isInSegment() && !isCovered(each))
+        .toList();
+  }
+
+  private boolean isCovered(Rotten place) {
+    return rotten.stream()
+            .noneMatch(
+                other ->
+                    other.broker == place.broker
+                        && other.partition.equals(place.partition)
+                        && !other.isInSegment())
+        && isIndexed(place);
+  }
+
+  private boolean isIndexed(Rotten place) {
+    long baseOffset = baseOffsetOf(place.path);
+    String index = LogFiles.index(LogDirectory.folderOf(place.partition), baseOffset);
+    return workload
+        .disk(place.broker)
+        .read(index, Integer.MAX_VALUE)
+        .flatMap(file -> IndexFile.decodeSummary(file, place.partition, baseOffset))
+        .filter(summary -> place.position < summary.sizeBytes())
+        .isPresent();
+  }
+
+  // ---- at the end
 
   private List<SimulatedShard> shards() {
     return workload.brokers().stream()
@@ -140,6 +283,7 @@ final class RottingDisks {
   boolean awaitRepairs(long limitMicros) {
     long untilMicros = world.nowMicros() + limitMicros;
     do {
+      spareAfterReassignments();
       shards().forEach(SimulatedShard::scrub);
       world.runUntil(world.nowMicros() + 2 * World.SECONDS);
     } while (!damage().isEmpty() && world.nowMicros() < untilMicros);

@@ -26,10 +26,8 @@ import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.StreamChanged;
-import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
-import io.gofka.log.segment.SegmentSummary;
 import io.gofka.log.shard.table.LedPartition;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.TransferThrottles;
@@ -56,6 +54,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -306,7 +305,6 @@ public final class SimulatedShard {
    * A batch that the next read gets from the disk.
    *
    * @param nextBatch the offset at which the next batch begins
-   * @param indexedEnd where the segment's stored index ends
    * @param segmentEnd where the segment may end once it is complete
    */
   public record ColdBatch(
@@ -316,10 +314,8 @@ public final class SimulatedShard {
       long baseOffset,
       long nextBatch,
       long segmentStart,
-      long indexedEnd,
       long segmentEnd) {}
 
-  /** Those that a stored index covers. */
   public List<ColdBatch> coldBatches(TopicIdPartition partition, MemoryDisk disk) {
     List<ColdBatch> cold = new ArrayList<>();
     Optional<PartitionLog> log =
@@ -327,24 +323,19 @@ public final class SimulatedShard {
             .filter(here -> !here.isBeingTruncated())
             .flatMap(ShardPartition::openLog)
             .filter(open -> !open.compaction().isSwapping());
+    Set<String> files = Set.copyOf(disk.files(LogFiles.SEGMENT));
     for (Segment segment : log.map(PartitionLog::segments).orElse(List.of())) {
-      disk.read(LogFiles.index(log.get().folder(), segment.baseOffset()), Integer.MAX_VALUE)
-          .flatMap(file -> IndexFile.decodeSummary(file, partition, segment.baseOffset()))
-          .filter(stored -> disk.files(LogFiles.SEGMENT).contains(segment.path()))
-          .ifPresent(stored -> addCold(log.get(), segment, stored, disk, cold));
+      if (files.contains(segment.path())) {
+        addCold(log.get(), segment, disk, cold);
+      }
     }
     return cold;
   }
 
-  private void addCold(
-      PartitionLog log,
-      Segment segment,
-      SegmentSummary stored,
-      MemoryDisk disk,
-      List<ColdBatch> cold) {
+  private void addCold(PartitionLog log, Segment segment, MemoryDisk disk, List<ColdBatch> cold) {
     ByteBuf bytes = Unpooled.wrappedBuffer(disk.content(segment.path()));
     boolean isActive = segment == log.segments().get(log.segmentCount() - 1);
-    for (int at = 0; at < stored.sizeBytes(); ) {
+    for (int at = 0; at < segment.sizeBytes(); ) {
       RecordBatch batch = new RecordBatch(bytes, at);
       int end = at + batch.sizeInBytes();
       boolean isWarm = new LogSlice(Optional.of(segment), at, end - at).isVerified(clock.nowMs());
@@ -355,11 +346,10 @@ public final class SimulatedShard {
                 at,
                 end - at,
                 at == 0 ? segment.baseOffset() : batch.baseOffset(),
-                end < stored.sizeBytes()
+                end < segment.sizeBytes()
                     ? new RecordBatch(bytes, end).baseOffset()
                     : batch.nextOffset(),
                 segment.baseOffset(),
-                stored.endOffset(),
                 isActive ? Long.MAX_VALUE : segment.endOffset()));
       }
       at = end;

@@ -30,7 +30,7 @@ public final class MemoryDisk implements Disk {
 
   private static final class Content {
     private final MemoryContent data = new MemoryContent(new byte[0]);
-    private final Rot rot = new Rot();
+    private Rot rot = new Rot();
     private int references;
     private long writtenMs = WRITTEN_MS;
 
@@ -142,6 +142,14 @@ public final class MemoryDisk implements Disk {
     return names.containsKey(name) && names.get(name).rot.exists();
   }
 
+  public boolean hasRot(String name, int position) {
+    return names.containsKey(name) && names.get(name).rot.isAt(position);
+  }
+
+  public void removeRot(String name, int position) {
+    names.get(name).rot.clear(position, position + 1);
+  }
+
   public void removeRot() {
     names.values().forEach(content -> content.rot.clear(0, Integer.MAX_VALUE));
   }
@@ -178,6 +186,7 @@ public final class MemoryDisk implements Disk {
     durableNames.putAll(after);
     for (Content content : names.values()) {
       content.data.losePower(random);
+      content.rot.clear(content.bytes().length, Integer.MAX_VALUE);
       content.references = 0;
     }
   }
@@ -223,6 +232,13 @@ public final class MemoryDisk implements Disk {
           names.put(name, content);
         });
     durableNames.putAll(names);
+  }
+
+  /** Everything that was written is durable from now on. Rot stays. */
+  public void keepAllWrites() {
+    var before = new TreeMap<>(names);
+    restore(image());
+    before.forEach((name, content) -> names.get(name).rot = content.rot);
   }
 
   /** The process dies with the {@code change}th change from now on: it fails, as all after it. */

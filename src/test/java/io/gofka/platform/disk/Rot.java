@@ -23,6 +23,10 @@ final class Rot {
     return !flips.isEmpty();
   }
 
+  boolean isAt(int position) {
+    return flips.containsKey(position);
+  }
+
   void clear(int from, int to) {
     if (exists()) {
       flips.subMap(from, to).clear();

@@ -464,6 +464,7 @@ class ReplicationWorkload extends MetadataWorkload {
   /** Rot that can cost a starting broker a log counts as a loss of writes. */
   private void beforeStart(SimulatedBroker broker, RottingDisks disks) {
     disks.maybeRotTail(broker);
+    disks.spareUnindexedEpochs(broker);
     if (!mayLoseWrites(broker)) {
       disks.spareLogsOf(broker);
     } else if (disks.endangersLogsOf(broker)) {

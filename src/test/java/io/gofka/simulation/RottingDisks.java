@@ -10,6 +10,8 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -240,6 +242,22 @@ final class RottingDisks {
 
   void spareLogsOf(SimulatedBroker broker) {
     uncovered(broker).forEach(this::remove);
+  }
+
+  /** Without an index, a start can't notice a false leader epoch that fits its neighbours. */
+  void spareUnindexedEpochs(SimulatedBroker broker) {
+    uncovered(broker).stream()
+        .filter(each -> !isIndexed(each) && isInEpoch(each))
+        .forEach(this::remove);
+  }
+
+  private boolean isInEpoch(Rotten place) {
+    ByteBuf bytes = Unpooled.wrappedBuffer(workload.disk(place.broker).content(place.path));
+    long at = 0;
+    while (at + RecordBatch.MAGIC_AT <= place.position) {
+      at += Math.max(RecordBatch.HEADER_BYTES, new RecordBatch(bytes, (int) at).sizeInBytes());
+    }
+    return place.position >= at + RecordBatch.PARTITION_LEADER_EPOCH_AT;
   }
 
   /** The rot in batches that a start may have to read. */

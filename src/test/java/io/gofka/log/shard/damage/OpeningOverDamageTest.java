@@ -281,15 +281,6 @@ class OpeningOverDamageTest {
   }
 
   @Test
-  void lastBatchWithALeaderEpochThatNeverBeganIsReplaced() throws IOException {
-    start(3, 18);
-    damage(17, RecordBatch.PARTITION_LEADER_EPOCH_AT);
-    kill();
-    followBroker2();
-    assertHealed("KEPT COMMITTED 17-18");
-  }
-
-  @Test
   void oldTailGetsAnIndexSoThatItsDamageCostsARangeAfterACrash() throws IOException {
     start(1, 6);
     shards.broker(1).shard().tidy();

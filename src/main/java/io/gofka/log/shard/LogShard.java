@@ -219,6 +219,7 @@ public final class LogShard {
             table,
             loop,
             work,
+            failures,
             directories,
             watermarks,
             unopened,

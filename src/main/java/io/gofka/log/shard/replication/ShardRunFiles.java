@@ -18,6 +18,7 @@ import io.gofka.log.report.StartCheck.Verdict;
 import io.gofka.log.shard.directory.ShardDirectories;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerRun;
@@ -47,6 +48,7 @@ public final class ShardRunFiles {
   private final PartitionTable table;
   private final Loop loop;
   private final ShardWork work;
+  private final ShardFailures failures;
   private final ShardDirectories directories;
   private final ShardWatermarks watermarks;
   private final UnopenedLogs unopened;
@@ -83,6 +85,7 @@ public final class ShardRunFiles {
       PartitionTable table,
       Loop loop,
       ShardWork work,
+      ShardFailures failures,
       ShardDirectories directories,
       ShardWatermarks watermarks,
       UnopenedLogs unopened,
@@ -93,6 +96,7 @@ public final class ShardRunFiles {
     this.table = table;
     this.loop = loop;
     this.work = work;
+    this.failures = failures;
     this.directories = directories;
     this.watermarks = watermarks;
     this.unopened = unopened;
@@ -166,6 +170,11 @@ public final class ShardRunFiles {
       if (!partition.hasSingleReplica() && partition.image().hadAllRecords(table.brokerId())) {
         losses.put(partition.id(), partition.isOpen() ? judge(check, partition) : Verdict.DOUBTFUL);
       }
+      if (partition.isOpen()
+          && !partition.hasSingleReplica()
+          && hasDamagedEpoch(check, partition)) {
+        failures.onBeyondRepair(partition, "the leader epoch of its last batch has changed");
+      }
     }
     losses.values().removeIf(Verdict.WHOLE::equals);
     List<TopicIdPartition> lost =
@@ -177,6 +186,20 @@ public final class ShardRunFiles {
           lost.get(0));
     }
     return losses;
+  }
+
+  /**
+   * No leader accepts a follower with an epoch that hasn't begun. The noted epoch tells such damage
+   * from metadata that was rolled back.
+   */
+  private static boolean hasDamagedEpoch(StartCheck check, ShardPartition partition) {
+    PartitionLog log = partition.log();
+    return log.lastBatchEpoch() > partition.leaderEpoch()
+        && check
+            .noted(partition.id())
+            .filter(noted -> noted.offset() == log.logEndOffset() && noted.lastEpoch() >= 0)
+            .filter(noted -> noted.lastEpoch() != log.lastBatchEpoch())
+            .isPresent();
   }
 
   private Verdict judge(StartCheck check, ShardPartition partition) {

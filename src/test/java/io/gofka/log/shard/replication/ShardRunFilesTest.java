@@ -8,9 +8,12 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
+import io.gofka.log.Batches;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.LogShards;
+import io.gofka.log.partition.LogAppend;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.LogWithTrailingGap;
 import io.gofka.log.partition.PartitionMetadata;
 import io.gofka.log.replica.ReplicaAddresses;
@@ -33,6 +36,8 @@ import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.ReportReplicasCommand;
 import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -62,6 +67,7 @@ class ShardRunFilesTest {
   private ClusterImage image;
   private LogShard shard;
   private boolean started;
+  private UUID lastServedId = Uuids.ZERO;
 
   @Test
   void startAndNewFileWaitUntilTheLossIsCommitted() throws IOException {
@@ -190,6 +196,31 @@ class ShardRunFilesTest {
     assertTrue(shard.reports().mayEmpty(partition()));
   }
 
+  @Test
+  void logIsCopiedAgainIfTheEpochOfItsLastBatchHasChangedOnTheDisk() throws IOException {
+    start();
+    answer();
+    ByteBuf batch = Batches.plain(0, "v");
+    LogAppend append = partition().log().begin(Batches.view(batch), batch.readableBytes(), 1, 0);
+    append.write();
+    partition().log().commit(append, 0, 0);
+    batch.release();
+    partition().log().onCommitted(1);
+    host.advance(5_000);
+    host.runAll();
+    host.forgetWork();
+    disk.kill();
+    disk.flip(disk.files(LogFiles.SEGMENT).get(0), RecordBatch.PARTITION_LEADER_EPOCH_AT, 0);
+
+    lastServedId = new UUID(1, 1);
+    start();
+    assertTrue(answer().losses().get(0).lost());
+    assertEquals(LogState.OFFLINE, partition().state());
+    change(ToRecord.partitionChange(ORDERS.topicId(), 0, state(List.of(2), List.of(), 2)));
+    host.runAll();
+    assertEquals(0, partition().log().logEndOffset());
+  }
+
   private void start() throws IOException {
     start(state(List.of(), List.of(1), 1));
   }
@@ -201,7 +232,7 @@ class ShardRunFilesTest {
             Images.broker(1, Features.supported())
                 .incarnationId(new UUID(1, 1))
                 .fenced(true)
-                .lastServedId(Uuids.ZERO),
+                .lastServedId(lastServedId),
             new TopicRecord().topicId(ORDERS.topicId()).name("orders"),
             ToRecord.partition(ORDERS.topicId(), 0, state));
     host.serveAtOnce(

@@ -1,7 +1,7 @@
 package io.gofka.log.message;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.log.segment.OffsetRange;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;

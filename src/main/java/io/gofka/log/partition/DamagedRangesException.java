@@ -1,6 +1,6 @@
 package io.gofka.log.partition;
 
-import io.gofka.log.segment.OffsetRange;
+import io.gofka.common.OffsetRange;
 import io.gofka.log.segment.Segment;
 import java.io.IOException;
 import java.util.List;

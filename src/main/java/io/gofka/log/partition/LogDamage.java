@@ -1,9 +1,9 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

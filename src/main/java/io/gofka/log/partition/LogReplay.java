@@ -1,9 +1,9 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.segment.HeaderWalk;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.Span;

@@ -1,12 +1,12 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
 import io.gofka.log.message.DescribeProducers.ActiveProducer;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.platform.disk.Disk;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.Filler;

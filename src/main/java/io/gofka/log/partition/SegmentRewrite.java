@@ -1,5 +1,6 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.CopyBatches.Copy;
@@ -9,7 +10,6 @@ import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.HeaderHash;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.LogSlice;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.SegmentScan;

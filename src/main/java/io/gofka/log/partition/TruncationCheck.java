@@ -1,11 +1,11 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
 import io.gofka.log.segment.IndexFile;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.Span;

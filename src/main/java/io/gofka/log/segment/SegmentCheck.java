@@ -1,5 +1,6 @@
 package io.gofka.log.segment;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.segment.IndexFile.Indexed;

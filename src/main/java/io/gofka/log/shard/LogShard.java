@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.disk.DiskPace;
@@ -9,7 +10,6 @@ import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.append.LeaderSteps;
 import io.gofka.log.shard.append.RecordDeletion;

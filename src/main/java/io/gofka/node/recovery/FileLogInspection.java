@@ -2,6 +2,7 @@ package io.gofka.node.recovery;
 
 import io.gofka.common.Counts;
 import io.gofka.common.OffsetAndEpoch;
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.aside.SetAsideFolder;
@@ -12,7 +13,6 @@ import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.Span;

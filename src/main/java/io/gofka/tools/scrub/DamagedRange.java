@@ -1,5 +1,6 @@
 package io.gofka.tools.scrub;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicPartition;
 import java.util.Optional;
 
@@ -18,13 +19,7 @@ public record DamagedRange(
 
   /** Such as {@code orders-0 on broker 1, offsets 10 to 19}. */
   public String place() {
-    return partition + " on broker " + brokerId + ", " + offsets(startOffset, endOffset);
-  }
-
-  static String offsets(long startOffset, long endOffset) {
-    return endOffset - startOffset == 1
-        ? "offset " + startOffset
-        : "offsets " + startOffset + " to " + (endOffset - 1);
+    return partition + " on broker " + brokerId + ", " + new OffsetRange(startOffset, endOffset);
   }
 
   /** For a range whose repair has failed. */

@@ -3,6 +3,7 @@ package io.gofka.tools.scrub;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.Call;
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.GiveUpRecordsRequest;
 import io.gofka.protocol.message.GiveUpRecordsRequest.ConfirmedRange;
@@ -63,9 +64,7 @@ public record LostRecords(int leaderId, TopicPartition partition, List<LostRange
   /** Such as {@code orders-0, offsets 10 to 19}, for each range. */
   public List<String> places() {
     return ranges.stream()
-        .map(
-            range ->
-                partition + ", " + DamagedRange.offsets(range.startOffset(), range.endOffset()))
+        .map(range -> partition + ", " + new OffsetRange(range.startOffset(), range.endOffset()))
         .toList();
   }
 }

@@ -1,10 +1,10 @@
 package io.gofka.log.shard.damage;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.RestoredMarkers.Marker;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.protocol.record.EndTxnMarker;

@@ -1,7 +1,7 @@
 package io.gofka.log.shard.damage;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.Span;

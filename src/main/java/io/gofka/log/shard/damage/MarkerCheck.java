@@ -1,9 +1,9 @@
 package io.gofka.log.shard.damage;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.partition.AwaitedMarkers;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;

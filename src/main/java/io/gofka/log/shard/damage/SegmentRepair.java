@@ -1,5 +1,6 @@
 package io.gofka.log.shard.damage;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
@@ -8,7 +9,6 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.SegmentRewrite;
 import io.gofka.log.partition.SegmentRewrite.Filled;
 import io.gofka.log.segment.IndexFile.Indexed;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.cleaning.SegmentHolds.Hold;

@@ -1,5 +1,6 @@
 package io.gofka.log.shard.damage;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
@@ -7,7 +8,6 @@ import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.Removals;
 import io.gofka.log.segment.AbortedTransaction;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.Span;

@@ -1,6 +1,7 @@
 package io.gofka.log.shard.damage;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.OffsetRange;
 import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.message.DescribeDamage.Counts;
 import io.gofka.log.message.DescribeDamage.Damage;
@@ -8,7 +9,6 @@ import io.gofka.log.message.DescribeDamage.Report;
 import io.gofka.log.message.DescribeDamage.Unscrubbed;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.ScrubLogs;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.table.PartitionTable;

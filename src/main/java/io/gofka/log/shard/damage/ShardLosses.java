@@ -1,10 +1,10 @@
 package io.gofka.log.shard.damage;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.GiveUpRecords.Lost;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.RestoredMarkers;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.shard.damage.SegmentRepair.Parts;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;

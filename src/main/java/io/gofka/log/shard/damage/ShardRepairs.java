@@ -2,11 +2,11 @@ package io.gofka.log.shard.damage;
 
 import io.gofka.common.Backoff;
 import io.gofka.common.Loggers;
+import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.DescribeDamage.Counts;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.ReplicaAddresses;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.damage.SegmentRepair.Failed;
 import io.gofka.log.shard.damage.SegmentRepair.Outcome;

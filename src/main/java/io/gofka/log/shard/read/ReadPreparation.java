@@ -1,8 +1,8 @@
 package io.gofka.log.shard.read;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.IndexFile.Indexed;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.SegmentRange;

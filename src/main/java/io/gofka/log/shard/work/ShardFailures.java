@@ -1,13 +1,13 @@
 package io.gofka.log.shard.work;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.OffsetRange;
 import io.gofka.log.aside.SetAsideFolder.Kind;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.TailRewrite;
 import io.gofka.log.shard.table.ShardPartition;

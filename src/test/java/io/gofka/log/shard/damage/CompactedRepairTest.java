@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.Batches;
 import io.gofka.log.KeyValues;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.partition.Cleanings;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;

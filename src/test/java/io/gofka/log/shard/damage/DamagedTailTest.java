@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogClosing;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.platform.disk.Disk;

@@ -4,6 +4,7 @@ import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.Batches;
 import io.gofka.log.KeyValues;
 import io.gofka.log.disk.LogFiles;
@@ -11,7 +12,6 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.ScrubLogs;
 import io.gofka.log.segment.AbortedTransaction;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.TieredShards;
 import io.gofka.protocol.record.EndTxnMarker;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords;
@@ -19,7 +20,6 @@ import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.ScrubLogs;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.OffsetRange;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.ReplicatedShards;

@@ -1,4 +1,4 @@
-package io.gofka.log.segment;
+package io.gofka.common;
 
 /** The offsets from {@code startOffset} to before {@code endOffset}. */
 public record OffsetRange(long startOffset, long endOffset) {

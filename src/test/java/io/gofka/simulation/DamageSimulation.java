@@ -13,8 +13,8 @@ final class DamageSimulation {
   /** Records must grow old before they can rot. */
   private static final int FAULT_PHASES = 3;
 
-  /** Covers a replica that is copied again. */
-  private static final long REPAIR_MICROS = 300 * World.SECONDS;
+  /** Covers replicas that are copied again, one after the other. */
+  private static final long REPAIR_MICROS = 600 * World.SECONDS;
 
   /** Covers the longest pause between two attempts. */
   private static final long ATTEMPT_MICROS = 40 * World.SECONDS;
@@ -22,7 +22,7 @@ final class DamageSimulation {
   private DamageSimulation() {}
 
   /**
-   * @param isStuck whether some damage had no copy that fits the state of its compaction
+   * @param isStuck whether some damage could be neither repaired nor copied again
    */
   record Result(
       long seed,
@@ -39,7 +39,8 @@ final class DamageSimulation {
 
   /**
    * Tombstones expire here before other replicas have compacted, so a repair may find no copy that
-   * fits. The disk then recovers. No repair may change the value of a key.
+   * fits. The replica must then be copied again. Only if that is impossible, the disks recover. No
+   * repair may change the value of a key.
    */
   static Result runCompacted(long seed, boolean tracing) {
     return run(seed, tracing, true);
@@ -88,12 +89,16 @@ final class DamageSimulation {
     world.runUntil(world.nowMicros() + 2 * workload.lagTimeMaxMs() * World.MILLIS);
     workload.dataClients().stop();
     workload.groupClients().stop();
-    boolean isStuck = isCompacted && !rot.awaitRepairs(ATTEMPT_MICROS);
-    if (isStuck) {
-      rot.end();
-    }
-    if (!rot.awaitRepairs(REPAIR_MICROS)) {
-      throw new Violation("all damage is repaired", rot.damage().toString());
+    boolean isStuck = false;
+    long untilMicros = world.nowMicros() + REPAIR_MICROS;
+    while (!rot.awaitRepairs(ATTEMPT_MICROS)) {
+      if (world.nowMicros() > untilMicros) {
+        throw new Violation("all damage is repaired", rot.damage().toString());
+      }
+      if (isCompacted && rot.noReplicaCanBeCopiedAgain()) {
+        isStuck = true;
+        rot.end();
+      }
     }
     liveness.requireConvergence("after the repairs");
     rot.requireReadable();

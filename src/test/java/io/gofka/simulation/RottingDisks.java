@@ -2,6 +2,7 @@ package io.gofka.simulation;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.segment.IndexFile;
 import io.gofka.log.shard.SimulatedShard;
@@ -309,8 +310,24 @@ final class RottingDisks {
   }
 
   /** What the brokers have found, and not repaired. */
-  List<?> damage() {
+  List<DescribeDamage.Damage> damage() {
     return shards().stream().flatMap(shard -> shard.damage().damage().stream()).toList();
+  }
+
+  /** Whether a damaged partition has no undamaged replica in sync, or needs all for its writes. */
+  boolean noReplicaCanBeCopiedAgain() {
+    return damage().stream()
+        .map(DescribeDamage.Damage::partition)
+        .anyMatch(
+            partition ->
+                stateOf(partition).replicas().size() <= workload.minInsyncReplicas()
+                    || stateOf(partition).isr().stream().allMatch(id -> isDamaged(id, partition)));
+  }
+
+  private boolean isDamaged(int brokerId, TopicIdPartition partition) {
+    return workload.broker(brokerId).flatMap(workload::replicas).stream()
+        .flatMap(there -> there.shard().damage().damage().stream())
+        .anyMatch(damage -> damage.partition().equals(partition));
   }
 
   /** The disks work again, and return the bytes as they were written. */

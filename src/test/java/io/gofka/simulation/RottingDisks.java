@@ -7,9 +7,11 @@ import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.segment.IndexFile;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.shard.SimulatedShard.ColdBatch;
+import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -18,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -303,10 +307,41 @@ final class RottingDisks {
     long untilMicros = world.nowMicros() + limitMicros;
     do {
       spareAfterReassignments();
+      electWithoutUnopenedLogs();
       shards().forEach(SimulatedShard::scrub);
       world.runUntil(world.nowMicros() + 2 * World.SECONDS);
     } while (!damage().isEmpty() && world.nowMicros() < untilMicros);
     return damage().isEmpty();
+  }
+
+  /**
+   * An election waits for a log that is too damaged to open, because that log may be the longest.
+   * The operator then does what the doctor says. No committed record may be lost by that.
+   */
+  private void electWithoutUnopenedLogs() {
+    Map<TopicIdPartition, List<Integer>> unopened = new TreeMap<>();
+    for (SimulatedBroker broker : workload.brokers()) {
+      workload.replicas(broker).stream()
+          .flatMap(there -> there.shard().damage().unscrubbed().stream())
+          .map(DescribeDamage.Unscrubbed::partition)
+          .filter(partition -> workload.isLossy(broker) && !stateOf(partition).hasLeader())
+          .forEach(
+              partition ->
+                  unopened
+                      .computeIfAbsent(partition, id -> new ArrayList<>())
+                      .add(workload.idOf(broker)));
+    }
+    unopened.forEach(
+        (partition, brokerIds) -> {
+          var topic =
+              new ElectByLogsRequest.ElectByLogsTopic()
+                  .name(partition.topic())
+                  .partitions(List.of(partition.partition()));
+          new DataAdmin(workload.dataClients(), Set.of())
+              .command(
+                  Commands.ELECT_BY_LOGS,
+                  new ElectByLogsRequest().topics(List.of(topic)).withoutBrokers(brokerIds));
+        });
   }
 
   /** What the brokers have found, and not repaired. */

@@ -137,7 +137,13 @@ final class SimulatedReplicas {
   }
 
   private <Q, R> Future<R> ask(Address<Q, R> address, ToBroker<Q> asked) {
-    SimulatedBroker other = workload.broker(asked.brokerId()).orElseThrow();
+    Optional<SimulatedBroker> known = workload.broker(asked.brokerId());
+    if (known.isEmpty()) {
+      return Future.failedFuture(
+          new ApiException(
+              ErrorCode.BROKER_NOT_AVAILABLE, "no broker " + asked.brokerId() + " has started"));
+    }
+    SimulatedBroker other = known.get();
     return workload
         .calls()
         .ask(

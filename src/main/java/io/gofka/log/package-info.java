@@ -102,12 +102,13 @@
  * io.gofka.log.partition.LogClosing}.
  *
  * <p>Data that was durable according to the indexes, producer snapshots, leader epochs or the
- * synced offset is never truncated. When it is missing or damaged, the partition goes offline with
- * a {@link io.gofka.log.disk.LogCorruptException}, and its files stay unchanged; {@code
- * ShardSetAside} renames their folder once another replica leads. A partition's only replica may go
- * on without its oldest segments ({@link io.gofka.log.partition.MissingStart}). The stamp reveals
- * when a small file belongs to another partition or segment. Indexes, snapshots and epochs can be
- * rebuilt from the segments.
+ * synced offset is never truncated. When it is missing, or too damaged for a {@link
+ * io.gofka.log.segment.TailScan}, the partition goes offline with a {@link
+ * io.gofka.log.disk.LogCorruptException}, and its files stay unchanged; {@code ShardSetAside}
+ * renames their folder once another replica leads. A partition's only replica may go on without its
+ * oldest segments ({@link io.gofka.log.partition.MissingStart}). The stamp reveals when a small
+ * file belongs to another partition or segment. Indexes, snapshots and epochs can be rebuilt from
+ * the segments.
  *
  * <h2>How compaction and repairs replace segments</h2>
  *

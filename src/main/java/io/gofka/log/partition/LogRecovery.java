@@ -49,7 +49,7 @@ public final class LogRecovery {
   private final List<String> leftovers = new ArrayList<>();
   private final AbortedRecovery aborted = new AbortedRecovery();
   private CleanerCheckpoint cleaned = CleanerCheckpoint.NEVER_CLEANED;
-  private List<OffsetRange> skippedDamage = List.of();
+  private final List<OffsetRange> damage = new ArrayList<>();
   private boolean identified;
   private boolean isOnlyReplica;
   private boolean hasScrubState;
@@ -141,7 +141,7 @@ public final class LogRecovery {
     if (hasScrubState) {
       log.damage().restore();
     }
-    log.damage().add(skippedDamage);
+    log.damage().add(damage);
     return log;
   }
 
@@ -183,6 +183,7 @@ public final class LogRecovery {
                 disk, folder, partition, config, timestampMs, cleaned, deletedOffsets, aborted)
             .recover(
                 baseOffsets, indexOffsets, knownLogStart, Math.max(synced, syncedBefore(stored)));
+    damage.addAll(found.damage());
     long logStartOffset = found.logStartOffset();
     List<Segment> segments = found.segments();
     Segment active = segments.get(segments.size() - 1);
@@ -432,7 +433,7 @@ public final class LogRecovery {
       long epochsKnownTo)
       throws IOException {
     List<Segment> segments = found.segments();
-    // The tail was just scanned, so it has no damage.
+    // The tail was just scanned, so its headers and markers are intact.
     long tailOffset = found.proven().endOffset();
     var replay =
         new LogReplay(partition, config.indexIntervalBytes(), isOnlyReplica ? tailOffset : 0);
@@ -456,6 +457,6 @@ public final class LogRecovery {
             }
           });
     }
-    skippedDamage = replay.skipped();
+    damage.addAll(replay.skipped());
   }
 }

@@ -2,6 +2,7 @@ package io.gofka.log.partition;
 
 import io.gofka.common.Loggers;
 import io.gofka.common.OffsetAndEpoch;
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
@@ -14,6 +15,7 @@ import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.segment.SegmentScan.Part;
 import io.gofka.log.segment.SegmentSummary;
 import io.gofka.log.segment.SparseIndex;
+import io.gofka.log.segment.TailScan;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
@@ -32,7 +34,8 @@ import org.slf4j.Logger;
  * that was synced, too. Producer snapshots, leader epochs and the synced offset are written after a
  * sync as well. After the highest proven offset, an incomplete batch is the result of the crash and
  * is truncated; see {@link InvalidTail} for damage there. Before it, missing or damaged data was
- * durable once: that causes a {@link LogCorruptException}, and nothing is changed.
+ * durable once: that causes a {@link LogCorruptException}, and nothing is truncated. A single
+ * flipped bit usually has neither effect, see {@link TailScan}.
  */
 final class SegmentRecovery {
   private static final Logger LOG = Loggers.of(SegmentRecovery.class);
@@ -50,6 +53,7 @@ final class SegmentRecovery {
   private final List<Long> damagedIndexes = new ArrayList<>();
   private final List<Segment> segments = new ArrayList<>();
   private final List<Segment> unproven = new ArrayList<>();
+  private final List<OffsetRange> damage = new ArrayList<>();
   private long logStartOffset;
   private long syncedOffset;
   private long provenOffset;
@@ -68,6 +72,7 @@ final class SegmentRecovery {
    * @param lastProven the last record before it, with its leader epoch
    * @param proven the part of the last segment that its index covers
    * @param hasCutDamage see {@link LogDurability#hasCutDamage}
+   * @param damage see {@link TailScan#damage}
    */
   record Result(
       List<Segment> segments,
@@ -77,7 +82,8 @@ final class SegmentRecovery {
       long provenOffset,
       Optional<OffsetAndEpoch> lastProven,
       SegmentSummary proven,
-      boolean hasCutDamage) {}
+      boolean hasCutDamage,
+      List<OffsetRange> damage) {}
 
   /**
    * @param timestampMs wall clock
@@ -152,7 +158,8 @@ final class SegmentRecovery {
         provenOffset,
         lastProven,
         proven,
-        hasCutDamage);
+        hasCutDamage,
+        damage);
   }
 
   /**
@@ -289,7 +296,7 @@ final class SegmentRecovery {
       return new Found(segment, fileSize, true, known);
     }
     Indexed known = known(baseOffset);
-    Indexed found = scan(baseOffset, (int) Math.min(fileSize, Integer.MAX_VALUE), known);
+    Indexed found = scan(baseOffset, (int) Math.min(fileSize, Integer.MAX_VALUE), known, next);
     if (found.summary().sizeBytes() < summary.sizeBytes()) {
       throw corrupt(
           "the segment at " + baseOffset + " is damaged at position " + found.summary().sizeBytes(),
@@ -310,6 +317,7 @@ final class SegmentRecovery {
     }
     Segment segment = found(baseOffset, found.summary());
     segment.install(found);
+    segment.syncs().onRecoveredWith(damage);
     aborted.scanned(
         segment, knownAborted.getOrDefault(baseOffset, List.of()), known.summary().endOffset());
     return new Found(segment, fileSize, false, known);
@@ -349,20 +357,34 @@ final class SegmentRecovery {
     return indexed;
   }
 
-  private Indexed scan(long baseOffset, int size, Indexed known) throws IOException {
+  private Indexed scan(long baseOffset, int size, Indexed known, Optional<Long> next)
+      throws IOException {
     if (known.summary().sizeBytes() == size) {
       return known;
     }
     DiskFile file = disk.open(LogFiles.segment(folder, baseOffset));
     try {
-      return SegmentScan.run(
-          file,
-          baseOffset,
-          known,
-          size,
-          cleaned.mayHaveGaps(baseOffset),
-          lastEpoch(),
-          config.indexIntervalBytes());
+      var bounds =
+          new TailScan.Bounds(
+              baseOffset, size, cleaned.mayHaveGaps(baseOffset), lastEpoch(), syncedOffset, next);
+      var scan = new TailScan(file, bounds, config.indexIntervalBytes());
+      Indexed found = scan.run(known);
+      damage.addAll(scan.damage());
+      for (OffsetRange range : scan.damage()) {
+        LOG.warn(
+            "{}: the disk has damaged {} in {}",
+            partition,
+            range,
+            LogFiles.segment(folder, baseOffset));
+      }
+      for (int position : scan.correctedPositions()) {
+        LOG.warn(
+            "{}: corrected a bit that the disk has flipped in {}, at position {}",
+            partition,
+            LogFiles.segment(folder, baseOffset),
+            position);
+      }
+      return found;
     } finally {
       file.release();
     }

@@ -4,9 +4,11 @@ import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
@@ -62,9 +64,7 @@ public final class BatchScanner implements AutoCloseable {
     }
     RecordBatch found = new RecordBatch(chunk, nextPosition - chunkPosition);
     int size = found.sizeInBytes();
-    if (found.magic() != RecordBatch.MAGIC
-        || size < RecordBatch.HEADER_BYTES
-        || size > end - nextPosition
+    if (!fits(nextPosition, found)
         || found.baseOffset() < nextOffset
         || found.lastOffsetDelta() < 0
         || found.nextOffset() < nextOffset) {
@@ -75,6 +75,23 @@ public final class BatchScanner implements AutoCloseable {
     position = nextPosition;
     nextPosition += size;
     return true;
+  }
+
+  /** Whether a batch with this header can begin at that position, and ends within the segment. */
+  boolean fits(int start, RecordBatch batch) {
+    return batch.magic() == RecordBatch.MAGIC
+        && batch.sizeInBytes() >= RecordBatch.HEADER_BYTES
+        && batch.sizeInBytes() <= end - start;
+  }
+
+  /** A copy of the bytes at any position, unchecked. The scanner doesn't move. */
+  Optional<RecordBatch> headerAt(int start) throws IOException {
+    if (!load(start, RecordBatch.HEADER_BYTES)) {
+      return Optional.empty();
+    }
+    byte[] copy = new byte[RecordBatch.HEADER_BYTES];
+    chunk.getBytes(start - chunkPosition, copy);
+    return Optional.of(new RecordBatch(Unpooled.wrappedBuffer(copy), 0));
   }
 
   /** Header of the current batch, valid until the next move. The records may not be in memory. */
@@ -110,7 +127,13 @@ public final class BatchScanner implements AutoCloseable {
 
   /** The same; {@code reader} gets all bytes of the batch in order, each part during the call. */
   public boolean crcMatches(Consumer<ByteBuffer> reader) throws IOException {
-    return crcDifference(reader) == 0;
+    reader.accept(headerBytes.nioBuffer(0, RecordBatch.ATTRIBUTES_AT));
+    return crcDifference(position, header, reader) == 0;
+  }
+
+  /** The same for any batch that {@link #fits}, with the length and the CRC of this header. */
+  boolean crcMatches(int start, RecordBatch batch) throws IOException {
+    return crcDifference(start, batch, bytes -> {}) == 0;
   }
 
   /**
@@ -118,32 +141,47 @@ public final class BatchScanner implements AutoCloseable {
    * the records explains why it doesn't. Each bit of a batch changes the CRC in its own way.
    */
   boolean crcConfirmsHeader() throws IOException {
-    long difference = crcDifference(bytes -> {});
+    long difference = crcDifference(position, header, bytes -> {});
+    return difference == 0
+        || bitThatCauses(difference, header).orElse(0) >= RecordBatch.HEADER_BYTES * Byte.SIZE;
+  }
+
+  /** The bit whose flip explains a wrong CRC, counted from the start of a batch that fits. */
+  OptionalLong flippedBit(int start, RecordBatch batch) throws IOException {
+    return bitThatCauses(crcDifference(start, batch, bytes -> {}), batch);
+  }
+
+  private static OptionalLong bitThatCauses(long difference, RecordBatch batch) {
     if (difference <= 0) {
-      return difference == 0;
+      return OptionalLong.empty();
     }
-    long recordBits = (long) Byte.SIZE * (header.sizeInBytes() - RecordBatch.HEADER_BYTES);
+    if (Long.bitCount(difference) == 1) {
+      int bitOfCrc = Integer.numberOfTrailingZeros(Integer.reverseBytes((int) difference));
+      return OptionalLong.of(RecordBatch.CRC_AT * Byte.SIZE + bitOfCrc);
+    }
+    long lastBit = (long) Byte.SIZE * batch.sizeInBytes() - 1;
     int change = 1;
-    for (long bitFromEnd = 0; bitFromEnd < recordBits; bitFromEnd++) {
+    for (long bit = lastBit; bit >= RecordBatch.ATTRIBUTES_AT * Byte.SIZE; bit--) {
       change = (change >>> 1) ^ ((change & 1) * CRC32C_POLYNOMIAL);
       if (change == (int) difference) {
-        return true;
+        return OptionalLong.of(bit);
       }
     }
-    return false;
+    return OptionalLong.empty();
   }
 
   /** The bits in which the computed CRC differs from the stored CRC; -1 if the file ends early. */
-  private long crcDifference(Consumer<ByteBuffer> reader) throws IOException {
-    reader.accept(headerBytes.nioBuffer(0, RecordBatch.ATTRIBUTES_AT));
-    long expected = header.crc();
+  private long crcDifference(int start, RecordBatch batch, Consumer<ByteBuffer> reader)
+      throws IOException {
+    long expected = batch.crc();
     CRC32C crc = new CRC32C();
-    int at = position + RecordBatch.ATTRIBUTES_AT;
-    while (at < nextPosition) {
+    int batchEnd = start + batch.sizeInBytes();
+    int at = start + RecordBatch.ATTRIBUTES_AT;
+    while (at < batchEnd) {
       if (!load(at, 1)) {
         return -1;
       }
-      int length = Math.min(nextPosition, chunkPosition + chunkBytes) - at;
+      int length = Math.min(batchEnd, chunkPosition + chunkBytes) - at;
       ByteBuffer part = chunk.nioBuffer(at - chunkPosition, length);
       crc.update(part.duplicate());
       reader.accept(part);

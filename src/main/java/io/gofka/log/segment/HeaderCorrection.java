@@ -49,19 +49,19 @@ final class HeaderCorrection {
     if (explaining.length != 1) {
       return List.of();
     }
-    flip(explaining[0]);
+    flip(bytes, explaining[0]);
     return plausibleBatches();
   }
 
   private boolean explains(int bit) {
-    flip(bit);
+    flip(bytes, bit);
     List<RecordBatch> batches = plausibleBatches();
     boolean isRight = matchIndex(batches) && batches.stream().allMatch(RecordBatch::crcMatches);
-    flip(bit);
+    flip(bytes, bit);
     return isRight;
   }
 
-  private void flip(int bit) {
+  static void flip(ByteBuf bytes, int bit) {
     bytes.setByte(bit / Byte.SIZE, bytes.getByte(bit / Byte.SIZE) ^ (1 << (bit % Byte.SIZE)));
   }
 

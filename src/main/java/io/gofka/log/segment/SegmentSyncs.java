@@ -1,9 +1,11 @@
 package io.gofka.log.segment;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.SyncFailedException;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Runs the syncs of a segment one at a time, and remembers a failure until the repair. The kernel
@@ -12,6 +14,12 @@ import java.io.IOException;
  */
 public final class SegmentSyncs {
   private boolean hasFailed;
+  private List<OffsetRange> recoveredDamage = List.of();
+
+  /** Recovery has kept these damaged batches, so a rewrite doesn't blame a failed sync for them. */
+  public synchronized void onRecoveredWith(List<OffsetRange> damage) {
+    recoveredDamage = List.copyOf(damage);
+  }
 
   /**
    * @param file any handle of the segment's file
@@ -46,7 +54,7 @@ public final class SegmentSyncs {
    */
   public synchronized void rewrite(SegmentTail tail, DiskFile file, String path)
       throws IOException {
-    tail.rewrite(file, path);
+    tail.rewrite(file, path, recoveredDamage);
     file.trustSyncsAgain();
     hasFailed = false;
   }

@@ -1,11 +1,13 @@
 package io.gofka.log.segment;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * A part of a segment that may be in the page cache only, with the expected content. A failed sync
@@ -66,6 +68,11 @@ public record SegmentTail(
    * @throws LogCorruptException when the expected content is no longer there
    */
   public void rewrite(DiskFile file, String path) throws IOException {
+    rewrite(file, path, List.of());
+  }
+
+  /** The same, but leaves out the batches that are known to be damaged. */
+  void rewrite(DiskFile file, String path, List<OffsetRange> damage) throws IOException {
     int hash = hashBefore;
     try (BatchScanner scanner =
         new BatchScanner(file, from, to, nextOffset, BatchScanner.SCAN_CHUNK_BYTES)) {
@@ -80,6 +87,9 @@ public record SegmentTail(
         checkedTo = scanner.nextPosition();
         if (scanner.header().nextOffset() <= durableOffset) {
           runStart = checkedTo;
+        } else if (contains(damage, scanner.header().baseOffset()) && !scanner.crcMatches()) {
+          rewrite(file, path, runStart, scanner.position());
+          runStart = checkedTo;
         }
       }
       if (checkedTo != to || hash != hashAfter) {
@@ -88,6 +98,10 @@ public record SegmentTail(
       }
       rewrite(file, path, runStart, checkedTo);
     }
+  }
+
+  private static boolean contains(List<OffsetRange> ranges, long offset) {
+    return !ranges.isEmpty() && ranges.stream().anyMatch(range -> range.contains(offset));
   }
 
   /** Verifies the very bytes that are written: reading them twice could give different results. */

@@ -22,7 +22,7 @@ public final class TailRewrite {
   private boolean isRewritten;
   private volatile Optional<Damage> damage = Optional.empty();
 
-  /** What the disk has damaged since the recovery. */
+  /** What the disk has damaged in the tail. */
   public record Damage(Segment segment, List<OffsetRange> ranges) {}
 
   public TailRewrite(SegmentCheck check, SegmentTail tail) {
@@ -48,7 +48,7 @@ public final class TailRewrite {
     DiskFile file = segment.openAnother();
     try {
       tail.rewrite(file, segment.path());
-    } catch (LogCorruptException | UnreadableException damagedSinceRecovery) {
+    } catch (LogCorruptException | UnreadableException damaged) {
       rewriteIntactBatches(file);
     } finally {
       file.release();

@@ -231,7 +231,7 @@ class FileLogTest {
     // A scan would cut here: the checksum of the last batch is wrong now.
     Path segment = folder.resolve(FIRST_SEGMENT);
     byte[] bytes = Files.readAllBytes(segment);
-    bytes[bytes.length - 3] ^= 1;
+    bytes[bytes.length - 3] ^= 3;
     Files.write(segment, bytes);
     PartitionLog log = reopen();
     assertEquals(11, log.logEndOffset());

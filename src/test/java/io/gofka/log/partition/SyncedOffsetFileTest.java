@@ -61,7 +61,7 @@ class SyncedOffsetFileTest {
       }
       SortedMap<String, byte[]> image = log.image();
       byte[] flipped = image.get(SEGMENT).clone();
-      flipped[at] ^= 1;
+      flipped[at] ^= 3; // A single bit would cost at most its batch.
       image.put(SEGMENT, flipped);
       assertEquals(at < synced, isOffline(log, image), "byte " + at + " of " + synced);
     }

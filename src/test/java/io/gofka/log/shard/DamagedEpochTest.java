@@ -62,7 +62,7 @@ class DamagedEpochTest {
   void batchOfAnOlderEpochThanTheSegmentBeforeIsNone() throws IOException {
     long before = last().baseOffset();
     assertTrue(before > 0);
-    changeEpoch(0, EPOCH - 1);
+    changeEpoch(0, 0); // Two bits differ: a single bit would be corrected.
     disk.kill();
     fixture.start();
     assertEquals(before, fixture.log(PARTITION).logEndOffset());

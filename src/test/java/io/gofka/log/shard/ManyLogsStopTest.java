@@ -188,7 +188,7 @@ class ManyLogsStopTest {
     assertTrue(broker.stopsCleanly());
     assertFalse(broker.memory.files("").contains(LogFiles.index(partition.toString(), 0)));
     byte[] segment = broker.memory.content(LogFiles.segment(partition.toString(), 0));
-    segment[segment.length - 2] ^= 1;
+    segment[segment.length - 2] ^= 3; // A single bit would cost only its batch.
 
     broker.fixture.start();
 

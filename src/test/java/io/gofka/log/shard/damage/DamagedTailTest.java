@@ -58,6 +58,7 @@ class DamagedTailTest {
   void tailIsCutWithoutACopyOnlyIfTheDiskIsFull() throws IOException {
     start(1);
     shards.flip(1, 2, IN_RECORDS);
+    shards.flip(1, 2, IN_RECORDS + 1);
     disk.beforeWrite(
         () -> {
           throw new IOException("the write has failed");
@@ -78,12 +79,14 @@ class DamagedTailTest {
 
   @ParameterizedTest
   @ValueSource(ints = {IN_RECORDS, 0, RecordBatch.LENGTH_AT, RecordBatch.MAGIC_AT})
-  void lastBatchWithAFlippedBitIsKept(int byteOfBatch) throws IOException {
+  void damagedLastBatchIsKept(int byteOfBatch) throws IOException {
     start(1);
     byte[] all = shards.broker(1).bytes(shards.id);
     byte[] last = Arrays.copyOfRange(all, all.length - shards.batchBytes(5), all.length);
     last[byteOfBatch] ^= 1;
+    last[RecordBatch.BASE_OFFSET_AT + 6] ^= 1;
     shards.flip(1, 5, byteOfBatch);
+    shards.flip(1, 5, RecordBatch.BASE_OFFSET_AT + 6);
     shards.broker(1).kill();
     assertEquals(1, disk.files(LogFiles.DAMAGED).size());
     assertArrayEquals(last, disk.content(disk.files(LogFiles.DAMAGED).get(0)));
@@ -129,6 +132,7 @@ class DamagedTailTest {
   void shortTailWithKnownDamageGetsItsIndexAtAStopAmongManyLogs() throws IOException {
     start(1);
     shards.flip(1, 2, IN_RECORDS);
+    shards.flip(1, 2, IN_RECORDS + 1);
     LogClosing closing = shards.log(1).closeAmongMany();
     shards.log(1).damage().add(List.of(new OffsetRange(2, 3)));
     DiskTask last = closing.finish().orElseThrow();

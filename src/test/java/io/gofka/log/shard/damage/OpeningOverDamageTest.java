@@ -257,15 +257,45 @@ class OpeningOverDamageTest {
     start(3, 18);
     int batchBytes = shards.batchBytes(15);
     damage(15, byteOfBatch);
+    damage(15, RecordBatch.BASE_OFFSET_AT + 6);
     kill();
     assertEquals(15, shards.log(1).logEndOffset());
     assertEquals(1, shards.log(1).latestEpoch());
     assertTrue(shards.log(1).durability().hasCutDamage());
     byte[] cut = Arrays.copyOfRange(committed, 15 * batchBytes, committed.length);
     cut[byteOfBatch] ^= 1;
+    cut[RecordBatch.BASE_OFFSET_AT + 6] ^= 1;
     assertArrayEquals(cut, disk.content(disk.files(LogFiles.DAMAGED).get(0)));
     followBroker2();
     assertHealed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {IN_RECORDS, RecordBatch.LENGTH_AT, RecordBatch.PARTITION_LEADER_EPOCH_AT})
+  void killedReplicasWithAFlippedBitInEachTailLoseNothing(int byteOfBatch) throws IOException {
+    start(3, 18);
+    for (int broker = 1; broker <= 3; broker++) {
+      shards.isolate(broker);
+      shards.flip(broker, 12 + broker, byteOfBatch);
+      shards.broker(broker).kill();
+      assertEquals(18, shards.log(broker).logEndOffset());
+    }
+    followBroker2();
+    assertHealed();
+  }
+
+  @Test
+  void onlyReplicaGivesUpJustTheFlippedBatchOfItsTail() throws IOException {
+    start(1, 18);
+    damage(15, IN_RECORDS);
+    kill();
+    assertEquals(List.of("15-16"), shards.damage(1));
+    assertEquals(15, shards.consume(0).nextOffset());
+    shards.cluster.advance(2_000);
+    shards.giveUp(shards.log(1).damage().ranges());
+    shards.cluster.advance(2_000);
+    shards.assertRepaired();
+    assertEquals(18, shards.consume(0).nextOffset());
   }
 
   @ParameterizedTest

@@ -1,0 +1,142 @@
+package io.gofka.log.segment;
+
+import io.gofka.common.OffsetRange;
+import io.gofka.log.segment.IndexFile.Indexed;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Scans the batches that no index covers, as long as each is complete and continues the batch
+ * before it: valid CRC, next offset, no lower leader epoch. For a worker.
+ *
+ * <p>A single flipped bit doesn't end the scan, see {@link FlipSearch}.
+ */
+public final class TailScan {
+  /** Each correction repeats the scan, and a bad disk may not keep the corrected byte. */
+  private static final int MAX_CORRECTIONS = 16;
+
+  private final DiskFile file;
+  private final Bounds bounds;
+  private final int indexIntervalBytes;
+  private final List<OffsetRange> damage = new ArrayList<>();
+  private final List<Integer> correctedPositions = new ArrayList<>();
+
+  /**
+   * What is known of a segment without reading it.
+   *
+   * @param mayHaveGaps whether compaction may have removed batches
+   * @param minEpoch leader epoch of the last record before the segment
+   * @param syncedOffset up to where other files prove that the log was durable
+   * @param nextBaseOffset of the following segment
+   */
+  public record Bounds(
+      long baseOffset,
+      int fileBytes,
+      boolean mayHaveGaps,
+      int minEpoch,
+      long syncedOffset,
+      Optional<Long> nextBaseOffset) {
+    boolean continues(RecordBatch batch, long endOffset, int lastEpoch) {
+      return (mayHaveGaps ? batch.baseOffset() >= endOffset : batch.baseOffset() == endOffset)
+          && batch.partitionLeaderEpoch() >= Math.max(minEpoch, lastEpoch)
+          && batch.lastOffset() - baseOffset <= Integer.MAX_VALUE;
+    }
+  }
+
+  public TailScan(DiskFile file, Bounds bounds, int indexIntervalBytes) {
+    this.file = file;
+    this.bounds = bounds;
+    this.indexIntervalBytes = indexIntervalBytes;
+  }
+
+  /** The batches that stay in the segment although their records are damaged. */
+  public List<OffsetRange> damage() {
+    return damage;
+  }
+
+  /** The bytes of the file that the scan has changed. */
+  public List<Integer> correctedPositions() {
+    return correctedPositions;
+  }
+
+  /**
+   * @param known the part that is proven already; the scan begins after it
+   * @return the valid part of the segment
+   */
+  public Indexed run(Indexed known) throws IOException {
+    var indexer = new SegmentIndexer(bounds.baseOffset(), known.summary(), known.index());
+    // Set while the last batch raises the leader epoch or follows a gap, which no CRC confirms.
+    Optional<SegmentSummary> beforeLeap = Optional.empty();
+    OptionalLong flippedBit;
+    try (BatchScanner scanner = scanner(indexer.sizeBytes(), indexer.endOffset())) {
+      var flips = new FlipSearch(scanner, bounds);
+      while (scanner.next()
+          && bounds.continues(scanner.header(), indexer.endOffset(), indexer.lastEpoch())) {
+        RecordBatch batch = scanner.header();
+        if (!scanner.crcMatches()) {
+          if (!flips.isInRecords()) {
+            break;
+          }
+          damage.add(new OffsetRange(batch.baseOffset(), batch.nextOffset()));
+        }
+        boolean leaps =
+            batch.baseOffset() > indexer.endOffset()
+                || batch.partitionLeaderEpoch() > Math.max(bounds.minEpoch(), indexer.lastEpoch());
+        beforeLeap = leaps ? Optional.of(indexer.summary()) : Optional.empty();
+        indexer.add(batch, indexIntervalBytes);
+      }
+      flippedBit = flips.correctableBit(indexer.summary(), beforeLeap);
+    }
+    if (flippedBit.isPresent() && correctedPositions.size() < MAX_CORRECTIONS) {
+      correct(flippedBit.getAsLong());
+      known.index().truncate(known.summary().sizeBytes());
+      damage.clear();
+      return run(known);
+    }
+    if (beforeLeap.isPresent()
+        && indexer.sizeBytes() < bounds.fileBytes()
+        && refutesLeap(beforeLeap.get(), indexer)) {
+      indexer.index().truncate(beforeLeap.get().sizeBytes());
+      return new Indexed(beforeLeap.get(), indexer.index());
+    }
+    return new Indexed(indexer.summary(), indexer.index());
+  }
+
+  /** Syncs at once: the batch may count as durable, and then get an index without another sync. */
+  private void correct(long bit) throws IOException {
+    int position = (int) (bit / Byte.SIZE);
+    byte[] content = new byte[1];
+    file.read(ByteBuffer.wrap(content), position);
+    content[0] ^= (byte) (1 << (int) (bit % Byte.SIZE));
+    file.write(Unpooled.wrappedBuffer(content), 0, 1, position);
+    file.sync();
+    correctedPositions.add(position);
+  }
+
+  /**
+   * Whether the batch that has ended the scan would be valid without the leap of the batch before
+   * it. Then either batch may be the damaged one, and a false leader epoch could win an election.
+   */
+  private boolean refutesLeap(SegmentSummary beforeLeap, SegmentIndexer scanned)
+      throws IOException {
+    long leastOffset = bounds.mayHaveGaps() ? beforeLeap.endOffset() + 1 : scanned.endOffset();
+    try (BatchScanner next = scanner(scanned.sizeBytes(), leastOffset)) {
+      return next.next()
+          && (bounds.mayHaveGaps() || next.header().baseOffset() == leastOffset)
+          && next.header().partitionLeaderEpoch() >= beforeLeap.lastEpoch()
+          && next.crcMatches();
+    }
+  }
+
+  private BatchScanner scanner(int position, long nextOffset) {
+    return new BatchScanner(
+        file, position, bounds.fileBytes(), nextOffset, BatchScanner.SCAN_CHUNK_BYTES);
+  }
+}

@@ -55,7 +55,9 @@ class GiveUpIT {
       assertHas(
           "orders-0, offset 1 orders-0, offsets 3 to 4 orders-0, offset 7 Giving these offsets up",
           gofka(node, 1, "scrub orders --give-up --dry-run"));
-      assertHas("No damage is known.", gofka(node, 0, "scrub orders --give-up --yes"));
+      assertHas(
+          "No damage is known. Gave up orders-0, offset 1.",
+          gofka(node, 0, "scrub orders --give-up --yes"));
       assertRemainingIsRead(cluster.bootstrap());
 
       gofka(node, 0, "scrub __consumer_offsets --give-up --yes --json");

@@ -56,7 +56,7 @@ final class RangeSource implements RecordSource {
   public boolean isDone(Duration idle) {
     if (idle.compareTo(maxIdle) >= 0) {
       throw new GofkaException.Unavailable(
-          "No record within %s s, and not read to the end: %s. Check their leaders with 'gofka topics', or raise --timeout. For a tiered topic, see 'gofka tiered' and the leader's log."
+          "No record within %s s, and not read to the end: %s. Check their leaders with 'gofka topics', or raise --timeout. For a tiered topic, see 'gofka tiered' and the leader's log. 'gofka scrub --status' lists damaged records."
               .formatted(maxIdle.toSeconds(), PartitionOffsets.names(unfinished.keySet())),
           null,
           true);

@@ -37,7 +37,8 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
       connection.out().println(connection.marked(json).encodePrettily());
     } else if (isConfirmed) {
       report.print(connection);
-    } else if (lost.value().isEmpty()) {
+      printOutcome(lost.value(), report);
+    } else if (lost.value().isEmpty() && lost.faults().isEmpty()) {
       report.print(connection);
       connection.out().println("Nothing was given up.");
     } else {
@@ -72,6 +73,15 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     lost.forEach(each -> each.places().forEach(place -> out.println("  " + place)));
     out.println("Giving these offsets up can't be undone. " + consequence());
     out.println("If 'gofka set-aside' lists a folder of the partition, it may have the records.");
+  }
+
+  /** The report counts a follower's copy of the gap as a repair. */
+  private void printOutcome(List<LostRecords> lost, ScrubReport report) {
+    if (report.exitCode(connection) == 0) {
+      lost.stream()
+          .flatMap(each -> each.places().stream())
+          .forEach(place -> connection.out().println("Gave up " + place + "."));
+    }
   }
 
   private String consequence() {

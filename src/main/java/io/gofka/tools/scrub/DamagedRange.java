@@ -24,7 +24,7 @@ public record DamagedRange(
 
   /** For a range whose repair has failed. */
   public String remedy() {
-    return ("Start the brokers of the other replicas; the repair is then automatic."
+    return ("If a replica is down, start its broker; the repair is then automatic."
             + " If no replica has a good copy, 'gofka scrub %s --give-up' names the lost offsets,"
             + " and lets consumers go on without them.")
         .formatted(partition.topic());

@@ -86,7 +86,7 @@ public final class ShardDamage {
     // The first finding tells of the disk, and a dying disk has thousands.
     if (partition.log().damage().ranges().size() <= added.size()) {
       LOG.warn(
-          "{}: the disk has damaged {} in {}/{}. Reads of these records fail until they are"
+          "{}: the disk has damaged {} in {}/logs/{}. Reads of these records fail until they are"
               + " repaired from another replica; everything else continues",
           partition.id(),
           describe(added),

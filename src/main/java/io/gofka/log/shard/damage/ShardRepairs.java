@@ -242,7 +242,7 @@ final class ShardRepairs {
     for (OffsetRange gap : givenUp) {
       repaired.removeIf(range -> range.contains(gap.startOffset()));
       LOG.warn(
-          "{}: gave up {}, as an operator has asked. The damaged bytes stay in {}/{}/*{}",
+          "{}: gave up {}, as an operator has asked. The damaged bytes stay in {}/logs/{}/*{}",
           partition.id(),
           gap,
           partition.directoryName(),
@@ -311,7 +311,7 @@ final class ShardRepairs {
   }
 
   private static String problemOf(Uncopied uncopied) {
-    return "There is no usable copy of "
+    return "The segment's repair lacks a usable copy of "
         + uncopied.range()
         + "."
         + sentence(" No answer came from %s.", uncopied.silent())

@@ -82,7 +82,7 @@ public final class ShardFailures {
       return;
     }
     LOG.error(
-        "{}: writes are refused, reads continue: the disk has failed in {}/{}: {}. The log is"
+        "{}: writes are refused, reads continue: the disk has failed in {}/logs/{}: {}. The log is"
             + " repaired and accepts writes again as soon as the directory does",
         partition.id(),
         partition.directoryName(),
@@ -133,7 +133,7 @@ public final class ShardFailures {
     List<OffsetRange> added = partition.log().damage().add(damage.ranges());
     if (!added.isEmpty()) {
       LOG.warn(
-          "{}: the disk has damaged {} in {}/{}. The repair begins after the next start",
+          "{}: the disk has damaged {} in {}/logs/{}. The repair begins after the next start",
           partition.id(),
           added.get(0),
           partition.directoryName(),

@@ -87,7 +87,7 @@ class RepairTest {
     assertEquals(List.of("17-18"), shards.damage(1));
     shards.cluster.advance(1_000);
     assertEquals(
-        "There is no usable copy of offset 17.",
+        "The segment's repair lacks a usable copy of offset 17.",
         shards.report(1).damage().get(0).problem().orElseThrow());
     assertEquals(List.of(), shards.broker(1).disk().files(LogFiles.CLEANED));
   }
@@ -154,7 +154,7 @@ class RepairTest {
     assertEquals(List.of("5-6"), shards.damage(1));
     assertEquals(List.of("5-6"), shards.damage(2), "found when it was asked");
     assertEquals(
-        "There is no usable copy of offset 5. No answer came from broker 3.",
+        "The segment's repair lacks a usable copy of offset 5. No answer came from broker 3.",
         shards.report(1).damage().get(0).problem().orElseThrow());
 
     shards.connect();

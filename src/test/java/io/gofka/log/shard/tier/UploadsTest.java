@@ -320,7 +320,8 @@ class UploadsTest extends UploadingShards {
   void damagedHeaderNeverReachesThePointer(int damagedByte) throws IOException {
     append(id, 1);
     try (DiskFile file = log().segments().get(0).file().retain()) {
-      file.write(Unpooled.wrappedBuffer(new byte[] {1}), 0, 1, damagedByte);
+      // A repair would correct a single bit.
+      file.write(Unpooled.wrappedBuffer(new byte[] {7}), 0, 1, damagedByte);
     }
     runFor(3);
     assertEquals(TierPointer.EMPTY, pointer(id));

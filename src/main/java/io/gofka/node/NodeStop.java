@@ -11,11 +11,24 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Ends a node: stops its {@link Stages}, closes Vert.x with its {@link NodeThreads}, stores that
- * the stop was clean, and unlocks the directories.
+ * Ends a node, after its broker's controlled shutdown:
+ *
+ * <ol>
+ *   <li>The {@link Stages} stop in the reverse order of their start. The clients' ports close
+ *       before the coordinators and logs stop. Each verticle is a deployment, so Vert.x ends its
+ *       timers, listeners, sockets and worker pools.
+ *   <li>Open calls from outside the node fail, and Vert.x closes.
+ *   <li>{@link NodeThreads} waits for running workers, and interrupts them after 5 s. The event
+ *       loops end together, when all their queues are empty.
+ *   <li>The node stores that the stop was clean, and unlocks its directories.
+ * </ol>
+ *
+ * <p>Replies and results of workers still reach a verticle that has stopped, so that it can release
+ * their buffers.
  *
  * <p>A stop that exceeds its time limit closes the ports, fails, and is not stored as clean. The
  * directories stay locked until the last worker has ended, because that worker may still write.
+ * {@code gofka server} has a shorter limit, after which it ends its process.
  */
 final class NodeStop {
   private static final long LIMIT_SECONDS = 60;

@@ -30,6 +30,8 @@ class ArchitecturePageTest {
   /** The descriptions of packages that continue the page. */
   private static final List<Path> CONTINUATIONS =
       List.of(
+          Path.of("src/main/java/io/gofka/common/internals/package-info.java"),
+          Path.of("src/main/java/io/gofka/cluster/internals/package-info.java"),
           Path.of("src/main/java/io/gofka/mirror/package-info.java"),
           Path.of("src/main/java/io/gofka/log/tier/package-info.java"));
 

@@ -2,5 +2,31 @@
  * Adapters for the internals of Vert.x, Netty and Hazelcast that only connections between nodes
  * need. They lie apart from {@code common.internals}, because the client's jar has neither gRPC nor
  * Hazelcast.
+ *
+ * <p>After an upgrade of these libraries, run the tests that are named below.
+ *
+ * <h2>What the adapters gain</h2>
+ *
+ * <ul>
+ *   <li>{@code GrpcInternals}: Large messages use the connection that was greeted, and fault
+ *       injection can cut that connection. Tested by {@code RaftMessagesTest} and {@code
+ *       LinkFaultsTest}.
+ *   <li>{@code Http2Pipeline}: Lets {@code Handover} take a connection from Vert.x between two
+ *       frames. Tested by {@code StreamSocketTest}.
+ *   <li>{@code OpenHandshakes}: A stop during a handshake with another node logs no warning. Tested
+ *       by {@code BrokenConnectionTest}.
+ *   <li>{@code TlsOrPlaintext}: Rolling restarts turn TLS between nodes on or off. Tested by {@code
+ *       NodeTlsTest}.
+ *   <li>{@code ReusablePorts}: A connection of Hazelcast doesn't block the port of a starting node.
+ *       Tested by {@code DiscoveryVerticleTest}.
+ * </ul>
+ *
+ * <p>One workaround for connections between nodes needs more than an adapter:
+ *
+ * <ul>
+ *   <li>{@code Handover} and {@code StreamSocket}: Replicated records stay on the data loops. Three
+ *       nodes take 0.56 of the processor time that they take with Vert.x's own streams (their first
+ *       GB on two cores, median of three rounds). Tested by {@code StreamSocketBudgetTest}.
+ * </ul>
  */
 package io.gofka.cluster.internals;

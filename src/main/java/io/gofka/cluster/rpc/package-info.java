@@ -12,8 +12,13 @@
  *
  * <p>With a secret, both sides prove it before the greeting ({@link
  * io.gofka.cluster.rpc.SecretProofs}). {@link io.gofka.cluster.rpc.NodeTls} encrypts the
- * connections. {@link io.gofka.cluster.rpc.SlowHandshakes} reaches a node whose handshake takes
- * longer than a caller waits.
+ * connections.
+ *
+ * <p>A node waits 2 seconds for each step of a new connection: TCP with TLS and HTTP/2, each call
+ * of the secret's proof, and the greeting. After a timeout, {@link
+ * io.gofka.cluster.rpc.SlowHandshakes} tries again in the background, with 10 seconds for each
+ * step, and keeps that connection for the next caller. So a slow node is reached, and a dead host
+ * delays a caller by only 2 seconds. Six seconds of silence close any connection.
  *
  * <p><b>Asking another broker.</b> A feature names a broker and one of its own bus addresses in
  * {@link io.gofka.platform.bus.BrokerBus#request}. {@link io.gofka.cluster.rpc.BrokerCall} does the

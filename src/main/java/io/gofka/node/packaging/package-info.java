@@ -1,6 +1,7 @@
 /**
  * Steps of the build, which are in none of the jars. {@link io.gofka.node.packaging.StaleOutput}
  * deletes outdated output. {@link io.gofka.node.packaging.JarClasses} gives each lambda of a node a
- * class file, so that the JVM needn't generate it during the start.
+ * class file, so that the JVM needn't generate it during the start. {@code JarClassesIT} has the
+ * JVM verify every rewritten class.
  */
 package io.gofka.node.packaging;

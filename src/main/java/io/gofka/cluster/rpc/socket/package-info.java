@@ -10,5 +10,8 @@
  * <p>Vert.x binds a connection to the event loop that has accepted it, which is the control loop. A
  * {@code StreamSocket} can move to a data loop, so records reach the socket without a change of
  * threads, and never delay a heartbeat.
+ *
+ * <p>The follower pings every second. Each side closes the connection after 6 seconds in which
+ * nothing arrives.
  */
 package io.gofka.cluster.rpc.socket;

@@ -1,14 +1,20 @@
 package io.gofka.tools.clusterfile;
 
 import io.gofka.common.Scram;
+import io.gofka.platform.config.SchemaValidation;
 import io.gofka.schema.Schema;
+import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.Quota;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -31,7 +37,29 @@ public record ClusterState(
     SortedMap<String, Quota> quotas,
     SortedMap<String, String> registry,
     SortedMap<String, Subject> schemas,
+    Dependents dependents,
     List<Gap> gaps) {
+
+  /**
+   * What may still need a resource that the file lacks. Empty where a plan deletes nothing.
+   *
+   * @param topics the names of all topics that the user may describe
+   * @param mirrored the topics of mirrors, unless they are promoted
+   * @param validation of the topics that validate their records
+   * @param undescribed the topics whose settings the user may not read
+   * @param referrers of versions of subjects: the live versions that refer to them
+   */
+  public record Dependents(
+      Set<String> topics,
+      Set<String> mirrored,
+      SortedMap<String, SchemaValidation> validation,
+      Set<String> undescribed,
+      Map<SubjectVersion, Set<SubjectVersion>> referrers) {
+    public static Dependents empty() {
+      return new Dependents(
+          new HashSet<>(), new HashSet<>(), new TreeMap<>(), new HashSet<>(), new HashMap<>());
+    }
+  }
 
   /**
    * @param replicas the fewest that a partition has, without those that a reassignment is adding

@@ -67,7 +67,7 @@ public final class Applier {
 
   /** What the cluster has of the resources that the file names or owns. */
   public ClusterState state() {
-    return new StateReader(tools, registry, file).readForExport();
+    return new StateReader(tools, registry, file).readWithoutDependents();
   }
 
   public ChangePlan plan(PlanRules rules) {
@@ -153,7 +153,7 @@ public final class Applier {
       EarlierStarts earlier, UnaryOperator<String> references, Consumer<Change> onDone) {
     List<Problem> leftOut = List.of();
     for (int round = 0; ; round++) {
-      ClusterState state = new StateReader(tools, registry, file).readForPlan();
+      ClusterState state = state();
       var declarations = new NewDeclarations(file, state, earlier);
       // Only a later round notes what this round applies, so a start after a crash applies the
       // rest.

@@ -61,16 +61,16 @@ final class StateReader {
     this.file = file;
   }
 
-  ClusterState readForExport() {
+  ClusterState readWithoutDependents() {
     return read(false);
   }
 
-  /** Also reads the topics that tell whether an owned topic belongs to a Streams application. */
+  /** Also reads what tells whether others still need an owned topic or subject. */
   ClusterState readForPlan() {
     return read(true);
   }
 
-  private ClusterState read(boolean withApplicationMarkers) {
+  private ClusterState read(boolean forPlan) {
     if (Freshness.isCutOff(tools)) {
       throw new GofkaException.Unavailable(
           "the broker gets no answer from the active controller, so what it knows may be outdated",
@@ -83,7 +83,7 @@ final class StateReader {
         || !file.owns().prefixes(Kind.SCHEMAS).isEmpty()) {
       Answers.tolerateRefusal(this::readAcls, reason -> aclsRefused = Optional.of(reason));
     }
-    readKind(Kind.TOPICS, () -> readTopics(withApplicationMarkers));
+    readKind(Kind.TOPICS, () -> readTopics(forPlan));
     readKind(Kind.GROUPS, this::readGroups);
     readKind(Kind.USERS, this::readUsers);
     readKind(Kind.USER_GROUPS, () -> userGroups = await(tools.userGroups().listIfSupported()));
@@ -92,8 +92,24 @@ final class StateReader {
         Kind.QUOTAS,
         () -> await(tools.quotas().list()).forEach(it -> quotas.put(Quota.text(it.entity()), it)));
     readKind(Kind.SCHEMAS, this::readSchemas);
+    DependentsReader dependents = new DependentsReader(tools, file);
+    if (forPlan) {
+      dependents.readForTopics(topics.keySet());
+      if (!subjects.isEmpty()) {
+        dependents.readForSchemas(registry.get().orElseThrow(), subjects);
+      }
+    }
     return new ClusterState(
-        topics, groups, users, userGroups, acls, quotas, registrySettings, subjects, gaps);
+        topics,
+        groups,
+        users,
+        userGroups,
+        acls,
+        quotas,
+        registrySettings,
+        subjects,
+        dependents.found(),
+        gaps);
   }
 
   private void readKind(Kind kind, Runnable reading) {

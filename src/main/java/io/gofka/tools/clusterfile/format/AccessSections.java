@@ -184,10 +184,15 @@ final class AccessSections {
       return acls;
     }
     for (String principal : principals) {
-      acls.addAll(
+      long pairs = (long) words.size() * resources.size();
+      entry.expansion().addAcls(pairs, entry.line());
+      List<Acl> own =
           prefixed.isPresent()
               ? exact(principal, host, allows, words, resources)
-              : AclWords.acls(principal, host, allows, words, resources));
+              : AclWords.acls(principal, host, allows, words, resources);
+      // A word such as "producer" stands for several operations.
+      entry.expansion().addAcls(Math.max(0, own.size() - pairs), entry.line());
+      acls.addAll(own);
     }
     return acls;
   }

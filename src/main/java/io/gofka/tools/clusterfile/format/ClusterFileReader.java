@@ -48,9 +48,16 @@ public final class ClusterFileReader {
       throw new ClusterFileException(
           file.toString(), List.of(new Problem(Problem.NO_LINE, unreadable.getMessage())));
     }
-    Optional<ClusterFile> read =
-        YamlText.document(text, problems)
-            .map(root -> sections(file, text, YamlValue.root(root, problems)));
+    Expansion expansion = new Expansion(text.length());
+    Optional<ClusterFile> read;
+    try {
+      read =
+          YamlText.document(text, problems)
+              .map(root -> sections(file, text, YamlValue.root(root, problems, expansion)));
+    } catch (Expansion.TooLarge tooLarge) {
+      throw new ClusterFileException(
+          file.toString(), List.of(new Problem(tooLarge.line, tooLarge.getMessage())));
+    }
     if (!problems.isEmpty()) {
       throw new ClusterFileException(file.toString(), problems);
     }

@@ -107,7 +107,7 @@ final class SchemaSections {
     String path = fields.text("file").orElse("");
     return fields
         .get("file")
-        .flatMap(it -> it.parsed(name -> content(clusterFile.resolveSibling(name))))
+        .flatMap(it -> it.parsed(name -> content(clusterFile.resolveSibling(name), it)))
         .or(() -> fields.text("schema"))
         .map(
             text ->
@@ -120,9 +120,11 @@ final class SchemaSections {
         .map(schema -> new SchemaVersion(entry.line(), schema, numbers));
   }
 
-  private static String content(Path file) {
+  private static String content(Path file, YamlValue naming) {
     try {
-      return YamlText.read(file).replace("\r\n", "\n");
+      String text = YamlText.read(file).replace("\r\n", "\n");
+      naming.expansion().addFile(file, text, naming.line());
+      return text;
     } catch (IllegalArgumentException unreadable) {
       throw new IllegalArgumentException(file + ": " + unreadable.getMessage(), unreadable);
     }

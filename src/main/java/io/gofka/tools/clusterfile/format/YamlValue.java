@@ -29,6 +29,7 @@ final class YamlValue {
   private final int line;
   private final Node node;
   private final List<Problem> problems;
+  private final Expansion expansion;
 
   /** Each map is read once, however many aliases it has. */
   private final Map<Node, Map<String, YamlValue>> maps;
@@ -38,16 +39,19 @@ final class YamlValue {
       int line,
       Node node,
       List<Problem> problems,
+      Expansion expansion,
       Map<Node, Map<String, YamlValue>> maps) {
     this.key = key;
     this.line = line;
     this.node = node;
     this.problems = problems;
+    this.expansion = expansion;
     this.maps = maps;
   }
 
-  static YamlValue root(Node document, List<Problem> problems) {
-    return new YamlValue("the file", line(document), document, problems, new IdentityHashMap<>());
+  static YamlValue root(Node document, List<Problem> problems, Expansion expansion) {
+    return new YamlValue(
+        "the file", line(document), document, problems, expansion, new IdentityHashMap<>());
   }
 
   static int line(Node node) {
@@ -58,12 +62,18 @@ final class YamlValue {
     return line;
   }
 
+  Expansion expansion() {
+    return expansion;
+  }
+
   void refuse(String message) {
+    expansion.addValues(1, line);
+    expansion.addText(message, line);
     problems.add(new Problem(line, message));
   }
 
   private YamlValue child(String name, int at, Node value) {
-    YamlValue child = new YamlValue(name, at, value, problems, maps);
+    YamlValue child = new YamlValue(name, at, value, problems, expansion, maps);
     if (!value.getTag().startsWith(Tag.PREFIX) || value.getTag().equals(Tag.BINARY)) {
       child.refuse("YAML's tags aren't supported; a text that begins with ! needs quotes");
     }
@@ -91,6 +101,7 @@ final class YamlValue {
       return Map.of();
     }
     if (maps.containsKey(node)) {
+      expansion.addValues(maps.get(node).size(), line);
       return maps.get(node);
     }
     Map<String, YamlValue> entries = new LinkedHashMap<>();
@@ -110,6 +121,7 @@ final class YamlValue {
     if (mapping.isMerged()) {
       merge(entries.remove("<<"), entries, depth);
     }
+    expansion.addValues(entries.size(), line);
     return entries;
   }
 
@@ -158,6 +170,7 @@ final class YamlValue {
     if (!(node instanceof SequenceNode list)) {
       return isEmpty() ? List.of() : List.of(this);
     }
+    expansion.addValues(list.getValue().size(), line);
     List<YamlValue> items = new ArrayList<>();
     list.getValue().forEach(item -> items.add(child(key, line(item), item)));
     return items;
@@ -165,6 +178,7 @@ final class YamlValue {
 
   Optional<String> text() {
     if (node instanceof ScalarNode scalar && !isEmpty()) {
+      expansion.addText(scalar.getValue(), line);
       return Optional.of(scalar.getValue());
     }
     refuse(

@@ -10,7 +10,6 @@ import io.gofka.common.Counts;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.Kind;
-import io.gofka.tools.clusterfile.ManagedElsewhere;
 import io.gofka.tools.clusterfile.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,17 +36,18 @@ public final class Planner {
   /** Schemas come before the topics that validate records by them, and access comes last. */
   public static ChangePlan plan(ClusterFile file, ClusterState state, PlanRules rules) {
     Steps steps = new Steps(rules.deletes());
+    Unwanted unwanted = new Unwanted(file, state);
     if (file.concerns(Kind.SCHEMAS) && state.knows(Kind.SCHEMAS)) {
-      new SchemaPlanner(file, state, steps).plan();
+      new SchemaPlanner(file, state, steps).plan(unwanted);
     }
     Planner planner = new Planner(file, state, steps);
-    planner.topics();
+    planner.topics(unwanted);
     planner.groups();
     new AccessPlanner(file, state, rules, steps).plan();
     return steps.plan(state.gaps());
   }
 
-  private void topics() {
+  private void topics(Unwanted unwanted) {
     file.topics()
         .forEach(
             (name, wanted) -> {
@@ -61,7 +61,7 @@ public final class Planner {
         .topics()
         .forEach(
             (name, actual) -> {
-              if (!file.topics().containsKey(name) && ownsTopic(name)) {
+              if (unwanted.isTopic(name)) {
                 steps.delete(
                     new Change(
                         DELETE,
@@ -73,13 +73,6 @@ public final class Planner {
                         List.of("deletes all records of the topic")));
               }
             });
-  }
-
-  private boolean ownsTopic(String name) {
-    return !ManagedElsewhere.isBrokerTopic(name)
-        && (file.owns().names(Kind.TOPICS).contains(name)
-            || (file.owns().covers(Kind.TOPICS, name)
-                && !ManagedElsewhere.isApplicationTopic(name, state.topics().keySet())));
   }
 
   private void create(String name, ClusterFile.Topic wanted) {

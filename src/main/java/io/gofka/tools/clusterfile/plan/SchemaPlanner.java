@@ -1,11 +1,8 @@
 package io.gofka.tools.clusterfile.plan;
 
-import static io.gofka.tools.clusterfile.Problem.NO_LINE;
 import static io.gofka.tools.clusterfile.plan.Change.Action.ALTER;
 import static io.gofka.tools.clusterfile.plan.Change.Action.CREATE;
-import static io.gofka.tools.clusterfile.plan.Change.Action.DELETE;
 
-import io.gofka.common.Counts;
 import io.gofka.schema.Compatibility;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Reference;
@@ -48,6 +45,7 @@ final class SchemaPlanner {
   private final ClusterFile file;
   private final ClusterState state;
   private final Steps steps;
+  private final SchemaDeletions deletions;
   private final Map<SubjectVersion, Addition> additions = new LinkedHashMap<>();
 
   /** Whether each addition that has been looked at is in the plan. */
@@ -57,9 +55,10 @@ final class SchemaPlanner {
     this.file = file;
     this.state = state;
     this.steps = steps;
+    this.deletions = new SchemaDeletions(file, state, steps);
   }
 
-  void plan() {
+  void plan(Unwanted unwanted) {
     Map<String, String> registry =
         new RegistryPlanner(steps, Optional.empty(), file.registry(), state.registry()).plan();
     file.schemas()
@@ -73,8 +72,7 @@ final class SchemaPlanner {
     additions.keySet().stream()
         .sorted(Comparator.comparing(key -> additions.get(key).version().numbers().isEmpty()))
         .forEach(key -> add(key, new HashSet<>()));
-    Set<String> deleted = new HashSet<>();
-    state.schemas().keySet().forEach(name -> maybeDelete(name, deleted));
+    deletions.plan(unwanted);
   }
 
   private void subject(String name, ClusterFile.Subject wanted, Map<String, String> registry) {
@@ -135,15 +133,7 @@ final class SchemaPlanner {
       }
       for (Version later : actual.live()) {
         if (!wanted.isEmpty() && later.version() > last) {
-          steps.delete(
-              new Change(
-                  ALTER,
-                  Kind.SCHEMAS,
-                  subject,
-                  wanted.get(wanted.size() - 1).line(),
-                  new Operation.DeleteVersion(later.version()),
-                  List.of(
-                      "deletes version " + later.version() + ", which is newer than the file's")));
+          deletions.addNewer(later, wanted.get(wanted.size() - 1).line());
         }
       }
     }
@@ -264,47 +254,5 @@ final class SchemaPlanner {
   private boolean exists(SubjectVersion target) {
     return state.schemas().getOrDefault(target.subject(), ABSENT).live().stream()
         .anyMatch(version -> version.version() == target.version());
-  }
-
-  /** A registry deletes no schema that another schema refers to, so the referrers go first. */
-  private void maybeDelete(String name, Set<String> seen) {
-    List<Version> live = state.schemas().get(name).live();
-    if (live.isEmpty() || !isUnwanted(name) || !seen.add(name)) {
-      return;
-    }
-    for (var other : state.schemas().entrySet()) {
-      if (other.getValue().live().stream().anyMatch(it -> refersTo(it.schema(), name))) {
-        maybeDelete(other.getKey(), seen);
-      }
-    }
-    Optional<SchemaVersion> referrer =
-        file.schemas().values().stream()
-            .flatMap(subject -> subject.versions().stream())
-            .filter(version -> refersTo(version.schema(), name))
-            .findFirst();
-    if (referrer.isPresent() && steps.deletes()) {
-      steps.conflict(
-          referrer.get().line(),
-          "this schema refers to "
-              + name
-              + ", which the file owns and doesn't have. Add that subject");
-      return;
-    }
-    steps.delete(
-        new Change(
-            DELETE,
-            Kind.SCHEMAS,
-            name,
-            NO_LINE,
-            new Operation.DeleteSubject(),
-            List.of(Counts.of(live.size(), "version"))));
-  }
-
-  private boolean isUnwanted(String subject) {
-    return !file.schemas().containsKey(subject) && file.owns().covers(Kind.SCHEMAS, subject);
-  }
-
-  private static boolean refersTo(Schema schema, String subject) {
-    return schema.references().stream().anyMatch(it -> it.subject().equals(subject));
   }
 }

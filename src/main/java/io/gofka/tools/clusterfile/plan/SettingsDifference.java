@@ -1,6 +1,10 @@
 package io.gofka.tools.clusterfile.plan;
 
 import io.gofka.common.SettingValues;
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.ConfigType;
+import io.gofka.platform.config.GroupConfigs;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.tools.clusterfile.ManagedElsewhere;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -9,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -40,6 +45,25 @@ record SettingsDifference(SortedMap<String, String> set, SortedSet<String> remov
 
   /** Brokers tell a value in their own spelling: 0.5 for 0.50, and lists without spaces. */
   private static boolean isSame(String name, String wanted, String actual) {
+    Optional<ConfigType> type =
+        TopicConfigs.KEYS.find(name).or(() -> GroupConfigs.KEYS.find(name)).map(ConfigKey::type);
+    return type.isPresent() ? isSame(type.get(), wanted, actual) : seemsSame(name, wanted, actual);
+  }
+
+  /** A value of another type is a change, which the broker then refuses by name. */
+  private static boolean isSame(ConfigType type, String wanted, String actual) {
+    if (type == ConfigType.LIST) {
+      return items(wanted).equals(items(actual));
+    }
+    try {
+      return type.parse(wanted).equals(type.parse(actual));
+    } catch (IllegalArgumentException otherType) {
+      return wanted.equals(actual);
+    }
+  }
+
+  /** For quotas, the registry's settings, and settings that only other brokers have. */
+  private static boolean seemsSame(String name, String wanted, String actual) {
     if (wanted.equals(actual) || name.endsWith(".name")) {
       return wanted.equals(actual);
     }
@@ -63,7 +87,7 @@ record SettingsDifference(SortedMap<String, String> set, SortedSet<String> remov
   }
 
   static Set<String> items(String list) {
-    return Arrays.stream(list.split(",", -1)).map(String::strip).collect(Collectors.toSet());
+    return Arrays.stream(list.split(",", -1)).map(String::trim).collect(Collectors.toSet());
   }
 
   /**

@@ -4,6 +4,7 @@ import static io.gofka.tools.clusterfile.plan.PlanRules.NO_DELETIONS;
 import static io.gofka.tools.clusterfile.plan.PlanRules.WITH_DELETIONS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,7 @@ import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.clusterfile.Problem;
 import io.gofka.tools.clusterfile.format.ClusterFileReader;
 import io.gofka.tools.clusterfile.plan.Change;
 import io.gofka.tools.clusterfile.plan.ChangePlan;
@@ -245,5 +247,119 @@ class ApplierTest {
     applier.applyUnattended(unknown, reference -> "password", done -> {});
     assertEquals(
         List.of(2), applier.plan(NO_DELETIONS).changes().stream().map(Change::line).toList());
+  }
+
+  private static List<String> subjects(String prefix) {
+    return Answers.await(registry().subjects(prefix, false));
+  }
+
+  private void assertNoDrift(String yaml) throws IOException {
+    assertEquals(List.of(), applier(yaml, registry()).plan(WITH_DELETIONS).changes());
+  }
+
+  private List<String> conflicts(String yaml) throws IOException {
+    return applier(yaml, registry()).plan(WITH_DELETIONS).conflicts().stream()
+        .map(Problem::message)
+        .toList();
+  }
+
+  @Test
+  void prefixSparesTheSubjectsThatStreamsAndValidationNeed() throws Exception {
+    String listed = "topics: {shop.orders: {settings: {gofka.value.schema.validation: id}}}\n";
+    apply(
+        """
+        x-int: &int {versions: [{schema: '"int"'}]}
+        topics:
+          shop.orders: {settings: {gofka.value.schema.validation: id}}
+          shop.old: {settings: {gofka.value.schema.validation: id}}
+          shop.app.streams: {}
+          shop.app.join.requests: {}
+          shopping: {settings: {confluent.key.schema.validation: true}}
+        schemas:
+          shop.app-counts-changelog-value: *int
+          shop.app.join.requests-key: *int
+          shop.old-value: *int
+          shop.orders-key: *int
+          shop.orders-value: *int
+          shopping-key: *int
+        """);
+    String yaml = listed + "owns: {topics: shop.*, schemas: shop*}";
+
+    apply(yaml);
+
+    assertEquals(
+        List.of(
+            "shop.app-counts-changelog-value",
+            "shop.app.join.requests-key",
+            "shop.orders-value",
+            "shopping-key"),
+        subjects("shop"));
+    assertNoDrift(yaml);
+    assertLinesMatch(
+        List.of("topic shopping validates its records by shopping-key, .*"),
+        conflicts("owns: {schemas: shopping-key}"));
+  }
+
+  @Test
+  void prefixSparesTheTopicsOfConnectAndMirrorMaker() throws Exception {
+    apply(
+        """
+        x-compact: &compact {settings: {cleanup.policy: compact}}
+        topics:
+          etl.connect-offsets: *compact
+          etl.a-configs: *compact
+          etl.a-offsets: *compact
+          etl.a-status: *compact
+          etl.order-status: *compact
+          etl.west.checkpoints.internal: *compact
+          etl.west.orders: {}
+          etl.connect-statistics: {}
+        """);
+
+    assertEquals(
+        List.of("etl.connect-statistics", "etl.order-status"),
+        applier("owns: {topics: etl.*}", registry()).plan(WITH_DELETIONS).changes().stream()
+            .map(Change::name)
+            .toList());
+  }
+
+  /** A subject with two versions, whose second refers to a version of another subject. */
+  private static String referring(String subject, String target, int version) {
+    return """
+          %s:
+            settings: {compatibility: NONE}
+            versions:
+              - schema: '{"type":"fixed","name":"%1$s1","size":1}'
+              - schema: '{"type":"record","name":"%1$s2","fields":[{"name":"a","type":"%2$s%3$s"}]}'
+                references: [{name: %2$s%3$s, subject: %2$s, version: %3$s}]
+        """
+        .formatted(subject, target, version);
+  }
+
+  private static String firstOnly(String subject) {
+    return "  %s: {versions: [{schema: '{\"type\":\"fixed\",\"name\":\"%1$s1\",\"size\":1}'}]}\n"
+        .formatted(subject);
+  }
+
+  @Test
+  void versionsAreDeletedAfterTheVersionsThatReferToThem() throws Exception {
+    String both = "schemas:\n" + referring("refA", "refB", 1) + referring("refB", "refA", 2);
+    String firsts = "schemas:\n" + firstOnly("refA") + firstOnly("refB");
+    apply(both);
+    apply(firsts);
+    assertNoDrift(firsts);
+
+    apply("schemas:\n" + referring("cycleA", "cycleB", 1) + referring("cycleB", "cycleA", 1));
+    apply("owns: {schemas: cycle*}");
+    assertEquals(List.of(), subjects("cycle"));
+  }
+
+  @Test
+  void versionThatAForeignSchemaRefersToIsAConflict() throws Exception {
+    apply("schemas:\n" + firstOnly("shared") + referring("foreign", "shared", 1));
+
+    assertLinesMatch(
+        List.of("version 2 of foreign refers to version 1 of shared, .*"),
+        conflicts("owns: {schemas: shared*}"));
   }
 }

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -247,5 +249,35 @@ class ClusterFileReaderTest {
             .schema();
     assertEquals(SchemaType.PROTOBUF, schema.type());
     assertEquals("message A {}\n", schema.text());
+  }
+
+  /** Items of YAML, each with its number in place of {@code #}. */
+  private static String many(int count, String item) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> item.replace("#", "" + i))
+        .collect(Collectors.joining(", "));
+  }
+
+  @Test
+  void smallFileThatExpandsTooFarIsRefused() throws IOException {
+    Files.writeString(folder.resolve("s.avsc"), "\"int\"" + " ".repeat(1 << 20));
+    String acls = "acls: [{principal: [%s], allow: [%s], topic: [%s]}]";
+    for (String text :
+        List.of(
+            acls.formatted(many(500, "u#"), "read", many(500, "t#")),
+            acls.formatted("u", many(800, "read"), many(800, "t#")),
+            "x-a: &a {%s}\ntopics: {%s}"
+                .formatted(many(1_000, "s#: 1"), many(1_000, "t#: {settings: *a}")),
+            "x-a: &a [%s]\nuser-groups: {%s}"
+                .formatted(many(1_000, "u#"), many(1_000, "g#: {members: *a}")),
+            "x-a: &a %s\ntopics: {t: {settings: {a: [%s]}}}"
+                .formatted("x".repeat(100_000), many(1_000, "*a ")),
+            "schemas: {%s}".formatted(many(100, "s#: {versions: [{file: s.avsc}]}")))) {
+      List<String> mistakes = mistakes(text);
+      assertEquals(1, mistakes.size());
+      assertTrue(mistakes.get(0).contains("expands to too much"), mistakes.get(0));
+    }
+    assertEquals(
+        40_000, read(acls.formatted(many(200, "u#"), "read", many(200, "t#"))).acls().size());
   }
 }

@@ -55,6 +55,7 @@ class PlannerTest {
           new TreeMap<>(),
           new TreeMap<>(),
           new TreeMap<>(),
+          ClusterState.Dependents.empty(),
           new ArrayList<>());
 
   @TempDir private Path folder;
@@ -369,5 +370,37 @@ class PlannerTest {
         texts(
             plan("schemas: {s: {versions: [{schema: '\"int\"', version: 1, id: 1}]}}", NO_DELETIONS)
                 .changes()));
+  }
+
+  @Test
+  void topicOfAMirrorIsDeletedOnlyByItsWholeName() throws IOException {
+    topic("shop.copy", Map.of());
+    state.dependents().mirrored().add("shop.copy");
+    assertFalse(plan("owns: {topics: shop.*}", WITH_DELETIONS).hasDrift());
+    assertEquals(1, plan("owns: {topics: shop.copy}", WITH_DELETIONS).changes().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TopicNameStrategy, shop.Order shop.old-value shop.t-shop.Order",
+    "TopicRecordNameStrategy, shop.Order shop.old-value shop.t-value",
+    "RecordNameStrategy, shop.old-value shop.t-shop.Order shop.t-value"
+  })
+  void prefixSparesTheSubjectsThatAValidationMayUse(String strategy, String deleted)
+      throws IOException {
+    for (String name :
+        List.of("shop.Order", "shop.old-value", "shop.t-shop.Order", "shop.t-value")) {
+      subject(name, Map.of(), "int");
+    }
+    String yaml =
+        """
+        topics: {shop.t: {settings: {gofka.value.schema.validation: id, gofka.value.subject.name.strategy: %s}}}
+        owns: {schemas: shop*}
+        """;
+    assertEquals(
+        List.of(deleted.split(" ")),
+        plan(yaml.formatted(strategy), NO_DELETIONS).withheld().stream()
+            .map(Change::name)
+            .toList());
   }
 }

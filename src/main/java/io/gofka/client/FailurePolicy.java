@@ -22,7 +22,9 @@ public interface FailurePolicy {
    *
    * <p>A letter that is too large for the topic gets an empty value, and if that isn't enough, an
    * empty key and none of the record's headers; {@code dead-letter-omitted} names what is missing.
-   * A record that is a dead letter itself isn't sent to a topic that it is in or has come through.
+   * The client refuses to send a letter with such a value back to a topic where its record has
+   * failed. A record that is a dead letter itself isn't sent to a topic that it is in or has come
+   * through.
    *
    * <p>A dead letter that fails at another consumer keeps the headers of its first and its last
    * failure, and {@code dead-letter-path} lists the topics on its way. A letter that you send back

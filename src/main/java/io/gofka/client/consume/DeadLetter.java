@@ -1,11 +1,19 @@
 package io.gofka.client.consume;
 
+import static io.gofka.client.value.LetterHeaders.OFFSET;
+import static io.gofka.client.value.LetterHeaders.OMITTED;
+import static io.gofka.client.value.LetterHeaders.PARTITION;
+import static io.gofka.client.value.LetterHeaders.PATH;
+import static io.gofka.client.value.LetterHeaders.REASON;
+import static io.gofka.client.value.LetterHeaders.TOPIC;
+
 import io.gofka.client.Codec;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.value.CodecFailures;
+import io.gofka.client.value.LetterHeaders;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedRecord;
 import java.util.ArrayList;
@@ -22,12 +30,6 @@ import java.util.Set;
  * through, so that no chain of consumers passes it round in a circle.
  */
 public record DeadLetter(StoredRecord record, Throwable reason) {
-  private static final String TOPIC = "dead-letter-topic";
-  private static final String PARTITION = "dead-letter-partition";
-  private static final String OFFSET = "dead-letter-offset";
-  private static final String REASON = "dead-letter-reason";
-  private static final String PATH = "dead-letter-path";
-  private static final String OMITTED = "dead-letter-omitted";
   private static final Set<String> ORIGIN = Set.of(TOPIC, PARTITION, OFFSET, REASON, OMITTED);
 
   /** A message may contain a whole request. */
@@ -70,7 +72,7 @@ public record DeadLetter(StoredRecord record, Throwable reason) {
     NewRecord letter =
         topic
             .record(unless(isBare, record.key()), unless(timesTooLarge > 0, record.value()))
-            .headers(isBare ? List.of() : keptHeaders())
+            .headers(isBare ? List.of() : keptHeaders(topic.name()))
             .header(TOPIC, record.topic())
             .header(PARTITION, Integer.toString(record.partition()))
             .header(OFFSET, Long.toString(record.offset()))
@@ -88,9 +90,14 @@ public record DeadLetter(StoredRecord record, Throwable reason) {
     return isOmitted && bytes != null ? EMPTY : bytes;
   }
 
-  /** Of earlier failures only the first is kept, so that a letter doesn't grow with each one. */
-  private List<Header> keptHeaders() {
-    Set<String> seen = new HashSet<>();
+  /**
+   * Of earlier failures only the first is kept, so that a letter doesn't grow with each one. A
+   * failure in the letter's own topic is left out, or the letter would look like being sent back.
+   */
+  private List<Header> keptHeaders(String letterTopic) {
+    boolean hasFailedThere =
+        LetterHeaders.first(record.headers(), TOPIC).equals(Optional.of(letterTopic));
+    Set<String> seen = new HashSet<>(hasFailedThere ? ORIGIN : Set.of());
     List<Header> kept = new ArrayList<>();
     for (Header header : record.headers()) {
       if (ORIGIN.contains(header.name()) ? seen.add(header.name()) : !header.name().equals(PATH)) {

@@ -110,7 +110,8 @@ public final class RecordToSend<K, V> implements NewRecord {
    * The record in bytes.
    *
    * @param nowMs wall clock, the timestamp of records that have none
-   * @throws GofkaException.BadData when a codec or the partitioner fails
+   * @throws GofkaException.BadData when a codec or the partitioner fails, or for a dead letter that
+   *     would go back without its value
    * @throws GofkaException.Unavailable when a codec can't work now
    */
   public EncodedRecord encode(long nowMs) {
@@ -142,6 +143,7 @@ public final class RecordToSend<K, V> implements NewRecord {
   }
 
   private EncodedRecord encoded(byte[] keyBytes, byte[] valueBytes, List<Header> all, long nowMs) {
+    LetterHeaders.refuseIncomplete(topic.name(), valueBytes, all);
     return new EncodedRecord(
         topic.name(),
         keyBytes,

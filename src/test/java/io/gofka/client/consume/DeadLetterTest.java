@@ -3,9 +3,11 @@ package io.gofka.client.consume;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.client.GofkaException;
 import io.gofka.client.Header;
 import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend;
@@ -13,6 +15,8 @@ import io.gofka.client.value.StoredRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeadLetterTest {
   private static final StoredRecord ORDER =
@@ -96,5 +100,44 @@ class DeadLetterTest {
     assertEquals(List.of(), headers(bare, "trace"));
     assertEquals(List.of("a"), headers(bare, "dead-letter-topic"));
     assertTrue(letterOf(bare).hasBeenIn("orders"));
+  }
+
+  private static RecordToSend.EncodedRecord send(StoredRecord letter, String topic, byte[] value) {
+    var to = Topic.of(topic, Codec.bytes(), Codec.bytes());
+    return RecordToSend.of(to.record(letter.key(), value).headers(letter.headers())).encode(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void letterWithoutItsValueIsNotSentBackOverTheRealValue(int timesTooLarge) {
+    StoredRecord letter = stored(ORDER, "dead", timesTooLarge);
+
+    var refused =
+        assertThrows(GofkaException.BadData.class, () -> send(letter, "orders", letter.value()));
+
+    assertTrue(refused.getMessage().contains("partition 3, offset 7"), refused.getMessage());
+    assertEquals(10, send(letter, "orders", ORDER.value()).value().length);
+    assertEquals(0, send(letter, "archive", letter.value()).value().length);
+  }
+
+  @Test
+  void letterWithoutItsValueIsNotSentToTheTopicOfItsFirstFailure() {
+    StoredRecord letter = through(stored(ORDER, "retry", 1), "dead");
+
+    assertThrows(GofkaException.BadData.class, () -> send(letter, "orders", letter.value()));
+  }
+
+  @Test
+  void valueThatWasEmptyIsSentBack() {
+    var empty = new StoredRecord("orders", 0, 0, 0, null, new byte[0], List.of());
+
+    assertEquals(0, send(through(empty, "dead"), "orders", empty.value()).value().length);
+  }
+
+  @Test
+  void policyStoresALetterWithoutItsValueInTheTopicOfAnEarlierFailure() {
+    StoredRecord again = sentOn(through(ORDER, "dead"), "payments");
+
+    assertEquals(List.of("payments"), headers(stored(again, "orders", 1), "dead-letter-topic"));
   }
 }

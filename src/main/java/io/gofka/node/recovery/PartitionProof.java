@@ -86,6 +86,19 @@ record PartitionProof(
     return upload.startOffset() > Math.max(logs.highestStartOffset(), committed.startOffset());
   }
 
+  /**
+   * The logs show no deletion of records that were only in the bucket. They can only prove who has
+   * deleted: a leader whose own leader epoch they have, with the same batch.
+   */
+  private boolean hasUnprovenDeletions(FoundPartition found) {
+    TierPointer upload = found.tierPointer();
+    boolean isFromOwnLeader =
+        upload.lastEpoch() == found.pointer().leaderEpoch()
+            && upload.endOffset() <= logs.endOffset()
+            && hasEqualBatch(logs, found).orElse(false);
+    return upload.startOffset() > committed.startOffset() && !isFromOwnLeader;
+  }
+
   /** Empty if the metadata knows the upload, or nothing suggests another cluster's upload. */
   Optional<Reason> doubt(FoundPartition found) {
     TierPointer upload = found.tierPointer();
@@ -109,9 +122,10 @@ record PartitionProof(
     }
     // A copy's first start looks like a restart: both begin a new run of marks.
     Optional<Mark> mark = UploadedBatches.of(bucket, found).mark();
-    if (logs.mayLackRecords()
-        && mark.filter(it -> !tiers.lineage().lastRounds().containsKey(it.run())).isPresent()
-        && (startsBeyondTheLogs(upload) || !confirmsRecords(found))) {
+    if (mark.filter(it -> !tiers.lineage().lastRounds().containsKey(it.run())).isPresent()
+        && (hasUnprovenDeletions(found)
+            || (logs.mayLackRecords()
+                && (startsBeyondTheLogs(upload) || !confirmsRecords(found))))) {
       return Optional.of(Reason.LATER_START);
     }
     // The copy's original goes on with their shared mark.

@@ -124,7 +124,8 @@ final class RecoverySteps {
       plan.add(inspection);
     }
     ForkedProcess.Result planned = runWithBucket(plan);
-    // A disk that was replaced counts as lost. The export is from after each use of a copy.
+    // A replaced disk or deleted records leave a restart in doubt. The export is from after each
+    // use of a copy.
     List<String> asked =
         LATER_START.matcher(planned.all()).results().map(it -> it.group(1)).toList();
     if (!asked.isEmpty()) {

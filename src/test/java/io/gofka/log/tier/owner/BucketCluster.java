@@ -282,6 +282,16 @@ final class BucketCluster {
     logs.put(it.id(), log.from(end - localRecords));
   }
 
+  /** Raises the start offset, and writes a manifest without an upload. A piece has to remain. */
+  void deleteRecords(String topic, long startOffset) {
+    report(topic, new TierUpdate().startOffset(startOffset).borrowedFolders(null));
+    Content last = content(folder(topic));
+    List<Piece> kept =
+        last.pieces().stream().filter(piece -> piece.endOffset() > startOffset).toList();
+    byFolder.put(folder(topic), new Content(last.manifest(), kept));
+    writeManifestAgain(topic);
+  }
+
   /** The next generation has the same pieces, as after a change of the topic's settings. */
   void writeManifestAgain(String topic) {
     TopicImage it = image.topic(topic).orElseThrow();
@@ -291,7 +301,7 @@ final class BucketCluster {
         new ObjectKey(
             last.manifest().folder(),
             pointer.generation() + 1,
-            last.manifest().leaderEpoch(),
+            it.partitions().get(0).leaderEpoch(),
             world.random().nextInt(),
             ObjectKey.Kind.MANIFEST);
     ownManifests.add(key.toString());

@@ -8,6 +8,7 @@ import io.gofka.common.ApiException;
 import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.metadata.recovery.RecoveryException;
@@ -213,7 +214,8 @@ public class CopiesSimulationTest {
       } catch (RecoveryException question) {
         world.trace(question.getMessage());
         boolean mayBeRestart =
-            !recovery.keepsLogs() && question.getMessage().contains("from a later start");
+            (!recovery.keepsLogs() || hasDeletedSinceTheExport(recovery))
+                && question.getMessage().contains("from a later start");
         assertTrue(mayBeRestart || mayHaveOthersUploads(recovery.cluster()), question::getMessage);
         recover(recovery.answering(question));
         return;
@@ -225,6 +227,21 @@ public class CopiesSimulationTest {
       } else {
         recovery.judgeAndCarryOut(plan);
       }
+    }
+
+    /** No log shows the deletion of records that were only in the bucket. */
+    private boolean hasDeletedSinceTheExport(ModelRecovery recovery) {
+      BucketCluster cluster = recovery.cluster();
+      return cluster.image.topicsByName().values().stream()
+          .anyMatch(
+              topic ->
+                  cluster.pointer(topic).startOffset()
+                      > recovery
+                          .export()
+                          .tiers()
+                          .pointer(topic.partition(0))
+                          .orElse(TierPointer.EMPTY)
+                          .startOffset());
     }
 
     /** A restored topic's folder has the uploads of the topic that was deleted. */

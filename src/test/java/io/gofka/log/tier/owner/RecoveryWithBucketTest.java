@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -166,6 +167,47 @@ class RecoveryWithBucketTest {
     var question = assertThrows(RecoveryException.class, () -> recovery().planWithAStaleLog(4));
 
     assertTrue(question.getMessage().contains(folder + LATER_START), question.getMessage());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "all, false",
+    "all, true",
+    "stale, false",
+    "stale, true",
+    "none, false",
+    "none, true"
+  })
+  void copyThatOnlyDeletesRecordsDoesNotPassForARestart(String logs, boolean hasRunBeside) {
+    if (!hasRunBeside) {
+      original.stop();
+    }
+    BucketCluster staging = startCopy();
+    passSeconds(200);
+    original.stop();
+    staging.deleteRecords("t", 1);
+    passSeconds(200);
+    Function<ModelRecovery, RecoveryPlan> planning =
+        logs.equals("stale") ? it -> it.planWithAStaleLog(2) : ModelRecovery::plan;
+    var recovery = new ModelRecovery(original, export, !logs.equals("none"));
+
+    var question = assertThrows(RecoveryException.class, () -> planning.apply(recovery));
+
+    ModelRecovery answered =
+        question.getMessage().contains("--distrust")
+            ? recovery.distrusting(original.folder("t"))
+            : recovery.answering(question);
+    assertHasItsOwnPointer(original, planning.apply(answered));
+  }
+
+  @Test
+  void deletionsAfterARestartNeedNoChoiceIfTheLogsHaveTheLeadersEpoch() {
+    original.localRecords = 1;
+    original.start();
+    passSeconds(200);
+    original.upload("t", 2);
+
+    assertHasItsOwnPointer(original, recovery().plan());
   }
 
   private void assertAsksAboutALaterStart(ModelRecovery recovery, BucketCluster copy) {

@@ -68,6 +68,9 @@ record ClaimReport(ClaimBucketResponse preview) {
                   table.add(
                       it.folder(), it.count(), Bytes.text(it.sizeBytes()), time(it.latestMs())));
       table.print(out);
+      out.println(
+          "If this cluster began from a backup, these uploads have the records that the backup"
+              + " lacks. To keep them, first run `gofka tiered restore` in a second cluster.");
       out.println();
     }
     if (preview.unexamined() > 0) {

@@ -9,11 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /** Restores topics from the bucket. A step returns false if it is skipped or rightly refused. */
 final class RestoreSteps {
+  private static final Pattern ALL_EXPIRED =
+      Pattern.compile("older than (retention\\.ms=\\d+), so");
+
   /** What a topic had in the bucket, at least, at a time of {@link System#nanoTime}. */
   record Uploads(String folder, List<Long> endOffsets, long seenAtNanos) {}
 
@@ -80,13 +85,16 @@ final class RestoreSteps {
     }
     Restorable deleted = givenUp.remove(givenUp.size() - 1);
     Site.Printed list = main.attempt("tiered restore");
-    Site.Printed printed = main.attempt(deleted.command(name));
+    String command = deleted.command(name);
+    Site.Printed printed = main.attempt(command);
     if (printed.err().contains("Give another value with --config")) {
       // The brokers' defaults may have changed so that they contradict the topic's settings.
-      printed =
-          main.attempt(
-              deleted.command(name)
-                  + " -c cleanup.policy=delete -c local.retention.ms=-2 -c local.retention.bytes=-2");
+      command += " -c cleanup.policy=delete -c local.retention.ms=-2 -c local.retention.bytes=-2";
+      printed = main.attempt(command);
+    }
+    Matcher expired = ALL_EXPIRED.matcher(printed.err());
+    if (expired.find()) {
+      printed = main.attempt(command + " -c " + expired.group(1));
     }
     // Measured from before the deletion until after the answer, so slowness only excuses.
     boolean isInTime =

@@ -191,7 +191,7 @@ public final class FoundFolder {
     List<String> sentences = new ArrayList<>();
     if (TopicConfigs.validate(settings, query.config()).isEmpty()) {
       TopicConfig config = TopicConfig.of(query.config(), settings);
-      long retentionMs = config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1;
+      long retentionMs = retentionMs(config);
       if (retentionMs >= 0 && pieces.firstMs() < timestampMs - retentionMs) {
         sentences.add(
             EXPIRED.formatted(retentionMs) + " " + remedy.apply(TopicConfigs.RETENTION_MS.name()));
@@ -205,6 +205,26 @@ public final class FoundFolder {
       }
     }
     return sentences;
+  }
+
+  /** Such a restore would give an empty topic, and end the chance for another restore. */
+  private void refuseIfAllExpire(
+      Map<String, String> settings, RestoreQuery query, long timestampMs) {
+    if (pieces.latestMs() < 0 || !TopicConfigs.validate(settings, query.config()).isEmpty()) {
+      return;
+    }
+    long retentionMs = retentionMs(TopicConfig.of(query.config(), settings));
+    if (retentionMs >= 0 && pieces.latestMs() < timestampMs - retentionMs) {
+      throw new ApiException(
+          ErrorCode.POLICY_VIOLATION,
+          ("All records of %s are older than retention.ms=%s, so a restore would delete them for"
+                  + " good. Give the topic a retention, such as with --config retention.ms=-1.")
+              .formatted(topic.orElseThrow().name(), retentionMs));
+    }
+  }
+
+  private static long retentionMs(TopicConfig config) {
+    return config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1;
   }
 
   private String remedyAfterRestore(String setting) {
@@ -236,7 +256,7 @@ public final class FoundFolder {
   /**
    * @param own the folders that this cluster writes or is deleting
    * @throws ApiException KAFKA_STORAGE_ERROR without a manifest; POLICY_VIOLATION if pieces are in
-   *     one of {@code own}; INVALID_REQUEST
+   *     one of {@code own}, or all records of a deleted topic would expire; INVALID_REQUEST
    */
   public Plan plan(RestoreQuery query, Set<String> own, long timestampMs) {
     if (topic.isEmpty()) {
@@ -267,6 +287,9 @@ public final class FoundFolder {
       }
     }
     settings.putAll(query.settings());
+    if (deleted.isPresent() && !query.settings().containsKey(TopicConfigs.RETENTION_MS.name())) {
+      refuseIfAllExpire(settings, query, timestampMs);
+    }
     described
         .notes()
         .addAll(retentionNotes(settings, query, timestampMs, this::remedyAfterRestore));

@@ -60,6 +60,7 @@ class RestoreSourcesTest {
   private final MemoryBucket bucket = new MemoryBucket(() -> 0);
   private final Uploader original = new Uploader(1);
   private TiersImage tiers = TiersImage.EMPTY;
+  private Map<String, String> givenSettings = Map.of();
 
   /** A cluster with one broker. Each upload has ten records, and the run in its key. */
   private final class Uploader {
@@ -156,7 +157,7 @@ class RestoreSourcesTest {
         history,
         Optional.empty(),
         (short) -1,
-        Map.of(),
+        givenSettings,
         30_000,
         1,
         tiers,
@@ -377,6 +378,7 @@ class RestoreSourcesTest {
 
     assertEquals(50_000, list().get(0).remainingMs());
     assertHas("To keep them, restore with --config retention.ms=-1.", list().get(0).notes());
+    givenSettings = Map.of("retention.ms", "5");
     assertEquals("15-30 of 1", taken(plan()));
     assertEquals(3, plan().command().partitions().size());
     assertTrue(plan().command().takesBack());
@@ -384,6 +386,18 @@ class RestoreSourcesTest {
         "retention.ms=5 expire immediately. Retention deletes them", plan().described().notes());
     assertEquals(List.of(), new Borrowing(OWNER, plan()).putKeys(new BucketSearch(bucket), 0));
     assertEquals(List.of(), loans());
+  }
+
+  @Test
+  void deletedTopicIsNotTakenBackOnlyToExpire() {
+    deleteTopic("5");
+
+    assertHas(
+        "All records of clicks are older than retention.ms=5",
+        assertThrows(ApiException.class, this::plan).getMessage());
+
+    givenSettings = Map.of("retention.ms", "-1");
+    assertEquals("15-30 of 1", taken(plan()));
   }
 
   @Test

@@ -33,7 +33,7 @@ public interface SchemaCodec<T> extends Codec<T> {
    * Registers nothing, and writes with the version that is the latest when it first asks.
    *
    * <p>With Avro, fields that only that version has get their defaults, and fields that only your
-   * record has are left out.
+   * record has are left out. The client logs a warning that names these fields.
    */
   SchemaCodec<T> useLatest();
 }

@@ -1,11 +1,14 @@
 package io.gofka.client.registry;
 
+import io.gofka.common.Loggers;
 import io.gofka.schema.Envelope;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.avro.AvroSchema;
+import io.gofka.schema.avro.Resolution;
 import io.gofka.schema.language.ParsedSchema;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,9 +24,12 @@ import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificData;
 import org.apache.avro.specific.SpecificRecord;
+import org.slf4j.Logger;
 
 /** Avro's binary encoding. */
 public final class AvroFormat<T> implements Format<Schema, T> {
+  private static final Logger LOG = Loggers.of(AvroFormat.class);
+
   private static final Map<Class<?>, Schema.Type> PRIMITIVES =
       Map.of(
           String.class, Schema.Type.STRING,
@@ -100,6 +106,14 @@ public final class AvroFormat<T> implements Format<Schema, T> {
     }
     Schema latest = ((AvroSchema) registered).avro();
     text(own).requireToBeReadBy(registered);
+    List<String> dropped = Resolution.of(latest, own).droppedFields();
+    if (!dropped.isEmpty()) {
+      LOG.warn(
+          "Records of {} are written without these fields: {}. The codec uses the subject's latest"
+              + " version, which lacks them: register the records' schema, and restart",
+          own.getFullName(),
+          String.join(", ", dropped));
+    }
     DatumReader<?> toLatest = GenericData.get().createDatumReader(own, latest);
     return payload -> write(GenericData.get(), latest, read(toLatest, payload, 0));
   }

@@ -14,7 +14,10 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.SchemaCompatibility.Incompatibility;
 
-/** Avro's own check of a reader's schema against a writer's, with its results in plain words. */
+/**
+ * Avro's own check of a reader's schema against a writer's, with its results in plain words. A
+ * {@link Resolution} adds the logical types, which Avro doesn't compare.
+ */
 final class AvroCompatibility {
   private static final int MAX_STEPS = 1_000_000;
   private static final int MAX_LEVELS = 4 * SchemaLimits.MAX_DEPTH;
@@ -37,6 +40,11 @@ final class AvroCompatibility {
     AvroCompatibility check = new AvroCompatibility(sides, defaultName);
     try {
       check.compare(reader, writer, "");
+      if (check.reasons.isEmpty()) {
+        Resolution.of(reader, writer).misread().stream()
+            .limit(SchemaLimits.MAX_REASONS)
+            .forEach(check::explain);
+      }
     } catch (AvroRuntimeException e) {
       check.reasons.add(
           sides.reader()
@@ -135,6 +143,13 @@ final class AvroCompatibility {
       }
     }
     return path;
+  }
+
+  private void explain(Resolution.Misread found) {
+    add(
+        found.path(),
+        "is %s in %s, which %s would misread as %s"
+            .formatted(found.written(), sides.writer(), sides.reader(), found.read()));
   }
 
   private void explain(Incompatibility found, String path) {

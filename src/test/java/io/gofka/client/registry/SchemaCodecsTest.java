@@ -20,6 +20,8 @@ import io.gofka.client.ProtobufCodec;
 import io.gofka.client.SchemaRegistry;
 import io.gofka.client.Topic;
 import io.gofka.client.value.CodecFailures;
+import io.gofka.common.tls.LogLines;
+import io.gofka.schema.language.Languages;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.StreamRecord;
 import io.gofka.streams.Streams;
@@ -73,6 +75,19 @@ class SchemaCodecsTest {
     assertEquals(1, AvroCodec.generic(registry, Parcel.SCHEMA$).decode(old).get("day"));
     assertEquals(parcelWith("id"), AvroCodec.generic(registry).decode(old));
     assertEquals(DAY, parcels.decode(encode(parcels, new Parcel("p", DAY))).get("day"));
+  }
+
+  @Test
+  void fieldsThatTheLatestVersionLacksAreNamed() {
+    AvroFormat<Parcel> format = AvroFormat.of(Parcel.class);
+    var latest = Languages.parse(format.text(parcelWith("id").getSchema()).source());
+
+    try (var log = new LogLines(AvroFormat.class)) {
+      var writer = format.writer(Parcel.SCHEMA$, latest, false);
+
+      assertArrayEquals(new byte[] {2, 'p'}, writer.apply(format.payload(new Parcel("p", DAY))));
+      assertEquals(1, log.count("are written without these fields: day."));
+    }
   }
 
   @Test

@@ -275,6 +275,49 @@ class AvroSchemaTest {
     assertEquals(List.of(), diamonds("['null','int']").whyItCantRead(diamonds("'int'")));
   }
 
+  private static String logical(String type, String name) {
+    return "{'type':'" + type + "','logicalType':'" + name + "'}";
+  }
+
+  private static String decimal(int precision, int scale) {
+    return "{'type':'bytes','logicalType':'decimal','precision':%s,'scale':%s}"
+        .formatted(precision, scale);
+  }
+
+  private static List<String> reasonsAgainstChange(String written, String read) {
+    return nested(field("a", read)).whyItCantRead(nested(field("a", written)));
+  }
+
+  @Test
+  void logicalTypeThatWouldMisreadTheNumberIsIncompatible() {
+    String millis = logical("long", "timestamp-millis");
+    String micros = logical("long", "timestamp-micros");
+
+    assertEquals(
+        List.of(
+            "The field in[].a is decimal with scale 2 in the writer's schema, which the reader's schema would misread as decimal with scale 4."),
+        reasonsAgainstChange(decimal(9, 2), decimal(9, 4)));
+    assertEquals(1, reasonsAgainstChange(millis, "['null'," + micros + "]").size());
+    assertEquals(1, reasonsAgainstChange(logical("int", "date"), "['null'," + millis + "]").size());
+  }
+
+  @Test
+  void logicalTypeMayBeAddedRemovedOrWidened() {
+    String millis = logical("long", "timestamp-millis");
+    String date = logical("int", "date");
+    String both =
+        "[%s,%s]"
+            .formatted(
+                record("A", field("at", millis)),
+                record("B", field("at", logical("long", "timestamp-micros"))));
+
+    assertEquals(List.of(), reasonsAgainstChange("'long'", millis));
+    assertEquals(List.of(), reasonsAgainstChange(millis, "'long'"));
+    assertEquals(List.of(), reasonsAgainstChange(decimal(9, 2), decimal(12, 2)));
+    assertEquals(List.of(), reasonsAgainstChange(date, "[" + millis + "," + date + "]"));
+    assertEquals(List.of(), reasonsAgainstChange(both, both));
+  }
+
   private static ParsedSchema diamonds(String innermost) {
     String type = record("R0", field("a", innermost));
     for (int i = 1; i < 30; i++) {

@@ -52,8 +52,9 @@ public interface ConsumerBuilder<T> {
    *
    * <p>A group may have no offsets although it had members, or has members that still wait for
    * partitions. Its topic is then read from the beginning if no record's timestamp is older than an
-   * hour; otherwise records may be skipped. Brokers forget a group without offsets and members
-   * within ten minutes ({@code offsets.retention.check.interval.ms}), and it then counts as new.
+   * hour; otherwise the position applies, and the client logs a warning. Brokers forget a group
+   * without offsets and members within ten minutes ({@code offsets.retention.check.interval.ms}),
+   * and it then counts as new.
    *
    * <p>A topic whose offsets you delete while other topics of the pattern keep theirs is read from
    * its beginning; to skip records, use {@code planReset}. A topic that you add to the consumer's

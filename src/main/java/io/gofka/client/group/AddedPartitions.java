@@ -3,6 +3,7 @@ package io.gofka.client.group;
 import io.gofka.client.group.BeginningAccess.Members;
 import io.gofka.client.group.GroupOffsets.Committed;
 import io.gofka.client.value.Place;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
 
 /**
  * Finds the partitions that were added while a group was stopped or waited for them, where no
@@ -22,6 +24,8 @@ import java.util.stream.Collectors;
  * changes them.
  */
 final class AddedPartitions {
+  private static final Logger LOG = Loggers.of(AddedPartitions.class);
+
   /**
    * By default, a coordinator forgets a group within ten minutes after it has lost members and
    * offsets. A topic with much older records is one whose offsets somebody has deleted.
@@ -98,6 +102,14 @@ final class AddedPartitions {
               open.values().stream()
                   .filter(topic -> topic.stream().allMatch(each -> recent.get(each).offset() == 0))
                   .forEach(added::addAll);
+              List<String> older =
+                  open.keySet().stream().filter(it -> !added.containsAll(open.get(it))).toList();
+              if (!older.isEmpty()) {
+                LOG.warn(
+                    "A group that has had members has no offsets in {}, and skips the records"
+                        + " before its starting position. To read them, reset the group's offsets",
+                    older);
+              }
               return null;
             });
   }

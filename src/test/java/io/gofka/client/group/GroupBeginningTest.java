@@ -10,6 +10,7 @@ import io.gofka.client.group.GroupOffsets.Committed;
 import io.gofka.client.group.MemberEffect.Identity;
 import io.gofka.client.value.Place;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.tls.LogLines;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashMap;
@@ -76,7 +77,11 @@ class GroupBeginningTest {
     cluster.exists = true;
     cluster.oldRecords = END;
 
-    assertEquals(END, start(join(), SECOND));
+    try (var log = new LogLines(AddedPartitions.class)) {
+      assertEquals(END, start(join(), SECOND));
+
+      assertEquals(1, log.count("no offsets in [orders]"));
+    }
   }
 
   /** Answers at once. Each of the topic's two partitions has {@link #END} records. */

@@ -29,6 +29,9 @@ import picocli.CommandLine.ParameterException;
 public final class ClientConnection extends ConnectionOptions {
   private static final int CONNECT_TIMEOUT_MS = 5_000;
 
+  /** The exit code for {@code --strict}. */
+  private static final int PROBLEM = 3;
+
   /** Of the command's client, once it has a client. */
   private volatile Tools tools;
 
@@ -110,7 +113,7 @@ public final class ClientConnection extends ConnectionOptions {
       tools.watchForFaults(timeout());
       int exitCode = task.run(kafka);
       printWarnings();
-      return exitCode;
+      return exitCode == 0 && isStrict() && hasProblem() ? PROBLEM : exitCode;
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       return ServerRunner.FAILURE;

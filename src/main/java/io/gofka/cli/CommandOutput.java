@@ -33,6 +33,8 @@ public class CommandOutput {
   /** Why parts of the result are unknown. */
   private final Set<Fault> faults = new CopyOnWriteArraySet<>();
 
+  private volatile boolean hasProblem;
+
   /** Whether the output is for a program. */
   public final boolean json() {
     return given(CommandError.JSON_OPTION, json);
@@ -88,6 +90,17 @@ public class CommandOutput {
   /** Lets the command's output say why something is unknown. From any thread. */
   public final void note(Fault fault) {
     faults.add(fault);
+    noteProblem();
+  }
+
+  /** The output shows a problem that doesn't make the command fail. From any thread. */
+  public final void noteProblem() {
+    hasProblem = true;
+  }
+
+  /** Whether a fault or a problem has been noted, also if it is printed already. */
+  final boolean hasProblem() {
+    return hasProblem;
   }
 
   /**

@@ -37,6 +37,12 @@ public class ConnectionOptions extends CommandOutput {
           "How long to wait for the cluster's answer. A broker, controller or bucket counts as missing after a sixth of this time, or 5 s if that is longer. Default: ${DEFAULT-VALUE}.")
   private int ownTimeoutSeconds;
 
+  @Option(
+      names = "--strict",
+      description =
+          "Exit with 3 if the result is incomplete, or shows a problem that doesn't make the command fail.")
+  private boolean ownStrict;
+
   @ArgGroup(validate = false, heading = LoginOptions.HEADING)
   @SuppressWarnings("unused") // Its values are read by their names.
   private LoginOptions loginOptions;
@@ -58,6 +64,11 @@ public class ConnectionOptions extends CommandOutput {
       throw mistake("--timeout takes 1 to " + MAX_TIMEOUT_SECONDS + " seconds");
     }
     return Duration.ofSeconds(seconds);
+  }
+
+  /** Whether an incomplete result or a problem changes the exit code. */
+  public final boolean isStrict() {
+    return given("--strict", ownStrict);
   }
 
   public final List<HostPort> addresses() {

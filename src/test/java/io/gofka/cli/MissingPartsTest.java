@@ -138,6 +138,15 @@ class MissingPartsTest {
   }
 
   @Test
+  void strictCommandEndsWithThreeAfterAnIncompleteResult() {
+    assertEquals(0, run("topics t --strict --timeout=3600"), calls.err::toString);
+    nodes.lead(new TopicPartition("t", 1), -1);
+
+    assertEquals(3, run("topics t --strict --timeout=3600"), calls.err::toString);
+    assertEquals(3, run("topics --strict list --json --timeout=3600"), calls.err::toString);
+  }
+
+  @Test
   void completeJsonHasNoFurtherField() {
     assertEquals(0, run("topics t --json --timeout=3600"), calls.err::toString);
 

@@ -11,7 +11,7 @@ import io.gofka.common.Clock;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.ClusterDescription.Broker;
 import io.gofka.tools.admin.Tools;
-import io.smallrye.mutiny.Uni;
+import io.gofka.tools.admin.Voters;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
@@ -67,10 +67,12 @@ public final class BrokersCommand implements Callable<Integer> {
     while (true) {
       boolean last = Clock.SYSTEM.nowMs() >= endMs;
       try {
-        List<Line> lines = lines(tools).await().indefinitely();
+        ClusterDescription cluster = tools.nodes().describe().await().indefinitely();
+        List<Line> lines = linesOf(cluster, tools.partitions().list().await().indefinitely());
         boolean inSync = lines.stream().allMatch(Line::isInSync);
         if (inSync || last) {
           show(lines, tools);
+          warnOfLostVotes(cluster);
           return inSync
               ? 0
               : connection.fail(
@@ -86,11 +88,19 @@ public final class BrokersCommand implements Callable<Integer> {
     }
   }
 
-  private static Uni<List<Line>> lines(Tools tools) {
-    return tools
-        .nodes()
-        .describe()
-        .chain(cluster -> tools.partitions().list().map(all -> linesOf(cluster, all)));
+  /** Replicas in sync suggest that the next node can be stopped, which may stop the quorum. */
+  private void warnOfLostVotes(ClusterDescription cluster) {
+    for (ClusterDescription.Node node : cluster.nodes()) {
+      if (node.controller().flatMap(ClusterDescription.Controller::lostVote).isPresent()) {
+        connection.noteProblem();
+        connection.out().flush();
+        connection
+            .err()
+            .println(
+                "Warning: The vote of node %s is lost, so stopping another controller can stop the quorum. %s"
+                    .formatted(node.id(), Voters.remedyForLostVote(node.id())));
+      }
+    }
   }
 
   private static List<Line> linesOf(ClusterDescription cluster, List<PartitionLayout> partitions) {

@@ -5,6 +5,7 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.FormatOptions;
 import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.cli.text.Printable;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
@@ -130,7 +131,7 @@ public final class ConsumeCommand implements Callable<Integer> {
       names = {"-g", "--group"},
       paramLabel = "GROUP",
       description =
-          "Consume as a member of this group, until Ctrl-C. Begins at the committed offsets; a new group begins at --from. Commits the printed records.")
+          "Consume as a member of this group, until Ctrl-C. Begins at the committed offsets; a new group begins at --from. Commits the records that it has read, also those that --search or --filter hide.")
   private String group;
 
   private Tools tools;
@@ -153,6 +154,15 @@ public final class ConsumeCommand implements Callable<Integer> {
                     connection.timeout().toMillis()));
     printer = connection.checked(() -> output.printer(connection, formats, decoder));
     var chosen = connection.checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()));
+    if (group != null && chosen.filters()) {
+      connection
+          .err()
+          .println(
+              ("Warning: group '%s' also commits the records that don't match, so its other"
+                      + " consumers won't get them. To only look, leave out --group.")
+                  .formatted(Printable.of(group)));
+      connection.err().flush();
+    }
     var notes =
         new SchemaNotes(decoder, !output.namesSchemas(connection), connection.err()::println);
     wanted =

@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
       "It follows name, port, TLS, login, advertised addresses and rights from this machine, and"
           + " stops at the first failure. If it reaches a broker, it then checks the cluster. It changes nothing.",
       "The exit code is 1 if the connection fails, 3 if a check of the cluster fails, and otherwise 0."
+          + " With --strict, it is also 3 after a warning, and after a check that can't be made."
     },
     abbreviateSynopsis = true)
 public final class DoctorCommand implements Callable<Integer> {
@@ -66,11 +67,6 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Option(names = "--group", paramLabel = "GROUP", description = "Check the rights on this group.")
   private String group;
-
-  @Option(
-      names = "--strict",
-      description = "Exit with 3 also after a warning, and after a check that can't be made.")
-  private boolean isStrict;
 
   @Option(
       names = "--bundle",
@@ -165,6 +161,6 @@ public final class DoctorCommand implements Callable<Integer> {
       return NOT_CONNECTED;
     }
     Status status = diagnosis.status();
-    return status == Status.FAILURE || (isStrict && status != Status.OK) ? UNSAFE : 0;
+    return status == Status.FAILURE || (connection.isStrict() && status != Status.OK) ? UNSAFE : 0;
   }
 }

@@ -30,7 +30,9 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,7 +122,7 @@ final class PromoteMirror implements Callable<Integer> {
           ? connection.fail(CommandError.of(fault.get().causing("nothing is promoted")))
           : promoteWithoutLoss(ending);
     }
-    printLeftOut();
+    printNotes(namesOf(open).values());
     if (!options.confirms(connection, out -> printLoss(open, out))) {
       return unchanged();
     }
@@ -141,7 +143,7 @@ final class PromoteMirror implements Callable<Integer> {
         "The source has been quiet for %s s. All records are here, and the offsets of %s."
             .formatted(PlannedPromotion.QUIET_MS / 1_000, Counts.of(ready.groupCount(), "group")));
     printDifferences(ready.differentOffsets());
-    printLeftOut();
+    printNotes(ready.topics().stream().map(CheckedTopic::name).toList());
     if (options.isDryRun()) {
       return unchanged();
     }
@@ -157,8 +159,11 @@ final class PromoteMirror implements Callable<Integer> {
     lines.forEach(line -> say(Printable.of(line)));
   }
 
-  /** Names the topics that the mirror doesn't copy, or this command doesn't promote, by default. */
-  private void printLeftOut() {
+  /**
+   * Names the topics that the mirror doesn't copy, or this command doesn't promote, by default.
+   * Then gives the {@link PromotionWarnings}.
+   */
+  private void printNotes(Collection<String> promoted) {
     DescribedMirror mirror = mirror();
     List<String> notes = new ArrayList<>();
     Stream.ofNullable(mirror.lastRound())
@@ -176,6 +181,17 @@ final class PromoteMirror implements Callable<Integer> {
       notes.add(
           "The source's metrics stay read-only: %s. Keep them with `promote --force`, or delete them with `remove --delete-topics`."
               .formatted(String.join(", ", metrics)));
+    }
+    Set<String> staying = new HashSet<>();
+    mirror.topics().stream().filter(it -> !hasEnded(it)).forEach(it -> staying.add(it.name()));
+    promoted.forEach(staying::remove);
+    metrics.forEach(staying::remove);
+    PromotionWarnings.ofSchemaIds(promoted, staying).ifPresent(notes::add);
+    if (mirror.acls()) {
+      // Without an authorizer the list fails, and everybody may write.
+      Optional.ofNullable(tools.acls().list().onFailure().recoverWithNull().await().indefinitely())
+          .flatMap(acls -> PromotionWarnings.ofWriters(promoted, acls))
+          .ifPresent(notes::add);
     }
     json.put("notes", new JsonArray(notes));
     notes.forEach(note -> say(Printable.of(note)));

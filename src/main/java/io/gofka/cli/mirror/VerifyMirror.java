@@ -17,6 +17,7 @@ import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.doctor.cluster.HiddenTopics;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Parameters;
 /** {@code gofka mirror verify}. */
 @Command(
     name = "verify",
-    description = "Compare the records that both clusters have. Exit code 1 unless they are equal.",
+    description =
+        "Compare the records that both clusters have. Exit code 1 unless they are equal. With --strict, exit code 3 if the source has further records.",
     abbreviateSynopsis = true)
 final class VerifyMirror implements Callable<Integer> {
   private static final long MAX_COPY_WAIT_MS = 10_000;
@@ -82,6 +84,7 @@ final class VerifyMirror implements Callable<Integer> {
         }
       }
     }
+    warnOfHiddenTopics(Tools.of(there));
     boolean equal =
         results.stream().allMatch(it -> it.word.equals(EQUAL) || it.word.equals(PROMOTED));
     if (connection.json()) {
@@ -92,6 +95,19 @@ final class VerifyMirror implements Callable<Integer> {
       connection.out().println(all.encodePrettily());
     }
     return equal ? 0 : 1;
+  }
+
+  /** The mirror doesn't know of topics that its user may not describe. */
+  private void warnOfHiddenTopics(Tools source) {
+    List<String> gaps =
+        HiddenTopics.gaps(source)
+            .onFailure()
+            .recoverWithItem(
+                cause -> List.of("Hidden topics aren't checked: " + cause.getMessage()))
+            .await()
+            .indefinitely();
+    gaps.forEach(gap -> connection.err().println("Warning, at the source: " + Printable.of(gap)));
+    connection.err().flush();
   }
 
   private Result verify(DescribedMirrorTopic topic, TopicVerifier verifier, Tools tools) {
@@ -113,6 +129,9 @@ final class VerifyMirror implements Callable<Integer> {
     if (!found.isEqual()) {
       String word = found instanceof Verification.Unreadable ? UNREADABLE : "different";
       return new Result(topic.name(), word, found.sentence());
+    }
+    if (found instanceof Verification.EqualInPart) {
+      connection.noteProblem();
     }
     if (!isUnsure) {
       return new Result(topic.name(), EQUAL, found.sentence());

@@ -79,6 +79,20 @@ final class TierReport {
     return partitions.computeIfAbsent(topic.folder(), first -> new TreeMap<>());
   }
 
+  /** A cluster without a bucket has no problem. */
+  boolean hasProblem() {
+    return !bucket.isEmpty()
+        && (!latest.notShared().isEmpty()
+            || latest.conflict()
+            || !upkeepProblems.isEmpty()
+            || !TieredTopic.brokerNotes(problems).isEmpty()
+            || !partitionNotes().isEmpty());
+  }
+
+  private List<String> partitionNotes() {
+    return TieredTopic.partitionNotes(latest.topics().stream().map(this::joined).toList());
+  }
+
   void print(PrintWriter out, boolean byPartition) {
     if (bucket.isEmpty()) {
       out.println("Tiered storage is off: " + Printable.of(latest.notShared()) + ".");
@@ -118,7 +132,7 @@ final class TierReport {
       }
       table.print(out);
     }
-    var notes = TieredTopic.partitionNotes(latest.topics().stream().map(this::joined).toList());
+    List<String> notes = partitionNotes();
     out.print(notes.isEmpty() ? "" : System.lineSeparator());
     notes.forEach(note -> out.println(Printable.of(note)));
   }

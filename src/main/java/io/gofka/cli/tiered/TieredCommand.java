@@ -45,6 +45,9 @@ public final class TieredCommand implements Callable<Integer> {
         tools -> tools.askBrokers(describing(topic)),
         answers -> {
           TierReport report = new TierReport(answers);
+          if (report.hasProblem()) {
+            connection.noteProblem();
+          }
           if (connection.json()) {
             connection.out().println(report.json().encodePrettily());
           } else {

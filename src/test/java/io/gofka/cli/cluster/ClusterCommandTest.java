@@ -348,6 +348,18 @@ class ClusterCommandTest {
   }
 
   @Test
+  void waitForReplicasWarnsOfALostVote() {
+    outage = 0;
+    voteLost = true;
+    String seconds = "" + Hang.LIMIT.toSeconds();
+
+    assertEquals(0, run("brokers", "--wait", seconds), err::toString);
+
+    assertTrue(err.toString().startsWith("Warning: The vote of node 5 is lost"), err::toString);
+    assertEquals(3, run("brokers", "--wait", seconds, "--strict"), err::toString);
+  }
+
+  @Test
   void controllerIsAddedWithTheDirectoryThatTheLeaderKnows() {
     assertEquals(0, run("cluster", "add-controller", "4"), err::toString);
     assertEquals("Controller 4 votes.\n", out.toString());

@@ -61,6 +61,18 @@ class MissingLeaderTest {
   }
 
   @Test
+  void groupIsWarnedThatItCommitsWhatASearchHides() {
+    nodes.lead(new TopicPartition("t", 0), -1);
+    nodes.lead(new TopicPartition("t", 1), -1);
+    assertFailsWith(
+        "Warning: group 'g' also commits the records that don't match",
+        "--group=g",
+        "--end",
+        "--search=ann",
+        "--timeout=600");
+  }
+
+  @Test
   void offlinePartitionIsNamedAndNotWaitedFor() {
     nodes.lead(new TopicPartition("t", 1), -1);
     assertFailsWith("Offline and not read: t-1. ", "--timeout=600");

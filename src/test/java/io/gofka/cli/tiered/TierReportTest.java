@@ -63,6 +63,19 @@ class TierReportTest {
             answer("n3", partition(0, 1)).metadataOffset(1)));
   }
 
+  private static boolean hasProblem(DescribeTiersResponse last) {
+    return new TierReport(List.of(answer("n1", partition(0, 1)), answer("n2"), last)).hasProblem();
+  }
+
+  @Test
+  void problemOfABrokerAPartitionOrTheUpkeepCounts() {
+    assertFalse(hasProblem(answer("n3", partition(1, 1))));
+    assertTrue(hasProblem(answer("n3")));
+    assertTrue(hasProblem(answer("n3", partition(1, 1).problem("An object is missing."))));
+    assertTrue(hasProblem(answer("n3", partition(1, 1)).problem("No answer.")));
+    assertTrue(hasProblem(answer("n3", partition(1, 1)).upkeepProblem("Deletions fail.")));
+  }
+
   @Test
   void topicHasItsPartitionsFoldersAndProblems() {
     var restored = partition(0, 300).borrowed(List.of("a/clicks-1"));

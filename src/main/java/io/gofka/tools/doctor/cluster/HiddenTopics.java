@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * <p>A denial wins over every permission. So it is enough to try the name or prefix of each denial,
  * and one name that only a permission for all topics covers.
  */
-final class HiddenTopics {
+public final class HiddenTopics {
   // Codes of the wire.
   private static final byte ANY = 1;
   private static final byte TOPIC = 2;
@@ -31,7 +31,7 @@ final class HiddenTopics {
   private HiddenTopics() {}
 
   /** Why a list of topics may be incomplete; empty if it is complete. */
-  static Uni<List<String>> gaps(Tools tools) {
+  public static Uni<List<String>> gaps(Tools tools) {
     var denials =
         new DescribeAclsRequest()
             .resourceTypeFilter(TOPIC)

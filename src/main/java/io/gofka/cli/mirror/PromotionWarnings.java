@@ -1,0 +1,56 @@
+package io.gofka.cli.mirror;
+
+import io.gofka.common.Counts;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.tools.admin.Acl;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** What will go wrong after a promotion, although all records are copied. */
+final class PromotionWarnings {
+  private static final int MAX_NAMED = 5;
+
+  private PromotionWarnings() {}
+
+  /**
+   * @param staying the topics that are still copied afterwards
+   */
+  static Optional<String> ofSchemaIds(Collection<String> promoted, Collection<String> staying) {
+    return promoted.contains(TopicImage.SCHEMAS) && !staying.isEmpty()
+        ? Optional.of(
+            ("_schemas is promoted before %s. Register no schema at the source from now on: its id"
+                    + " would mean another schema here.")
+                .formatted(names(staying)))
+        : Optional.empty();
+  }
+
+  /**
+   * A mirror that copies ACLs also copies the removal of the right to write, which locks a source.
+   */
+  static Optional<String> ofWriters(Collection<String> promoted, List<Acl> acls) {
+    List<Acl> writers =
+        acls.stream()
+            .filter(Acl::allows)
+            .filter(
+                it -> it.operation() == Acl.Operation.WRITE || it.operation() == Acl.Operation.ALL)
+            .toList();
+    List<String> locked =
+        promoted.stream()
+            .filter(topic -> writers.stream().noneMatch(it -> it.covers(Acl.Type.TOPIC, topic)))
+            .toList();
+    return locked.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ("No ACL here allows writing to %s. If you have removed such ACLs at the source, the"
+                    + " mirror has removed them here too: add them after the promotion.")
+                .formatted(names(locked)));
+  }
+
+  private static String names(Collection<String> topics) {
+    String named = String.join(", ", topics.stream().sorted().limit(MAX_NAMED).toList());
+    return topics.size() > MAX_NAMED
+        ? named + " and " + Counts.of(topics.size() - MAX_NAMED, "more topic")
+        : named;
+  }
+}

@@ -59,7 +59,8 @@ export class Moves {
     this.#refused = '';
     this.#asking = false;
     try {
-      const { unreached = [] } = await call(name, body);
+      const { unreached = [], removed = [] } = await call(name, body);
+      if (removed.length) toast(`Removed: ${removed.join('; ')}`);
       if (unreached.length) toast(`No answer from broker ${unreached.join(', ')}. A throttle there stays until you repeat this.`);
     } catch (refused) {
       this.#refused = refused.message;

@@ -92,6 +92,14 @@ groups:
         annotations:
           summary: "{{ $labels.directory }} on {{ $labels.instance }} has set-aside records, which may be the last copy of committed records."
           description: "'gofka set-aside' lists the folders. Save what you need with 'gofka set-aside print', then run 'gofka set-aside delete'."
+      # A rolling change of a default takes some minutes.
+      - alert: GofkaRetentionDiffers
+        expr: count by (job, setting) (count by (job, setting, value) (gofka_retention_default_info)) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The brokers of {{ $labels.job }} have different defaults for {{ $labels.setting }}."
+          description: "A topic without that setting loses its records by the value that deletes most. 'gofka doctor' names the brokers."
       # A repair from another replica takes seconds.
       - alert: GofkaRecordsDamaged
         expr: gofka_log_damaged_partitions > 0

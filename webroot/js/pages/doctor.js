@@ -34,6 +34,7 @@ const remedies = {
   replicas: manual('cluster#when-nodes-fail'),
   racks: manual('cluster#commands'),
   min_insync_replicas: manual('durability#what-acknowledged-means'),
+  retention: manual('cluster#limits-of-moves'),
   disks: manual('durability#when-a-disk-fails'),
   set_aside: manual('durability#records-that-are-set-aside'),
   damage: manual('durability#damaged-records'),

@@ -47,6 +47,20 @@ tests:
         exp_samples:
           - {labels: '{alertname="GofkaRecordsSetAside",directory="/unclean"}', value: 1}
 
+  - name: defaults for retention
+    interval: 1m
+    input_series:
+      - {series: 'gofka_retention_default_info{job="a",instance="1",setting="retention.ms",value="-1"}', values: 1x30}
+      - {series: 'gofka_retention_default_info{job="a",instance="2",setting="retention.ms",value="604800000"}', values: 1x30}
+      - {series: 'gofka_retention_default_info{job="a",instance="1",setting="retention.bytes",value="-1"}', values: 1x30}
+      - {series: 'gofka_retention_default_info{job="a",instance="2",setting="retention.bytes",value="-1"}', values: 1x30}
+      - {series: 'gofka_retention_default_info{job="b",instance="3",setting="retention.bytes",value="5"}', values: 1x30}
+    promql_expr_test:
+      - expr: count by (alertname, job, setting) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GofkaRetentionDiffers",job="a",setting="retention.ms"}', value: 1}
+
   - name: damaged records
     interval: 1m
     input_series:

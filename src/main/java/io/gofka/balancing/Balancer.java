@@ -18,9 +18,12 @@ import io.gofka.protocol.message.BalanceStepCommand.EndedMove;
 import io.gofka.protocol.message.BalanceStepCommand.PinnedPartition;
 import io.gofka.protocol.message.BalanceStepCommand.StartedMove;
 import io.gofka.tools.balance.BalancePlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -39,7 +42,7 @@ public final class Balancer {
   /** Nothing, until the next round. */
   public record Wait() implements Action {}
 
-  /** Read the disks, and repeat the round with them. */
+  /** Read the disks and the retention of the brokers, and repeat the round with them. */
   public record ReadDisks() implements Action {}
 
   /** Send a command to the controller, and call {@link #onFailed} if that fails. */
@@ -49,6 +52,10 @@ public final class Balancer {
   private final ClusterWatch watch;
   private final Pins pins = new Pins();
   private long nextCheckMs;
+
+  /** While moves wait, the disks are read only to find full ones. */
+  private long nextLookMs;
+
   private long batchBeganMs;
   private boolean isFreeingDisk;
 
@@ -59,16 +66,17 @@ public final class Balancer {
     this.brokerId = brokerId;
     this.watch = new ClusterWatch(nowMs);
     this.nextCheckMs = nowMs;
+    this.nextLookMs = nowMs;
     this.batchBeganMs = nowMs;
   }
 
   /**
    * @param config this broker's settings under the image
-   * @param disks present only after {@link ReadDisks}
+   * @param readings present only after {@link ReadDisks}
    */
   public Action onRound(
-      ClusterImage image, BrokerConfig config, Optional<DiskUsage> disks, long nowMs) {
-    return new Round(image, BalancerSettings.of(config), disks, nowMs).decide();
+      ClusterImage image, BrokerConfig config, Optional<Readings> readings, long nowMs) {
+    return new Round(image, BalancerSettings.of(config), readings, nowMs).decide();
   }
 
   /** The last step was refused, or its outcome is unknown. */
@@ -80,22 +88,23 @@ public final class Balancer {
   private final class Round {
     private final ClusterImage image;
     private final BalancerSettings settings;
-    private final Optional<DiskUsage> disks;
+    private final Optional<Readings> readings;
     private final long nowMs;
     private final BalancingImage stored;
     private final BalanceStepCommand step = new BalanceStepCommand();
     private final Set<Integer> balanced = new TreeSet<>();
     private final Set<PartitionId> pinned = new TreeSet<>();
 
-    Round(ClusterImage image, BalancerSettings settings, Optional<DiskUsage> disks, long nowMs) {
+    Round(ClusterImage image, BalancerSettings settings, Optional<Readings> readings, long nowMs) {
       this.image = image;
       this.settings = settings;
-      this.disks = disks;
+      this.readings = readings;
       this.nowMs = nowMs;
       this.stored = BalancingImage.in(image);
     }
 
     Action decide() {
+      readings.ifPresent(it -> watch.onFullDisks(it.disks().fullerThan(settings.diskPercent())));
       watch.onImage(image, stored, nowMs);
       Set<PartitionId> movedByOthers = watch.takeMovedByOthers();
       if (settings.enabled()) {
@@ -114,9 +123,11 @@ public final class Balancer {
       if (!isCopying && hasLeftovers) {
         return finishBatch();
       }
-      if (disks.isPresent()) {
-        nextCheckMs = nowMs + settings.checkIntervalMs();
-      } else if (nowMs >= nextCheckMs && (hold.isEmpty() || isCopying)) {
+      boolean waits = hold.isPresent() && !isCopying;
+      if (readings.isPresent()) {
+        nextLookMs = nowMs + settings.checkIntervalMs();
+        nextCheckMs = waits ? nextCheckMs : nextLookMs;
+      } else if (waits ? settings.enabled() && nowMs >= nextLookMs : nowMs >= nextCheckMs) {
         return new ReadDisks();
       }
       List<Ending> endings = endingsOf(unfinished, hold);
@@ -127,7 +138,7 @@ public final class Balancer {
       } else if (hold.isPresent()) {
         tellOf(hold.get());
       } else {
-        disks.ifPresent(this::plan);
+        readings.ifPresent(this::plan);
       }
       boolean changes =
           !step.event().isEmpty()
@@ -153,7 +164,12 @@ public final class Balancer {
     private List<Ending> endingsOf(List<Move> moves, Optional<Hold> hold) {
       var review =
           new BatchReview(
-              image, settings, hold, watch.dead(settings, nowMs), watch.cordoned(), disks);
+              image,
+              settings,
+              hold,
+              watch.dead(settings, nowMs),
+              watch.cordoned(),
+              readings.map(Readings::disks));
       return moves.stream().flatMap(move -> review.endingOf(move).stream()).toList();
     }
 
@@ -186,7 +202,13 @@ public final class Balancer {
     }
 
     private void tellOf(Hold hold) {
-      if (hold.urgency() == Urgency.ROUTINE) {
+      if (settings.enabled() && !watch.withFullDisks().isEmpty()) {
+        tellOnce(
+            "Self-balancing waits, because %s. A disk of %s is more than %s%% full."
+                .formatted(
+                    hold.reason(), Wording.brokers(watch.withFullDisks()), settings.diskPercent()),
+            true);
+      } else if (hold.urgency() == Urgency.ROUTINE) {
         told = "";
       } else {
         boolean warning = hold.urgency() == Urgency.WARNING;
@@ -194,16 +216,20 @@ public final class Balancer {
       }
     }
 
-    private void plan(DiskUsage usage) {
+    private void plan(Readings read) {
       Set<Integer> dead = watch.dead(settings, nowMs);
-      NextBatch next = new NextBatch(image, settings, usage, dead, watch.cordoned());
+      NextBatch next = new NextBatch(image, settings, read, dead, watch.cordoned());
       Set<Integer> newBrokers = new TreeSet<>(next.targets());
       newBrokers.removeAll(balanced);
       Optional<Batch> batch = next.choose(newBrokers, pinned);
       List<Integer> silent =
           image.brokers().keySet().stream()
-              .filter(id -> image.isActive(id) && !usage.brokers().containsKey(id))
+              .filter(id -> image.isActive(id) && !read.disks().brokers().containsKey(id))
               .toList();
+      // A broker stays new while it is kept from a topic, so that it gets its share later.
+      SortedMap<Integer, String> objections =
+          batch.isPresent() ? new TreeMap<>() : next.objections();
+      boolean keepsANewBroker = newBrokers.removeAll(objections.keySet());
       if (batch.isPresent()) {
         start(batch.get());
       } else if (!silent.isEmpty()) {
@@ -212,7 +238,12 @@ public final class Balancer {
         balanced.addAll(newBrokers);
         tell("Self-balancing has nothing more to move to " + Wording.brokers(newBrokers) + ".");
       } else {
-        tellOnce(String.join(" ", next.obstacles()), true);
+        List<String> obstacles = new ArrayList<>(next.obstacles());
+        if (!objections.isEmpty() && (keepsANewBroker || !obstacles.isEmpty())) {
+          obstacles.add(
+              "Self-balancing leaves moves out: " + objections.get(objections.firstKey()) + ".");
+        }
+        tellOnce(String.join(" ", obstacles), true);
       }
     }
 

@@ -39,7 +39,7 @@ final class BalancerShell {
 
   private final BrokerContext broker;
   private final VertxLoop loop;
-  private final DiskReader disks;
+  private final BrokerQuestions brokers;
   private final Balancer balancer;
   private String lastFailure = "";
   private boolean isClosed;
@@ -47,7 +47,7 @@ final class BalancerShell {
   BalancerShell(Context context, BrokerContext broker, Optional<RpcSettings> otherNodes) {
     this.broker = broker;
     this.loop = new VertxLoop(context, broker.bus(), Clock.SYSTEM);
-    this.disks = new DiskReader(context, broker, otherNodes);
+    this.brokers = new BrokerQuestions(context, broker, otherNodes);
     this.balancer = new Balancer(broker.brokerId(), loop.nowMs());
   }
 
@@ -60,13 +60,13 @@ final class BalancerShell {
     loop.after(INTERVAL_MS, () -> decide(Optional.empty()));
   }
 
-  private void decide(Optional<DiskUsage> usage) {
+  private void decide(Optional<Readings> readings) {
     ClusterImage image = broker.image().get();
     BrokerConfig config = broker.config().get();
     long nowMs = loop.nowMs();
     loop.work(
         POOL,
-        () -> balancer.onRound(image, config, usage, nowMs),
+        () -> balancer.onRound(image, config, readings, nowMs),
         action -> perform(action, image),
         this::onFailure);
   }
@@ -76,7 +76,7 @@ final class BalancerShell {
       return;
     }
     if (action instanceof Balancer.ReadDisks) {
-      disks.read().onComplete(usage -> decide(Optional.of(usage)), this::onFailure);
+      brokers.read().onComplete(read -> decide(Optional.of(read)), this::onFailure);
     } else if (action instanceof Balancer.Send send) {
       Principal principal = Principal.ofBalancer(broker.brokerId());
       ForwardingVerticle.ask(
@@ -126,6 +126,6 @@ final class BalancerShell {
   /** A step that is on its way may still be carried out. */
   Future<Void> close() {
     isClosed = true;
-    return disks.close().eventually(loop::close);
+    return brokers.close().eventually(loop::close);
   }
 }

@@ -5,6 +5,7 @@ import io.gofka.metadata.image.BalancingImage;
 import io.gofka.metadata.image.BalancingImage.Move;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.tools.balance.DiskUsage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

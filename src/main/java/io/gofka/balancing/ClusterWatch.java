@@ -53,6 +53,7 @@ final class ClusterWatch {
   private ClusterImage image = ClusterImage.EMPTY;
   private Map<PartitionId, Move> ownMoves = Map.of();
   private Set<Integer> cordoned = Set.of();
+  private Set<Integer> withFullDisks = Set.of();
   private int reassignedByOthers;
   private long disturbedMs;
   private String disturbance = "";
@@ -62,6 +63,16 @@ final class ClusterWatch {
     this.disturbedMs = nowMs;
   }
 
+  /** The replicas on a full disk may never catch up, so no move waits for them. */
+  void onFullDisks(Set<Integer> brokerIds) {
+    withFullDisks = brokerIds;
+  }
+
+  /** As of the last reading of the disks. */
+  Set<Integer> withFullDisks() {
+    return withFullDisks;
+  }
+
   void onImage(ClusterImage next, BalancingImage stored, long nowMs) {
     ClusterImage before = image;
     image = next;
@@ -69,13 +80,15 @@ final class ClusterWatch {
       notePartitions(before, stored, nowMs);
     }
     noteNodes(before, nowMs);
+    withFullDisks = withFullDisks.stream().filter(image::isActive).collect(Collectors.toSet());
     catchingUp.removeIf(
         id ->
             !image.isActive(id)
                 || !lagging.contains(id)
                 || nowMs - brokerChangedMs.get(id) >= MAX_CATCH_UP_MS);
-    if (!catchingUp.isEmpty()) {
-      disturb("replicas are catching up on " + Wording.brokers(catchingUp), nowMs);
+    List<Integer> awaited = catchingUp.stream().filter(id -> !withFullDisks.contains(id)).toList();
+    if (!awaited.isEmpty()) {
+      disturb("replicas are catching up on " + Wording.brokers(awaited), nowMs);
     }
     if (reassignedByOthers > 0) {
       disturb("partitions were reassigned", nowMs);
@@ -111,7 +124,7 @@ final class ClusterWatch {
       disturb("a cordon has changed", nowMs);
     }
     if (before.metadataOffset() < 0) {
-      disturb("another broker has taken over self-balancing", nowMs);
+      disturb("it was just switched on, or another broker has taken it over", nowMs);
     }
   }
 

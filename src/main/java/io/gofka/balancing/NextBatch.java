@@ -2,7 +2,6 @@ package io.gofka.balancing;
 
 import static io.gofka.platform.config.TopicConfigs.MIN_INSYNC_REPLICAS;
 
-import io.gofka.balancing.DiskUsage.Directory;
 import io.gofka.common.Counts;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicPartition;
@@ -16,6 +15,9 @@ import io.gofka.tools.balance.ClusterLoad;
 import io.gofka.tools.balance.ClusterLoad.Member;
 import io.gofka.tools.balance.ClusterLoad.Participation;
 import io.gofka.tools.balance.ClusterLoad.Placement;
+import io.gofka.tools.balance.DiskUsage;
+import io.gofka.tools.balance.DiskUsage.Directory;
+import io.gofka.tools.balance.RetentionGuard;
 import io.gofka.tools.balance.StepLimits;
 import io.gofka.tools.balance.StepPlanner;
 import java.util.ArrayList;
@@ -25,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -86,6 +90,7 @@ final class NextBatch {
   private final ClusterImage image;
   private final BalancerSettings settings;
   private final DiskUsage disks;
+  private final RetentionGuard retention;
   private final Set<Integer> dead;
   private final Set<Integer> cordoned;
   private final Map<TopicPartition, Long> sizes;
@@ -96,12 +101,15 @@ final class NextBatch {
   NextBatch(
       ClusterImage image,
       BalancerSettings settings,
-      DiskUsage disks,
+      Readings readings,
       Set<Integer> dead,
       Set<Integer> cordoned) {
     this.image = image;
     this.settings = settings;
-    this.disks = disks;
+    this.disks = readings.disks();
+    this.retention =
+        new RetentionGuard(
+            readings.defaults(), topic -> image.overrides(ConfigResource.topic(topic)));
     this.dead = dead;
     this.cordoned = cordoned;
     this.sizes = disks.partitionSizes();
@@ -140,6 +148,19 @@ final class NextBatch {
   /** What {@link #choose} could not cure, one sentence each. */
   List<String> obstacles() {
     return obstacles;
+  }
+
+  /** The {@link #targets} that are kept from some topic by their retention, and why. */
+  SortedMap<Integer, String> objections() {
+    List<Placement> placements =
+        partitions.stream()
+            .map(it -> new Placement(it.name(), it.state().replicas(), 0, !mayEverMove(it)))
+            .toList();
+    SortedMap<Integer, String> objections = new TreeMap<>();
+    for (int id : targets()) {
+      retention.anyObjection(placements, List.of(id)).ifPresent(why -> objections.put(id, why));
+    }
+    return objections;
   }
 
   private Optional<Batch> replace() {
@@ -288,7 +309,8 @@ final class NextBatch {
       placements.add(new Placement(it.name(), it.state().replicas(), bytes, fixed));
     }
     return new StepPlanner(
-        new ClusterLoad(members, placements), new StepLimits(settings.maxPartitions(), room));
+        new ClusterLoad(members, placements),
+        new StepLimits(settings.maxPartitions(), room, retention));
   }
 
   /** A replica of unknown size might fill its new disk. */

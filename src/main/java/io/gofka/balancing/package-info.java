@@ -17,7 +17,7 @@
  *
  * <ul>
  *   <li>until 5 minutes after a node has started or stopped and its replicas have caught up. The
- *       wait for these replicas lasts at most an hour.
+ *       wait for these replicas lasts at most an hour, and ends if the broker has a full disk.
  *   <li>while a broker with replicas has been down for less than 30 minutes, or while several such
  *       brokers are down. A dead broker counts until it has no replicas, so a replica that must
  *       stay on it keeps the next dead broker from being replaced.
@@ -41,6 +41,7 @@
  *       new disk passes 85%. These levels follow {@code gofka.balance.disk.percent}; with 100,
  *       moves may use all free space. A broker's fullest log directory counts, unless it is
  *       cordoned.
+ *   <li>No topic moves to a broker whose defaults delete more of it. A warning names the setting.
  *   <li>A broker with a failed log directory gets no replicas, and moves to it are cancelled.
  *   <li>With {@code auto.leader.rebalance.enable=false}, moves change the preferred leaders, but
  *       don't elect them.

@@ -19,6 +19,8 @@ import io.gofka.dashboard.PageSecurity;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.dashboard.registry.RegistrySettings;
 import io.gofka.log.message.LogShards;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.node.config.HttpEndpoint;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
@@ -31,6 +33,7 @@ import io.gofka.node.metrics.InitialSync;
 import io.gofka.node.metrics.MetricsVerticle;
 import io.gofka.node.metrics.RegistryPortVerticle;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ListenerConfig;
 import io.gofka.platform.port.PortWait;
 import io.gofka.platform.security.Authorizer;
@@ -249,7 +252,14 @@ final class NodeHttp {
         sync,
         dashboard::handleIfForRegistry,
         config.get(NodeKeys.VISUALIZER_ENABLED) ? Optional.of(dashboard) : Optional.empty(),
-        dashboard::lags);
+        dashboard::lags,
+        this::brokerSettings);
+  }
+
+  private Optional<BrokerConfig> brokerSettings(ClusterImage image) {
+    return Optional.ofNullable(image.nodeIds().get(config.server().nodeId()))
+        .filter(id -> config.server().isBroker())
+        .map(id -> new EffectiveConfigs(config.kafka(), id).broker(image));
   }
 
   private Future<Optional<URI>> serve(Server server, Optional<InitialSync> sync) {

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.balancing.DiskUsage.Directory;
-import io.gofka.balancing.DiskUsage.State;
 import io.gofka.common.ApiException;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.command.Commands;
@@ -20,6 +18,9 @@ import io.gofka.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.gofka.simulation.balancing.ModelBroker;
 import io.gofka.simulation.balancing.ModelCluster;
 import io.gofka.support.InCi;
+import io.gofka.tools.balance.DiskUsage;
+import io.gofka.tools.balance.DiskUsage.Directory;
+import io.gofka.tools.balance.DiskUsage.State;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -561,5 +562,36 @@ class BalancerTest {
 
     assertEquals(20, step.starts().size());
     assertTrue(step.event().contains("brokers 1, 2, 3 and 27 more"), step::event);
+  }
+
+  @Test
+  void diskThatIsFullAtTheStartIsToldAndFreedThoughItsReplicasLag() {
+    startBrokers(3);
+    cluster.createTopic("t", Collections.nCopies(10, List.of(1, 2)), 1_000);
+    cluster.setOtherBytes(2, 90_000);
+    cluster.setInSync(FIRST, 2, false);
+    catchesUp = partition -> cluster.state(partition).isReassigning();
+    switchOn();
+
+    run(1);
+    assertLastEvent("A disk of broker 2 is more than 85% full");
+    run(SETTLE + 1);
+    assertLastEvent("to free /data of broker 2");
+  }
+
+  @Test
+  void brokerWithAShorterRetentionGetsItsShareOnlyAfterTheCorrection() {
+    balancedCluster(2, 6, 1);
+    start(3, "");
+    cluster.set(ConfigResource.broker(3), "log.retention.ms", 3_600_000);
+
+    run(LONG);
+    assertEquals(Map.of(1, 3, 2, 3), replicas());
+    assertEquals(1, events.size(), events::toString);
+    assertLastEvent("its default of retention.ms is 1h instead of 7d");
+
+    cluster.set(TOPIC, "retention.ms", -1);
+    run(LONG);
+    assertEquals(Map.of(1, 2, 2, 2, 3, 2), replicas());
   }
 }

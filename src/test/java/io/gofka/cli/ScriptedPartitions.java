@@ -12,6 +12,10 @@ import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.Reassignabl
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
 import io.gofka.protocol.message.DescribeClusterResponse;
 import io.gofka.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
+import io.gofka.protocol.message.DescribeConfigsRequest;
+import io.gofka.protocol.message.DescribeConfigsResponse;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.gofka.protocol.message.DescribeLogDirsResponse;
 import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
 import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
@@ -54,6 +58,7 @@ public final class ScriptedPartitions {
     ApiKey.ALTER_PARTITION_REASSIGNMENTS,
     ApiKey.LIST_PARTITION_REASSIGNMENTS,
     ApiKey.ELECT_LEADERS,
+    ApiKey.DESCRIBE_CONFIGS,
     ApiKey.INCREMENTAL_ALTER_CONFIGS
   };
 
@@ -86,6 +91,12 @@ public final class ScriptedPartitions {
   public volatile int mostAtOnce;
   public boolean everThrottled;
 
+  /** Of each broker's disk of 1 MB; negative if the brokers don't tell. */
+  public volatile long usableBytes = -1;
+
+  /** The settings when the last moves were started. */
+  public Map<String, String> settingsOfMoves = Map.of();
+
   /** Whether each broker was asked for its own settings only. */
   public boolean alone = true;
 
@@ -110,6 +121,7 @@ public final class ScriptedPartitions {
       case DESCRIBE_QUORUM -> quorum();
       case METADATA -> metadata();
       case DESCRIBE_LOG_DIRS -> sizes();
+      case DESCRIBE_CONFIGS -> describe((DescribeConfigsRequest) asked.request());
       case LIST_PARTITION_REASSIGNMENTS -> moving().errorCode(listingOfMoves.code());
       case ALTER_PARTITION_REASSIGNMENTS ->
           reassign((AlterPartitionReassignmentsRequest) asked.request());
@@ -179,7 +191,8 @@ public final class ScriptedPartitions {
                 topic
                     .partitions()
                     .add(new DescribeLogDirsPartition().partitionIndex(index).partitionSize(2048)));
-    DescribeLogDirsResult directory = new DescribeLogDirsResult().logDir("/data");
+    DescribeLogDirsResult directory =
+        new DescribeLogDirsResult().logDir("/data").totalBytes(1_000_000).usableBytes(usableBytes);
     directory.topics().add(topic);
     DescribeLogDirsResponse response = new DescribeLogDirsResponse();
     response.results().add(directory);
@@ -217,6 +230,7 @@ public final class ScriptedPartitions {
   private AlterPartitionReassignmentsResponse reassign(AlterPartitionReassignmentsRequest request) {
     ReassignableTopicResponse topic = new ReassignableTopicResponse().name("t");
     everThrottled |= !settings.isEmpty();
+    settingsOfMoves = Map.copyOf(settings);
     for (var partition : request.topics().get(0).partitions()) {
       int index = partition.partitionIndex();
       ErrorCode error = ErrorCode.NONE;
@@ -251,6 +265,31 @@ public final class ScriptedPartitions {
   private ElectLeadersResponse elect(ElectLeadersRequest request) {
     request.topicPartitions().forEach(topic -> elected.addAll(topic.partitions()));
     return new ElectLeadersResponse();
+  }
+
+  private DescribeConfigsResponse describe(DescribeConfigsRequest request) {
+    DescribeConfigsResponse response = new DescribeConfigsResponse();
+    for (var resource : request.resources()) {
+      var result =
+          new DescribeConfigsResult()
+              .resourceType(resource.resourceType())
+              .resourceName(resource.resourceName());
+      String prefix = resource.resourceName() + " ";
+      settings.forEach(
+          (name, value) -> {
+            if (name.startsWith(prefix)) {
+              result
+                  .configs()
+                  .add(
+                      new DescribeConfigsResourceResult()
+                          .name(name.substring(prefix.length()))
+                          .value(value)
+                          .configSource((byte) (resource.resourceType() == 4 ? 2 : 1)));
+            }
+          });
+      response.results().add(result);
+    }
+    return response;
   }
 
   private IncrementalAlterConfigsResponse alter(IncrementalAlterConfigsRequest request) {

@@ -53,7 +53,7 @@ final class BalanceCommand implements Callable<Integer> {
   @Option(
       names = "--cancel",
       description =
-          "Cancel all moves under way in the cluster, whichever tool has started them, and remove all throttles.")
+          "Cancel all moves under way in the cluster, whichever tool has started them, and remove the throttles that Gofka's commands have left. If there are none, remove all other throttles, and print them.")
   private boolean cancel;
 
   @Override
@@ -129,8 +129,9 @@ final class BalanceCommand implements Callable<Integer> {
 
   private int cancelAll(Tools tools) {
     Cancellation done =
-        tools.connect().chain(() -> Cancellation.ofAll(tools)).await().indefinitely();
+        tools.connect().chain(() -> Cancellation.ofAll(tools, false)).await().indefinitely();
     connection.out().println("Cancelled the moves of " + done.moves() + " partitions.");
+    done.removed().forEach(it -> connection.out().println("Removed the throttle " + it));
     for (int id : done.unreached()) {
       connection
           .out()

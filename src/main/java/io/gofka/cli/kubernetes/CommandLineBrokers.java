@@ -5,11 +5,18 @@ import io.gofka.cli.cluster.ClusterCommand;
 import io.gofka.cli.config.ConfigsCommand;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.balance.Destinations;
+import io.gofka.tools.balance.Goal;
+import io.gofka.tools.balance.Proposal;
+import io.gofka.tools.balance.Survey;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine;
@@ -57,6 +64,17 @@ record CommandLineBrokers(CommandLine caller) implements Brokers {
       factors.merge(each.partition().topic(), each.replicas().size() - added, Math::max);
     }
     return factors;
+  }
+
+  @Override
+  public Optional<String> whyNoPlace(Set<Integer> leaving) {
+    Survey survey = ask(tools -> Survey.of(tools, new Goal.Balance(Set.of())));
+    Set<Integer> registered = new TreeSet<>(leaving);
+    registered.retainAll(survey.brokers().keySet());
+    Proposal drain = new Goal.Balance(registered).propose(survey);
+    return survey.destinations().blocked(drain.load(), drain.plan()).stream()
+        .map(Destinations.Blocked::why)
+        .findFirst();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.gofka.cli.kubernetes.BrokerPods.State;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,6 +33,7 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
     int present = Math.max(members, set.replicas());
     if (count < present) {
       requireRoomForReplicas();
+      requirePlaces(present);
     }
     pods.setMembers(Math.min(members, count));
     // After an abandoned change, removed brokers still run. They register again only at a start.
@@ -104,14 +106,28 @@ record CountChange(BrokerPods pods, Brokers brokers, int count, Consumer<String>
     }
   }
 
-  private void removeDownTo(int present) {
-    // A node outside the StatefulSet may have the id of a pod that could therefore never register.
+  private void requirePlaces(int present) {
+    Optional<String> why = brokers.whyNoPlace(Set.copyOf(leaving(present)));
+    if (why.isPresent()) {
+      throw new StepFailed(
+          "Nothing is changed: %s brokers can't take all replicas, because %s."
+              .formatted(count, why.get()));
+    }
+  }
+
+  /**
+   * A node outside the StatefulSet may have the id of a pod that could therefore never register.
+   */
+  private List<Integer> leaving(int present) {
     Map<Integer, String> names = brokers.registered();
-    List<Integer> leaving =
-        IntStream.iterate(present - 1, id -> id >= count, id -> id - 1)
-            .filter(id -> !names.containsKey(id) || mayBeOfAPod(id, names.get(id)))
-            .boxed()
-            .toList();
+    return IntStream.iterate(present - 1, id -> id >= count, id -> id - 1)
+        .filter(id -> !names.containsKey(id) || mayBeOfAPod(id, names.get(id)))
+        .boxed()
+        .toList();
+  }
+
+  private void removeDownTo(int present) {
+    List<Integer> leaving = leaving(present);
     // With all cordons first, no replica moves to a broker that leaves next.
     brokers
         .cordons()

@@ -36,6 +36,25 @@ public final class LogDirectories {
         .map(results -> results.stream().map(LogDirectories::directory).toList());
   }
 
+  /** The answers of the brokers that tell, by their ids. */
+  public Future<Map<Integer, List<DescribeLogDirsResult>>> ofAll() {
+    Map<Integer, List<DescribeLogDirsResult>> all = new TreeMap<>();
+    return calls
+        .brokers()
+        .compose(
+            brokers ->
+                Future.all(
+                    brokers.stream()
+                        .map(MetadataResponseBroker::nodeId)
+                        .map(id -> ask(id, Optional.empty()).onSuccess(it -> all.put(id, it)))
+                        .toList()))
+        .map(
+            answered -> {
+              all.values().removeIf(List::isEmpty);
+              return all;
+            });
+  }
+
   /** For each broker that tells, by its id: whether all its directories are cordoned. */
   public Future<Map<Integer, Boolean>> cordons() {
     return calls.brokers().compose(this::cordonsOf);

@@ -86,6 +86,27 @@ public final class ResourceSettings {
         .configurationKeys(null);
   }
 
+  /** Some settings of a broker. It is asked once. */
+  public Future<Map<String, Setting>> ofBroker(int brokerId, List<String> names) {
+    NamedResource resource = NamedResource.of(ConfigResource.broker(brokerId));
+    var request =
+        new DescribeConfigsRequest().resources(List.of(allOf(resource).configurationKeys(names)));
+    return calls
+        .send(brokerId, Call.of(request))
+        .map(
+            response -> {
+              var answer = AdminCalls.single(response.results());
+              AdminCalls.check(
+                  answer.errorCode(),
+                  "the settings of " + resource + " can't be read",
+                  answer.errorMessage());
+              Map<String, Setting> found = new TreeMap<>();
+              settings(resource, answer.configs())
+                  .forEach((name, it) -> found.put(name, it.setting()));
+              return found;
+            });
+  }
+
   /** In one request. */
   public Future<List<TopicSettings>> ofTopics(List<String> names) {
     var request =

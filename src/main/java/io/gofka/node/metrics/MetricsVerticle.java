@@ -4,8 +4,10 @@ import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.log.message.MeasureLogs;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
+import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -52,13 +54,15 @@ public final class MetricsVerticle extends BusVerticle {
    * @param registry answers a request if it is for the schema registry, and tells whether it is
    * @param dashboard answers all other requests; empty without a dashboard
    * @param lags measures how far the groups of this broker are behind
+   * @param settings gives the settings that are in force; empty unless the node is a broker
    */
   public record Parts(
       int shards,
       Optional<InitialSync> sync,
       Predicate<HttpServerRequest> registry,
       Optional<Handler<HttpServerRequest>> dashboard,
-      Function<List<OffsetsInUse>, Future<List<TopicLag>>> lags) {}
+      Function<List<OffsetsInUse>, Future<List<TopicLag>>> lags,
+      Function<ClusterImage, Optional<BrokerConfig>> settings) {}
 
   private final HttpSettings settings;
   private final ReadinessShell readiness;

@@ -66,6 +66,7 @@ public final class ScrapeShell {
             stalls.states().map(DiskMetrics::text),
             setAside(),
             damage(),
+            image.map(parts.settings()).map(it -> it.map(RetentionMetrics::text).orElse("")),
             image.compose(this::controller),
             image.compose(this::topics),
             image.compose(this::validation),

@@ -36,7 +36,7 @@ public final class BalancingKeys {
   public static final ConfigKey<Integer> DISK_PERCENT =
       add(
           ofInt(PREFIX + "disk.percent", 85, between(20, 100)),
-          "Replicas are moved from a log directory whose disk is fuller than this percentage.");
+          "Replicas are moved from a log directory whose disk is fuller than this percentage. Commands that move replicas fill no disk beyond it.");
   public static final ConfigKey<Long> THROTTLE =
       add(
           ofLong(PREFIX + "throttle.bytes.per.second", 50L << 20, atLeast(1)),

@@ -15,6 +15,7 @@ import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.Reassignable
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
+import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.ElectLeadersRequest.TopicPartitions;
 import io.gofka.protocol.message.ElectLeadersResponse;
@@ -24,7 +25,6 @@ import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingParti
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
 import io.smallrye.mutiny.Uni;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,27 +64,9 @@ public final class PartitionAdmin {
                                 .toList()));
   }
 
-  /** Bytes of the largest replica of each partition; missing if none of its brokers answers. */
-  public Uni<Map<TopicPartition, Long>> sizes() {
-    return cluster
-        .loop()
-        .uniWithCause(
-            () ->
-                directories
-                    .sizes(Optional.empty())
-                    .map(
-                        replicas -> {
-                          Map<TopicPartition, Long> largest = new TreeMap<>();
-                          replicas.forEach(
-                              (partition, sizes) ->
-                                  largest.put(partition, Collections.max(sizes.values())));
-                          return largest;
-                        }));
-  }
-
-  /** Bytes of each replica in a log directory, by the ids of the brokers that answer. */
-  public Uni<Map<TopicPartition, Map<Integer, Long>>> replicaSizes() {
-    return cluster.loop().uniWithCause(() -> directories.sizes(Optional.empty()));
+  /** The log directories with their replicas, by the ids of the brokers that answer. */
+  public Uni<Map<Integer, List<DescribeLogDirsResult>>> logDirectories() {
+    return cluster.loop().uniWithCause(directories::ofAll);
   }
 
   /** The ids of the brokers that take no new replicas. */

@@ -1,6 +1,7 @@
 package io.gofka.tools.admin;
 
 import io.gofka.client.ConfigResource;
+import io.gofka.client.Setting;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.AdminParts;
 import io.gofka.client.connection.Call;
@@ -36,6 +37,11 @@ public final class SettingsAdmin {
   public Uni<Void> validate(
       ConfigResource of, Map<String, String> set, Collection<String> removed) {
     return cluster.loop().uni(() -> parts.settings().validate(of, set, removed));
+  }
+
+  /** Some settings of a broker. It is asked once. */
+  public Uni<Map<String, Setting>> ofBroker(int brokerId, List<String> names) {
+    return cluster.loop().uniWithCause(() -> parts.settings().ofBroker(brokerId, names));
   }
 
   /** The groups that have settings of their own, also those without members (KIP-1142). */

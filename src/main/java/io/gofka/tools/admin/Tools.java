@@ -89,7 +89,7 @@ public final class Tools {
   }
 
   public ReplicationThrottle throttle() {
-    return new ReplicationThrottle(calls);
+    return new ReplicationThrottle(parts);
   }
 
   public UserAdmin users() {

@@ -20,6 +20,8 @@ import java.util.function.ToIntFunction;
  *   <li>Their numbers of preferred leaders differ by at most one, as far as the replicas allow.
  * </ol>
  *
+ * <p>No goal counts more than the limits of the {@link Destinations}.
+ *
  * <p>Only the first four goals require copying, and a replica is only moved if that helps a goal.
  * The same load always gives the same plan. Pure; confined to one thread.
  */
@@ -39,8 +41,8 @@ public final class BalancePlanner {
     this.layout = layout;
   }
 
-  public static BalancePlan plan(ClusterLoad load) {
-    BalancePlanner planner = new BalancePlanner(new Layout(load));
+  public static BalancePlan plan(ClusterLoad load, Destinations destinations) {
+    BalancePlanner planner = new BalancePlanner(new Layout(load, destinations));
     var before = planner.layout.shares();
     if (!planner.layout.sharing().isEmpty()) {
       planner.emptyThoseThatLeave();

@@ -103,7 +103,7 @@ public final class BalanceRun {
     List<List<Move>> batches = plan.batches(settings.maxPartitions());
     for (int i = 0; i < batches.size() && !stopped; i++) {
       listener.onBatch(i + 1, batches.size(), batches.get(i));
-      carryOut(stillPossible(batches.get(i)));
+      carryOut(stillHarmless(stillPossible(batches.get(i))));
     }
     return new Outcome(moved, refused, stopped);
   }
@@ -122,6 +122,38 @@ public final class BalanceRun {
           .ifPresentOrElse(why -> refused.put(move.partition(), why), () -> possible.add(move));
     }
     return possible;
+  }
+
+  /** Producers have gone on writing since the plan was made, and settings may have changed. */
+  private List<Move> stillHarmless(List<Move> batch) {
+    if (batch.stream().allMatch(move -> move.added().isEmpty())) {
+      return batch;
+    }
+    Destinations now = Destinations.read(tools).await().indefinitely();
+    Map<TopicPartition, Long> sizes = now.disks().partitionSizes();
+    Map<Integer, Long> incoming = new HashMap<>();
+    List<Move> harmless = new ArrayList<>();
+    for (Move move : batch) {
+      long bytes = sizes.getOrDefault(move.partition(), move.bytes());
+      List<Integer> full =
+          move.added().stream()
+              .filter(id -> incoming.getOrDefault(id, 0L) + bytes > now.roomBytes(id))
+              .toList();
+      Optional<String> objection =
+          move.added().stream()
+              .flatMap(
+                  id ->
+                      now.retention().objection(move.partition().topic(), move.from(), id).stream())
+              .findFirst()
+              .or(() -> full.isEmpty() ? Optional.empty() : Optional.of(now.noRoomOn(full)));
+      if (objection.isPresent()) {
+        refused.put(move.partition(), objection.get());
+      } else {
+        move.added().forEach(id -> incoming.merge(id, bytes, Long::sum));
+        harmless.add(move);
+      }
+    }
+    return harmless;
   }
 
   private static Optional<String> objection(Move move, PartitionLayout state) {

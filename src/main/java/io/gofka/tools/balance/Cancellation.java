@@ -3,6 +3,7 @@ package io.gofka.tools.balance;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.ReplicationThrottle.Cleared;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
@@ -17,10 +18,16 @@ import java.util.stream.Collectors;
  *
  * @param moves number of partitions that were being moved
  * @param unreached brokers that didn't answer, and so keep their throttle rate if they have one
+ * @param removed the throttles that no run had set, such as {@code broker 2 NAME=VALUE}
  */
-public record Cancellation(int moves, Set<Integer> unreached) {
-  /** Also removes all throttles, because a run that was killed may have left some without moves. */
-  public static Uni<Cancellation> ofAll(Tools tools) {
+public record Cancellation(int moves, Set<Integer> unreached, List<String> removed) {
+  /**
+   * Also removes the throttles of runs, because a run that was killed may have left some without
+   * moves. If there are none, it removes all other throttles.
+   *
+   * @param endsRun whether a run is being stopped, which may have removed its throttle already
+   */
+  public static Uni<Cancellation> ofAll(Tools tools, boolean endsRun) {
     return tools
         .requireController()
         .chain(tools.partitions()::moving)
@@ -29,7 +36,10 @@ public record Cancellation(int moves, Set<Integer> unreached) {
                 moving.isEmpty()
                     ? Uni.createFrom().voidItem()
                     : cancel(tools, moving).invoke(all -> all.forEach(Cancellation::requireEnded)))
-        .chain(moving -> removeThrottles(tools).map(left -> new Cancellation(moving.size(), left)));
+        .chain(
+            moving ->
+                removeThrottles(tools, endsRun)
+                    .map(it -> new Cancellation(moving.size(), it.unreached(), it.removed())));
   }
 
   /** Completes with the moves that the cluster has not cancelled, and the reasons. */
@@ -45,7 +55,7 @@ public record Cancellation(int moves, Set<Integer> unreached) {
     }
   }
 
-  private static Uni<Set<Integer>> removeThrottles(Tools tools) {
+  private static Uni<Cleared> removeThrottles(Tools tools, boolean onlyOfRuns) {
     return tools
         .nodes()
         .describe()
@@ -59,8 +69,9 @@ public record Cancellation(int moves, Set<Integer> unreached) {
                         topics ->
                             tools
                                 .throttle()
-                                .remove(
+                                .clear(
                                     topics.collect(Collectors.toSet()),
-                                    Survey.brokers(cluster).keySet())));
+                                    Survey.brokers(cluster).keySet(),
+                                    onlyOfRuns)));
   }
 }

@@ -47,4 +47,12 @@ public record ClusterLoad(List<Member> brokers, List<Placement> partitions) {
     brokers = List.copyOf(brokers);
     partitions = List.copyOf(partitions);
   }
+
+  /** The ids of the brokers that take part in this way. */
+  public List<Integer> ids(Participation participation) {
+    return brokers.stream()
+        .filter(member -> member.participation() == participation)
+        .map(Member::id)
+        .toList();
+  }
 }

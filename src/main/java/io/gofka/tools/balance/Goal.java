@@ -7,6 +7,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.ClusterLoad.Placement;
+import io.gofka.tools.balance.Destinations.Blocked;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,12 +40,15 @@ public sealed interface Goal {
                 + unknown.stream().map(String::valueOf).collect(Collectors.joining(", ")));
       }
       ClusterLoad load = survey.load(drained);
-      BalancePlan plan = BalancePlanner.plan(load);
-      return Proposal.of(survey, load, plan, obstacles(load, plan), List.of());
+      Destinations destinations = survey.destinations();
+      BalancePlan plan = BalancePlanner.plan(load, destinations);
+      List<String> obstacles = obstacles(load, plan, destinations.blocked(load, plan));
+      List<String> warnings = obstacles.isEmpty() ? destinations.whyUneven(load, plan) : List.of();
+      return Proposal.of(survey, load, plan, obstacles, warnings);
     }
 
     /** Why brokers that should be empty keep replicas, one sentence for each broker. */
-    private List<String> obstacles(ClusterLoad load, BalancePlan plan) {
+    private List<String> obstacles(ClusterLoad load, BalancePlan plan, List<Blocked> blocked) {
       Map<TopicPartition, List<Integer>> targets = new HashMap<>();
       plan.moves().forEach(move -> targets.put(move.partition(), move.to()));
       List<String> obstacles = new ArrayList<>();
@@ -55,13 +59,21 @@ public sealed interface Goal {
                     each -> targets.getOrDefault(each.partition(), each.replicas()).contains(id))
                 .toList();
         if (!kept.isEmpty()) {
-          obstacles.add("Broker " + id + " keeps " + kept.size() + " replicas: " + why(kept));
+          obstacles.add(
+              "Broker " + id + " keeps " + kept.size() + " replicas: " + why(kept, blocked));
         }
       }
       return obstacles;
     }
 
-    private static String why(List<Placement> kept) {
+    private static String why(List<Placement> kept, List<Blocked> blocked) {
+      Set<TopicPartition> names =
+          kept.stream().map(Placement::partition).collect(Collectors.toSet());
+      for (Blocked each : blocked) {
+        if (each.partitions().stream().anyMatch(names::contains)) {
+          return each.why();
+        }
+      }
       return kept.stream()
           .filter(each -> !each.fixed())
           .mapToInt(each -> each.replicas().size())
@@ -117,7 +129,7 @@ public sealed interface Goal {
                   "Broker %s can't take over %s: it is down or not in sync"
                       .formatted(id, Counts.of(count, "partition"))));
       ClusterLoad load = survey.load(Set.of());
-      var shares = new Layout(load).shares();
+      var shares = new Layout(load, survey.destinations()).shares();
       return Proposal.of(
           survey, load, new BalancePlan(elections, shares, shares), obstacles, List.of());
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntToLongFunction;
 
 /**
  * The placement of replicas while a plan is being made, with sums for each broker. Partitions are
@@ -31,7 +32,7 @@ final class Layout {
     int leaders;
 
     /** How much it may still get; negative if it gets no replica, however small. */
-    private long roomBytes = Long.MAX_VALUE;
+    private long roomBytes;
 
     Broker(Member member) {
       this.member = member;
@@ -64,21 +65,35 @@ final class Layout {
   private final List<Broker> sharing;
   private final int racks;
   private final Optional<StepLimits> limits;
+  private final RetentionGuard retention;
 
   /** Under limits, the partitions that have got their one new replica. */
   private final Set<Integer> moved = new HashSet<>();
 
-  Layout(ClusterLoad load) {
-    this(load, Optional.empty());
+  /** For a whole plan. */
+  Layout(ClusterLoad load, Destinations destinations) {
+    this(load, Optional.empty(), destinations::roomBytes, destinations.retention());
   }
 
-  Layout(ClusterLoad load, Optional<StepLimits> limits) {
+  /** For the next few moves. */
+  Layout(ClusterLoad load, StepLimits limits) {
+    this(
+        load,
+        Optional.of(limits),
+        id -> limits.roomBytes().getOrDefault(id, -1L),
+        limits.retention());
+  }
+
+  private Layout(
+      ClusterLoad load,
+      Optional<StepLimits> limits,
+      IntToLongFunction roomBytes,
+      RetentionGuard retention) {
     this.limits = limits;
+    this.retention = retention;
     before = load.partitions();
     load.brokers().forEach(member -> brokers.put(member.id(), new Broker(member)));
-    if (limits.isPresent()) {
-      brokers.forEach((id, it) -> it.roomBytes = limits.get().roomBytes().getOrDefault(id, -1L));
-    }
+    brokers.forEach((id, it) -> it.roomBytes = roomBytes.applyAsLong(id));
     sharing = brokers.values().stream().filter(Broker::shares).toList();
     racks = (int) sharing.stream().map(broker -> broker.member.rack()).distinct().count();
     for (int partition = 0; partition < before.size(); partition++) {
@@ -135,9 +150,35 @@ final class Layout {
     return Math.max(1, from.replicas() - (int) Math.ceil(mean));
   }
 
-  /** Whether a broker has room for a replica, and has none of that partition yet. */
+  /** Whether a broker can take a replica without harm, and has none of that partition yet. */
   boolean mayTake(int partition, Broker to) {
-    return bytes(partition) <= to.roomBytes && !to.partitions.contains(partition);
+    return !to.partitions.contains(partition)
+        && (had(partition, to.id())
+            || (bytes(partition) <= to.roomBytes && objection(partition, to).isEmpty()));
+  }
+
+  /** All replicas delete what their leader deletes, so a new leader must not delete more. */
+  boolean mayLead(int partition, Broker to) {
+    return retention.objection(topic(partition), List.of(leader(partition)), to.id()).isEmpty();
+  }
+
+  /** Why a broker's retention is wrong for a partition. */
+  Optional<String> objection(int partition, Broker to) {
+    return retention.objection(topic(partition), before.get(partition).replicas(), to.id());
+  }
+
+  /**
+   * Such a replica takes its space whatever the plan does: another replica may arrive before it has
+   * left.
+   */
+  private boolean had(int partition, int id) {
+    return before.get(partition).replicas().contains(id);
+  }
+
+  private void useRoom(int partition, int to) {
+    if (!had(partition, to)) {
+      brokers.get(to).roomBytes -= bytes(partition);
+    }
   }
 
   String topic(int partition) {
@@ -191,13 +232,17 @@ final class Layout {
     }
     if (limits.isPresent()) {
       moved.add(partition);
-      brokers.get(to).roomBytes -= bytes(partition);
+    }
+    useRoom(partition, to);
+    if (!had(partition, from)) {
+      brokers.get(from).roomBytes += bytes(partition);
     }
   }
 
   void addReplica(int partition, int id) {
     replicas.get(partition).add(id);
     add(partition, id);
+    useRoom(partition, id);
   }
 
   void removeReplica(int partition, int id) {

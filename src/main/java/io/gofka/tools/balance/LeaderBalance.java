@@ -104,7 +104,10 @@ final class LeaderBalance {
       if (layout.leader(partition) == from.id() && !layout.isFixed(partition)) {
         for (int id : layout.replicas(partition)) {
           Broker broker = layout.broker(id);
-          if (broker != null && broker.shares() && broker != from) {
+          if (broker != null
+              && broker.shares()
+              && broker != from
+              && layout.mayLead(partition, broker)) {
             candidates.put(id, broker);
           }
         }
@@ -120,7 +123,8 @@ final class LeaderBalance {
     for (int partition : from.partitions) {
       if (layout.leader(partition) == from.id()
           && !layout.isFixed(partition)
-          && to.partitions.contains(partition)) {
+          && to.partitions.contains(partition)
+          && layout.mayLead(partition, to)) {
         String topic = layout.topic(partition);
         int spread = from.leadersOf(topic) - to.leadersOf(topic);
         if (spread > bestSpread) {

@@ -2,6 +2,7 @@ package io.gofka.tools.balance;
 
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.TopicPartition;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,11 @@ public record Proposal(
     survey.partitions().stream()
         .filter(PartitionLayout::hasLeader)
         .forEach(state -> leaders.put(state.partition(), state.leaderId()));
-    return new Proposal(load, leaders, survey.moving().size(), plan, obstacles, warnings);
+    List<String> all = new ArrayList<>(warnings);
+    if (plan.moves().stream().anyMatch(move -> !move.added().isEmpty())) {
+      all.addAll(survey.destinations().warnings());
+    }
+    return new Proposal(load, leaders, survey.moving().size(), plan, obstacles, all);
   }
 
   /** Number of partitions that a broker leads at the moment. */

@@ -2,12 +2,14 @@ package io.gofka.tools.balance;
 
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.Counts;
+import io.gofka.tools.balance.BalancePlan.Share;
 import io.gofka.tools.balance.Layout.Broker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
@@ -31,7 +33,7 @@ final class ReplicationPlanner {
     this.factor = goal.factor();
     this.facts = survey.topic().orElseThrow();
     this.load = survey.load(Set.of());
-    this.layout = new Layout(load);
+    this.layout = new Layout(load, survey.destinations());
   }
 
   Proposal propose() {
@@ -43,12 +45,15 @@ final class ReplicationPlanner {
             .toList();
     Optional<String> obstacle = own.stream().flatMap(each -> obstacle(each).stream()).findFirst();
     if (obstacle.isPresent()) {
-      BalancePlan none = new BalancePlan(List.of(), before, before);
-      return Proposal.of(survey, load, none, List.of(obstacle.get()), List.of());
+      return refusal(before, obstacle.get());
     }
     for (int partition : own) {
       while (layout.replicas(partition).size() < factor) {
-        layout.addReplica(partition, bestToAdd(partition));
+        Optional<Broker> best = bestToAdd(partition);
+        if (best.isEmpty()) {
+          return refusal(before, whyNoPlace(partition));
+        }
+        layout.addReplica(partition, best.get().id());
       }
       while (layout.replicas(partition).size() > factor) {
         layout.removeReplica(partition, bestToRemove(partition));
@@ -56,6 +61,21 @@ final class ReplicationPlanner {
     }
     BalancePlan plan = new BalancePlan(layout.moves(), before, layout.shares());
     return Proposal.of(survey, load, plan, List.of(), warnings(plan));
+  }
+
+  private Proposal refusal(SortedMap<Integer, Share> shares, String obstacle) {
+    BalancePlan none = new BalancePlan(List.of(), shares, shares);
+    return Proposal.of(survey, load, none, List.of(obstacle), List.of());
+  }
+
+  private String whyNoPlace(int partition) {
+    List<Broker> candidates = candidates(partition);
+    String why =
+        candidates.stream()
+            .flatMap(it -> layout.objection(partition, it).stream())
+            .findFirst()
+            .orElse(survey.destinations().noRoomOn(candidates.stream().map(Broker::id).toList()));
+    return "%s can't get %s replicas: %s".formatted(topic, factor, why);
   }
 
   private Optional<String> obstacle(int partition) {
@@ -120,15 +140,14 @@ final class ReplicationPlanner {
     return layout.sharing().stream().filter(it -> !it.partitions.contains(partition)).toList();
   }
 
-  private int bestToAdd(int partition) {
+  private Optional<Broker> bestToAdd(int partition) {
     return candidates(partition).stream()
+        .filter(it -> layout.mayTake(partition, it))
         .min(
             Comparator.comparingLong((Broker it) -> inRackOf(partition, it.id()))
                 .thenComparingInt(it -> it.replicasOf(topic))
                 .thenComparingInt(Broker::replicas)
-                .thenComparingLong(it -> it.bytes))
-        .orElseThrow()
-        .id();
+                .thenComparingLong(it -> it.bytes));
   }
 
   private int bestToRemove(int partition) {

@@ -8,7 +8,7 @@ import java.util.Map;
  * @param maxMoves number of partitions that get a new replica
  * @param roomBytes how much each broker may get, by id; a broker that is missing gets no replica
  */
-public record StepLimits(int maxMoves, Map<Integer, Long> roomBytes) {
+public record StepLimits(int maxMoves, Map<Integer, Long> roomBytes, RetentionGuard retention) {
   public StepLimits {
     roomBytes = Map.copyOf(roomBytes);
   }

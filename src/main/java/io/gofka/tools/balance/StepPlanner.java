@@ -25,7 +25,7 @@ public final class StepPlanner {
 
   public StepPlanner(ClusterLoad load, StepLimits limits) {
     this.load = load;
-    this.layout = new Layout(load, Optional.of(limits));
+    this.layout = new Layout(load, limits);
     this.planner = new BalancePlanner(layout);
   }
 

@@ -22,7 +22,6 @@ import java.util.TreeMap;
  * The state of a cluster that a plan starts from.
  *
  * @param brokers by id, also fenced ones
- * @param sizes bytes of the largest replica; missing if unknown
  * @param moving partitions that are being reassigned
  * @param cordoned brokers that take no new replicas
  * @param topic present if the goal is about one topic
@@ -30,7 +29,7 @@ import java.util.TreeMap;
 public record Survey(
     SortedMap<Integer, Broker> brokers,
     List<PartitionLayout> partitions,
-    Map<TopicPartition, Long> sizes,
+    Destinations destinations,
     Set<TopicPartition> moving,
     Set<Integer> cordoned,
     Optional<TopicFacts> topic) {
@@ -48,14 +47,19 @@ public record Survey(
                     .all()
                     .unis(
                         tools.partitions().list(),
-                        tools.partitions().sizes(),
+                        Destinations.read(tools),
                         tools.partitions().moving(),
                         tools.partitions().cordonedBrokers(),
                         facts(tools, goal))
                     .with(
-                        (partitions, sizes, moving, cordoned, topic) ->
+                        (partitions, destinations, moving, cordoned, topic) ->
                             new Survey(
-                                brokers(cluster), partitions, sizes, moving, cordoned, topic)));
+                                brokers(cluster),
+                                partitions,
+                                destinations,
+                                moving,
+                                cordoned,
+                                topic)));
   }
 
   private static Uni<Optional<TopicFacts>> facts(Tools tools, Goal goal) {
@@ -90,6 +94,7 @@ public record Survey(
 
   /** Brokers and partitions for a planner; the partitions keep their order. */
   ClusterLoad load(Set<Integer> drained) {
+    Map<TopicPartition, Long> sizes = destinations.disks().partitionSizes();
     return new ClusterLoad(
         brokers.entrySet().stream()
             .map(each -> member(each.getKey(), each.getValue(), drained))

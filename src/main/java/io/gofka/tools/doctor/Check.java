@@ -14,6 +14,7 @@ public enum Check {
   REPLICAS("Replicas"),
   RACKS("Racks"),
   MIN_INSYNC_REPLICAS("min.insync.replicas"),
+  RETENTION("Retention"),
   DISKS("Disks"),
   SET_ASIDE("Set aside"),
   DAMAGE("Damage"),

@@ -11,6 +11,7 @@ import io.gofka.tools.balance.ClusterLoad.Member;
 import io.gofka.tools.removal.Refusal.Code;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Takes the steps of a removal with a client. */
@@ -56,6 +57,12 @@ final class ClusterSteps implements Steps {
   private Result cordon() {
     await(tools.settings().alter(ConfigResource.broker(nodeId), RemovalSurvey.CORDON, List.of()));
     return new Taken();
+  }
+
+  @Override
+  public void restoreCordon(String directories) {
+    Map<String, String> cordon = Map.of(RemovalSurvey.CORDON_KEY, directories);
+    await(tools.settings().alter(ConfigResource.broker(nodeId), cordon, List.of()));
   }
 
   private Result awaitMoves() throws InterruptedException {

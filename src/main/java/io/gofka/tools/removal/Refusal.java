@@ -20,6 +20,8 @@ public record Refusal(Code code, String message) {
     TOO_FEW_BROKERS,
     MIN_INSYNC_REPLICAS,
     REPLICAS_LEFT,
-    NO_EFFECT
+    NO_EFFECT,
+    NO_DISK_SPACE,
+    RETENTION_DIFFERS
   }
 }

@@ -13,6 +13,8 @@ import java.util.Set;
  *     registration as a controller either, which only the last step finds out
  * @param running whether the node's broker or controller runs
  * @param cordonsBroker whether the node's broker runs, and so has or gets a cordon
+ * @param replacedCordon an operator's cordon of single directories, which {@link Step#CORDON}
+ *     replaces
  * @param steps in their order; the last step is always {@link Step#UNREGISTER_CONTROLLER}
  * @param drain the moves of {@link Step#DRAIN}
  * @param throttled the topics of {@link Step#REMOVE_THROTTLE}
@@ -23,6 +25,7 @@ public record RemovalPlan(
     Optional<Refusal> unknown,
     boolean running,
     boolean cordonsBroker,
+    Optional<String> replacedCordon,
     List<Step> steps,
     Proposal drain,
     Set<String> throttled,

@@ -14,6 +14,7 @@ import io.gofka.tools.balance.ClusterLoad;
 import io.gofka.tools.balance.ClusterLoad.Member;
 import io.gofka.tools.balance.ClusterLoad.Participation;
 import io.gofka.tools.balance.ClusterLoad.Placement;
+import io.gofka.tools.balance.Destinations.Blocked;
 import io.gofka.tools.balance.Proposal;
 import io.gofka.tools.removal.Refusal.Code;
 import io.gofka.tools.removal.RemovalPlan.Step;
@@ -21,6 +22,7 @@ import io.gofka.tools.removal.RemovalSurvey.TopicFacts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,7 +88,16 @@ public final class RemovalPlanner {
               + " Only a stopped controller without a vote could still be registered with this id.");
     }
     return new RemovalPlan(
-        id, unknown, running, isUnfenced(node), steps, drain, throttled, refusals, warnings);
+        id,
+        unknown,
+        running,
+        isUnfenced(node),
+        survey.ownCordon(),
+        steps,
+        drain,
+        throttled,
+        refusals,
+        warnings);
   }
 
   private Refusal unknownNode() {
@@ -131,6 +142,13 @@ public final class RemovalPlanner {
     } else if (!survey.cordons().get(id)) {
       steps.add(Step.CORDON);
       survey
+          .ownCordon()
+          .ifPresent(
+              own ->
+                  warnings.add(
+                      "The cordon replaces cordoned.log.dirs='%s' of broker %s. A removal that is stopped puts that value back, but a removal that is killed can't."
+                          .formatted(own, id)));
+      survey
           .whyNoCordon()
           .ifPresent(
               why ->
@@ -166,6 +184,7 @@ public final class RemovalPlanner {
   private void planDrain(Proposal drain) {
     if (!drain.plan().moves().isEmpty()) {
       steps.add(Step.DRAIN);
+      survey.destinations().warnings().forEach(warning -> warnings.add(warning + "."));
     }
     refuseFor(
         select(onNode, it -> !it.hasLeader()),
@@ -205,8 +224,18 @@ public final class RemovalPlanner {
     drain.plan().moves().forEach(move -> targets.put(move.partition(), move.to()));
     List<TopicPartition> unplaced = new ArrayList<>();
     List<TopicPartition> belowMinIsr = new ArrayList<>();
+    Set<TopicPartition> blocked = new HashSet<>();
+    for (Blocked each : survey.destinations().blocked(drain.load(), drain.plan())) {
+      blocked.addAll(each.partitions());
+      refuse(
+          each.byDisks() ? Code.NO_DISK_SPACE : Code.RETENTION_DIFFERS,
+          "No broker can take %s: %s.".formatted(Fault.names(each.partitions()), each.why()));
+    }
     int factor = 0;
-    for (PartitionLayout state : onNode.stream().filter(this::isMovable).toList()) {
+    for (PartitionLayout state : onNode) {
+      if (!isMovable(state) || blocked.contains(state.partition())) {
+        continue;
+      }
       List<Integer> target = targets.getOrDefault(state.partition(), state.replicas());
       if (target.contains(id)) {
         unplaced.add(state.partition());
@@ -216,11 +245,7 @@ public final class RemovalPlanner {
         belowMinIsr.add(state.partition());
       }
     }
-    List<Integer> open =
-        drain.load().brokers().stream()
-            .filter(member -> member.participation() == Participation.BALANCED)
-            .map(Member::id)
-            .toList();
+    List<Integer> open = drain.load().ids(Participation.BALANCED);
     refuseFor(
         unplaced,
         Code.TOO_FEW_BROKERS,
@@ -269,7 +294,12 @@ public final class RemovalPlanner {
             .filter(PartitionLayout::hasLeader)
             .collect(Collectors.toMap(PartitionLayout::partition, PartitionLayout::leaderId));
     return new Proposal(
-        load, leaders, survey.adding().size(), BalancePlanner.plan(load), List.of(), List.of());
+        load,
+        leaders,
+        survey.adding().size(),
+        BalancePlanner.plan(load, survey.destinations()),
+        List.of(),
+        List.of());
   }
 
   private Participation participation(Node broker) {

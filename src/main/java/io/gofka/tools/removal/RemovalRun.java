@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -64,6 +65,7 @@ public final class RemovalRun {
   private final Set<Step> begun = EnumSet.noneOf(Step.class);
   private final Set<Step> taken = EnumSet.noneOf(Step.class);
   private List<Refusal> obstacles = List.of();
+  private Optional<String> replacedCordon = Optional.empty();
   private boolean running;
   private boolean brokerRan;
   private boolean cordoned;
@@ -97,6 +99,15 @@ public final class RemovalRun {
    * @throws GofkaException when the cluster refuses a request, or keeps giving no answer
    */
   public Outcome carryOut() throws InterruptedException {
+    try {
+      return takeSteps();
+    } catch (GofkaException | InterruptedException failure) {
+      maybeRestoreCordon();
+      throw failure;
+    }
+  }
+
+  private Outcome takeSteps() throws InterruptedException {
     while (!stopped) {
       idlePlans++;
       try {
@@ -115,19 +126,22 @@ public final class RemovalRun {
         }
       }
       if (idlePlans >= MAX_IDLE_PLANS) {
-        return outcome(End.REFUSED, obstacles, notesOnBreak());
+        return outcome(End.REFUSED, obstacles, breakOff());
       }
       if (idlePlans > 0 && !stopped) {
         steps.pause();
       }
     }
-    return outcome(End.STOPPED, List.of(), notesOnBreak());
+    return outcome(End.STOPPED, List.of(), breakOff());
   }
 
   private Result take(RemovalPlan plan) throws InterruptedException {
     Step step = plan.next();
     if (begun.add(step) || step == Step.DRAIN) {
       listener.onStep(plan);
+    }
+    if (step == Step.CORDON && replacedCordon.isEmpty()) {
+      replacedCordon = plan.replacedCordon();
     }
     Result result = steps.take(plan);
     brokerRan |= plan.cordonsBroker();
@@ -220,14 +234,38 @@ public final class RemovalRun {
     return notes;
   }
 
-  private List<String> notesOnBreak() {
-    String unfinished = "Node %s is not removed yet. Repeat the removal to continue.";
+  /** Ends an unfinished removal, and returns the notes for the user. */
+  private List<String> breakOff() {
+    String unfinished =
+        "Node %s is not removed yet. Repeat the removal to continue.".formatted(nodeId);
+    if (maybeRestoreCordon()) {
+      return List.of(
+          unfinished,
+          "Its cordoned.log.dirs is '%s' again.".formatted(replacedCordon.orElseThrow()));
+    }
     return cordoned
-        ? List.of(unfinished.formatted(nodeId), "If you keep the broker, " + liftCordon())
-        : List.of(unfinished.formatted(nodeId));
+        ? List.of(unfinished, "If you keep the broker, " + liftCordon())
+        : List.of(unfinished);
+  }
+
+  /** A broker that may be unregistered keeps its full cordon. A failure must not hide the end. */
+  private boolean maybeRestoreCordon() {
+    if (replacedCordon.isEmpty() || begun.contains(Step.UNREGISTER_BROKER)) {
+      return false;
+    }
+    try {
+      steps.restoreCordon(replacedCordon.get());
+      return true;
+    } catch (GofkaException failure) {
+      return false;
+    }
   }
 
   private String liftCordon() {
+    if (replacedCordon.isPresent()) {
+      return "'gofka configs set broker %s cordoned.log.dirs=%s' restores its former cordon."
+          .formatted(nodeId, replacedCordon.get());
+    }
     return "'gofka configs unset broker %s cordoned.log.dirs' lets it take replicas."
         .formatted(nodeId);
   }

@@ -2,12 +2,14 @@ package io.gofka.tools.removal;
 
 import io.gofka.client.ConfigResource;
 import io.gofka.client.GofkaException;
+import io.gofka.client.Setting;
 import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.ClusterDescription;
-import io.gofka.tools.admin.ReplicationThrottle;
+import io.gofka.tools.admin.ThrottleMarks;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.balance.Destinations;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
  * @param adding of each partition that is being moved, the replicas that are being added
  * @param cordons whether a broker is cordoned, for the brokers that answer
  * @param whyNoCordon present if the node's broker is open and can't be cordoned
+ * @param ownCordon the cordon that is set for the node's broker, if that broker is open
  * @param topics by name
  */
 public record RemovalSurvey(
@@ -31,13 +34,15 @@ public record RemovalSurvey(
     Map<TopicPartition, List<Integer>> adding,
     Map<Integer, Boolean> cordons,
     Optional<String> whyNoCordon,
+    Optional<String> ownCordon,
+    Destinations destinations,
     Map<String, TopicFacts> topics) {
-  private static final String CORDON_KEY = "cordoned.log.dirs";
+  static final String CORDON_KEY = "cordoned.log.dirs";
   static final Map<String, String> CORDON = Map.of(CORDON_KEY, "*");
 
   /**
    * @param minIsr 1 if the user may not read the topic's settings
-   * @param throttled whether its throttle names a replica on the node
+   * @param throttled whether a run has left a throttle on a replica on the node
    */
   public record TopicFacts(int minIsr, boolean throttled) {}
 
@@ -60,11 +65,15 @@ public record RemovalSurvey(
         cordons.getOrDefault(nodeId, true)
             ? Uni.createFrom().item(Optional.empty())
             : checkCordon(tools, ConfigResource.broker(nodeId));
+    Uni<Optional<String>> ownCordon =
+        cordons.getOrDefault(nodeId, true)
+            ? Uni.createFrom().item(Optional.empty())
+            : ownCordon(tools, nodeId);
     return Uni.combine()
         .all()
-        .unis(tools.partitions().addingReplicas(), tools.partitions().replicaSizes(), cordonCheck)
+        .unis(tools.partitions().addingReplicas(), Destinations.read(tools), cordonCheck, ownCordon)
         .withUni(
-            (adding, logs, whyNoCordon) ->
+            (adding, destinations, whyNoCordon, cordon) ->
                 tools
                     .partitions()
                     .list()
@@ -77,11 +86,28 @@ public record RemovalSurvey(
                                             nodeId,
                                             cluster,
                                             partitions,
-                                            logs,
+                                            destinations.disks().replicaSizes(),
                                             adding,
                                             cordons,
                                             whyNoCordon,
+                                            cordon,
+                                            destinations,
                                             topics))));
+  }
+
+  private static Uni<Optional<String>> ownCordon(Tools tools, int nodeId) {
+    return tools
+        .admin()
+        .settings(ConfigResource.broker(nodeId))
+        .map(
+            all ->
+                Optional.ofNullable(all.get(CORDON_KEY))
+                    .filter(setting -> setting.source() == Setting.Source.OWN)
+                    .flatMap(Setting::value))
+        .onFailure(GofkaException.Refused.class)
+        .recoverWithItem(Optional.empty())
+        .onFailure(GofkaException.AccessDenied.class)
+        .recoverWithItem(Optional.empty());
   }
 
   /**
@@ -126,6 +152,6 @@ public record RemovalSurvey(
             .flatMap(described -> described.setting().value())
             .map(Integer::parseInt)
             .orElse(1),
-        ReplicationThrottle.names(topic, nodeId));
+        ThrottleMarks.names(topic, nodeId));
   }
 }

@@ -41,6 +41,9 @@ interface Steps {
   /** Takes the plan's next step. */
   Result take(RemovalPlan plan) throws InterruptedException;
 
+  /** Gives the broker back the cordon that an operator had set. */
+  void restoreCordon(String directories);
+
   /** Gives the cluster time to change. */
   void pause() throws InterruptedException;
 

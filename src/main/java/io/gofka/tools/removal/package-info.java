@@ -19,6 +19,9 @@
  *       in-sync replica.
  *   <li>{@code TOO_FEW_BROKERS}, {@code LAST_BROKER}: no running broker without a cordon can take a
  *       replica.
+ *   <li>{@code NO_DISK_SPACE}: the replicas would fill the disks of the other brokers.
+ *   <li>{@code RETENTION_DIFFERS}: the brokers that could take a replica have defaults that delete
+ *       more records.
  *   <li>{@code MIN_INSYNC_REPLICAS}: fewer replicas of a partition would run than that setting
  *       demands.
  *   <li>{@code LAST_VOTER}, {@code NO_MAJORITY}: no majority of the remaining voters runs.

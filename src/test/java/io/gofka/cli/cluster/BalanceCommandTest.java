@@ -34,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the command makes of a cluster of three brokers, the third of which is new. */
 @InCi
@@ -239,7 +240,7 @@ class BalanceCommandTest {
   }
 
   @Test
-  void movesAndThrottlesOfARunThatWasKilledAreGivenUp() {
+  void movesAndThrottlesOfAnotherToolAreGivenUpAndPrinted() {
     cluster.moving.put(4, List.of(3, 1));
     cluster.pollsUntilDone = 100;
     cluster.settings.put("t leader.replication.throttled.replicas", "4:1");
@@ -247,7 +248,13 @@ class BalanceCommandTest {
     assertEquals(0, run("--cancel"), err::toString);
     assertEquals(List.of(4), cluster.givenUp);
     assertEquals(Map.of(), cluster.settings);
-    assertEquals("Cancelled the moves of 1 partitions.\n", out.toString());
+    assertEquals(
+        """
+        Cancelled the moves of 1 partitions.
+        Removed the throttle topic t leader.replication.throttled.replicas=4:1
+        Removed the throttle broker 2 leader.replication.throttled.rate=5
+        """,
+        out.toString());
   }
 
   @Test
@@ -345,5 +352,36 @@ class BalanceCommandTest {
   void wrongCommandLinesEndWithTwo(String arguments, String told) {
     assertEquals(2, run(arguments.split(" ", -1)));
     assertTrue(err.toString().startsWith(told), err.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0:1,5:2", "*", ""})
+  void operatorsThrottleOutlastsARunAndItsKill(String list) {
+    Map<String, String> own =
+        Map.of(
+            "t leader.replication.throttled.replicas",
+            list,
+            "2 follower.replication.throttled.rate",
+            "1048576");
+    cluster.settings.putAll(own);
+
+    assertEquals(0, run(), err::toString);
+    assertEquals(own, cluster.settings);
+    assertTrue(out.toString().contains("The brokers [2] keep their own"), out::toString);
+    assertEquals("1048576", cluster.settingsOfMoves.get("2 follower.replication.throttled.rate"));
+    assertEquals("52428873", cluster.settingsOfMoves.get("3 follower.replication.throttled.rate"));
+    assertTrue(
+        cluster.settingsOfMoves.get("t follower.replication.throttled.replicas").endsWith(":3"));
+
+    cluster.settings.putAll(cluster.settingsOfMoves); // As a kill leaves them.
+    assertEquals(0, run("--cancel"), err::toString);
+    assertEquals(own, cluster.settings);
+  }
+
+  @Test
+  void batchIsSkippedWhenItsDiskHasFilledSinceThePlan() throws Exception {
+    cluster.usableBytes = 10_000;
+    assertTrue(carryOut(movesToThree(1)).refused().toString().contains("more than 85% full"));
+    assertEquals(0, cluster.mostAtOnce);
   }
 }

@@ -36,6 +36,7 @@ class CountChangeTest {
     String allowed = "";
     int claimsInUse;
     int factor = 3;
+    int leastBrokers;
     int stranger = 100;
     int stepsUntilKill = Integer.MAX_VALUE;
 
@@ -145,6 +146,14 @@ class CountChangeTest {
     @Override
     public SortedMap<String, Integer> replicationFactors() {
       return new TreeMap<>(Map.of("orders", factor));
+    }
+
+    @Override
+    public Optional<String> whyNoPlace(Set<Integer> leaving) {
+      return Optional.of("the disks would be full")
+          .filter(
+              why ->
+                  registered.stream().filter(id -> !leaving.contains(id)).count() < leastBrokers);
     }
 
     @Override
@@ -296,5 +305,16 @@ class CountChangeTest {
     cluster.change(3);
 
     assertEquals(Set.of(0, 1, 2, 100), cluster.registered);
+  }
+
+  @Test
+  void disksThatCannotTakeAllReplicasRefuseTheChangeBeforeItsFirstStep() {
+    Cluster cluster = new Cluster(5);
+    cluster.leastBrokers = 4;
+
+    var refused = assertThrows(StepFailed.class, () -> cluster.change(3));
+
+    assertTrue(refused.getMessage().contains("the disks would be full"), refused::getMessage);
+    assertEquals(List.of(0, 1, 2, 3, 4), cluster.takingReplicas());
   }
 }

@@ -64,7 +64,8 @@ class MetricsVerticleTest {
                 Optional.empty(),
                 request -> false,
                 Optional.empty(),
-                groups -> Future.succeededFuture(List.of()))));
+                groups -> Future.succeededFuture(List.of()),
+                image -> Optional.empty())));
   }
 
   @AfterEach
@@ -300,7 +301,8 @@ class MetricsVerticleTest {
                 Optional.empty(),
                 request -> false,
                 Optional.of(request -> request.response().end("page")),
-                groups -> Future.succeededFuture(List.of()))));
+                groups -> Future.succeededFuture(List.of()),
+                image -> Optional.empty())));
     for (String path : List.of("/health", "/health/", "/healthz", "/health/x", "/metrics/")) {
       for (MetricsVerticle server : List.of(verticle, withPage)) {
         HttpResponse<String> answer = ask(server, "GET", path);

@@ -19,6 +19,7 @@ import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.raft.QuorumState.Role;
 import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.Disks;
 import io.gofka.platform.disk.watch.DiskStates;
 import io.gofka.platform.quota.MeasureQuotas;
@@ -67,6 +68,7 @@ class MonitoringPageTest {
                     new DiskStates(new TreeMap<>(Map.of("/a", DiskHealth.QUICK)), "/a"))
                 + SetAsideMetrics.text(
                     List.of(new DirectoryListing("/a", List.of(), Optional.empty())))
+                + RetentionMetrics.text(BrokerConfig.DEFAULTS)
                 + DamageMetrics.text(DescribeDamage.Report.ofAll(List.of()))
                 + ControllerMetricsTest.text(Role.LEADER)
                 + TopicMetricsTest.example()

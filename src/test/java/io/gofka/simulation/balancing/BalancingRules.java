@@ -1,13 +1,13 @@
 package io.gofka.simulation.balancing;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.gofka.balancing.DiskUsage;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.BrokerDirectories;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.simulation.balancing.ModelBroker.Decided;
+import io.gofka.tools.balance.DiskUsage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,14 +1,18 @@
 package io.gofka.simulation.balancing;
 
 import io.gofka.balancing.Balancer;
-import io.gofka.balancing.DiskUsage;
+import io.gofka.balancing.Readings;
 import io.gofka.metadata.image.BalancingImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.platform.config.BalancingKeys;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.Retention;
 import io.gofka.protocol.message.BalanceStepCommand;
+import io.gofka.tools.balance.DiskUsage;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -41,10 +45,16 @@ public final class ModelBroker {
     }
     balancer = balancer.or(() -> Optional.of(new Balancer(id, nowMs)));
     Optional<DiskUsage> usage = Optional.empty();
-    Balancer.Action action = balancer.get().onRound(view, config, usage, nowMs);
+    Balancer.Action action = balancer.get().onRound(view, config, Optional.empty(), nowMs);
     if (action instanceof Balancer.ReadDisks) {
       usage = Optional.of(disks.get());
-      action = balancer.get().onRound(view, config, usage, nowMs);
+      Map<Integer, Retention> defaults = new HashMap<>();
+      for (int other : usage.get().brokers().keySet()) {
+        defaults.put(
+            other, Retention.of(new EffectiveConfigs(BrokerConfig.DEFAULTS, other).broker(view)));
+      }
+      Readings readings = new Readings(usage.get(), defaults);
+      action = balancer.get().onRound(view, config, Optional.of(readings), nowMs);
     }
     return action instanceof Balancer.Send send
         ? Optional.of(new Decided(send.step(), view, usage))

@@ -1,8 +1,5 @@
 package io.gofka.simulation.balancing;
 
-import io.gofka.balancing.DiskUsage;
-import io.gofka.balancing.DiskUsage.Directory;
-import io.gofka.balancing.DiskUsage.State;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
@@ -34,6 +31,9 @@ import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.tools.balance.DiskUsage;
+import io.gofka.tools.balance.DiskUsage.Directory;
+import io.gofka.tools.balance.DiskUsage.State;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

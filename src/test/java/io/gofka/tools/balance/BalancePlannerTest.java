@@ -53,7 +53,7 @@ class BalancePlannerTest {
   }
 
   private BalancePlan plan() {
-    return BalancePlanner.plan(new ClusterLoad(brokers, partitions));
+    return BalancePlanner.plan(new ClusterLoad(brokers, partitions), Destinations.unknown());
   }
 
   private List<Integer> after(BalancePlan plan, String topic, int partition) {
@@ -319,7 +319,7 @@ class BalancePlannerTest {
     }
     assertEquals(
         List.of(),
-        BalancePlanner.plan(new ClusterLoad(brokers, next)).moves(),
+        BalancePlanner.plan(new ClusterLoad(brokers, next), Destinations.unknown()).moves(),
         what + ": a second plan has nothing to do");
   }
 

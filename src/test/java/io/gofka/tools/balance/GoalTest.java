@@ -9,6 +9,7 @@ import io.gofka.tools.admin.ClusterDescription.Broker;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.BalancePlan.Share;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans for another replication factor and for preferred leaders, of the topic {@code t}. */
 class GoalTest {
@@ -25,6 +28,7 @@ class GoalTest {
   private final Set<TopicPartition> moving = new HashSet<>();
   private Set<Integer> cordoned = Set.of();
   private int minIsr = 1;
+  private final ToldBrokers told = new ToldBrokers();
 
   /** Brokers from 1 on; one whose rack is "down" is fenced. */
   private void brokersIn(String... racks) {
@@ -47,7 +51,8 @@ class GoalTest {
 
   private Proposal propose(Goal goal) {
     var facts = Optional.of(new Survey.TopicFacts(false, minIsr));
-    return goal.propose(new Survey(brokers, partitions, Map.of(), moving, cordoned, facts));
+    return goal.propose(
+        new Survey(brokers, partitions, told.destinations(), moving, cordoned, facts));
   }
 
   private Proposal withFactor(int factor) {
@@ -147,5 +152,74 @@ class GoalTest {
     assertEquals(List.of(List.of(3)), targets(propose(new Goal.Balance(Set.of(2)))));
     assertRefused(
         3, "Too few brokers can give t-0 3 replicas; change cordoned.log.dirs of the brokers [2]");
+  }
+
+  /** Broker 1 has six partitions of 100 bytes, and broker 2 only other files. */
+  private void secondDiskHas(long usedBytes) {
+    brokersIn("a", "a");
+    Map<TopicPartition, Long> sizes = new HashMap<>();
+    for (int i = 0; i < 6; i++) {
+      inSync(1);
+      sizes.put(new TopicPartition("t", i), 100L);
+    }
+    told.disk(1, 600, sizes);
+    told.disk(2, usedBytes, Map.of());
+  }
+
+  @Test
+  void noGoalFillsADisk() {
+    secondDiskHas(700);
+    String why =
+        "the disks of the brokers [2] would be more than 85% full. Add a broker, free disk space, or raise gofka.balance.disk.percent";
+
+    Proposal balance = propose(new Goal.Balance(Set.of()));
+    assertEquals(100, balance.plan().copiedBytes());
+    assertEquals(List.of("Some moves are left out: " + why), balance.warnings());
+    assertEquals(
+        List.of("Broker 1 keeps 5 replicas: " + why),
+        propose(new Goal.Balance(Set.of(1))).obstacles());
+    assertRefused(2, "t can't get 2 replicas: " + why);
+
+    told.set(1, "gofka.balance.disk.percent", 100);
+    assertEquals(300, propose(new Goal.Balance(Set.of())).plan().copiedBytes());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "log.retention.ms, -1, '', 0",
+    "log.retention.hours, 169, '', 0",
+    "log.retention.minutes, 10080, '', 3",
+    "log.retention.ms, 5, '', 3",
+    "log.retention.ms, -1, retention.ms=5, 3",
+    "log.retention.ms, -1, cleanup.policy=compact, 3",
+    "log.cleanup.policy, compact, '', 0",
+    "log.cleaner.delete.retention.ms, 999999999, '', 3",
+    "log.cleaner.delete.retention.ms, 999999999, cleanup.policy=compact, 0",
+    "log.cleaner.min.compaction.lag.ms, 1, cleanup.policy=compact, 0"
+  })
+  void noGoalMovesATopicToABrokerThatDeletesMoreOfIt(
+      String name, String value, String own, int moves) {
+    secondDiskHas(0);
+    told.set(1, name, value);
+    told.topics.put(
+        "t", own.isEmpty() ? Map.of() : Map.of(own.split("=", -1)[0], own.split("=", -1)[1]));
+
+    Proposal balance = propose(new Goal.Balance(Set.of()));
+    assertEquals(moves, balance.plan().moves().size());
+    assertEquals(moves == 0, balance.warnings().toString().contains("broker 2 would delete"));
+    assertEquals(
+        moves == 0, withFactor(2).obstacles().toString().contains("broker 2 would delete"));
+  }
+
+  @Test
+  void followerThatDeletesMoreIsNotMadeTheLeader() {
+    brokersIn("a", "a");
+    inSync(1, 2);
+    inSync(1, 2);
+    told.set(1, "log.retention.ms", -1);
+    told.set(2, "log.retention.ms", -1);
+    assertEquals(List.of(List.of(2, 1)), targets(propose(new Goal.Balance(Set.of()))));
+    told.set(2, "log.retention.ms", 5);
+    assertEquals(List.of(), targets(propose(new Goal.Balance(Set.of()))));
   }
 }

@@ -242,4 +242,33 @@ class RemovalPlannerTest {
     cluster.brokers(1, 4).voters(1, 2, 4).topic("a", 4);
     assertRefused(Code.STATIC_QUORUM, "kraft.version");
   }
+
+  @Test
+  void replicasThatWouldFillTheOtherDisksAreRefused() {
+    cluster.brokers(1, 2, 4).topic("a", 4).topic("b", 4).topic("c", 4);
+    List.of("a", "b", "c").forEach(it -> cluster.logs.put(Surveys.of(it), Map.of(4, 140L)));
+    List.of(1, 2, 4).forEach(id -> cluster.told.disk(id, 700, Map.of()));
+    assertRefused(
+        Code.NO_DISK_SPACE, "the disks of the brokers [1, 2] would be more than 85% full");
+
+    cluster.brokers(3).told.disk(3, 0, Map.of());
+    assertSteps(CORDON, DRAIN, UNREGISTER_BROKER, UNREGISTER_CONTROLLER);
+  }
+
+  @Test
+  void smallReplicaMayMoveToADiskThatOtherFilesHaveFilled() {
+    cluster.brokers(1, 4).topic("a", 4).told.disk(1, 900, Map.of());
+    cluster.logs.put(Surveys.of("a"), Map.of(4, 10L));
+    assertSteps(CORDON, DRAIN, UNREGISTER_BROKER, UNREGISTER_CONTROLLER);
+    cluster.logs.put(Surveys.of("a"), Map.of(4, 11L));
+    assertRefused(Code.NO_DISK_SPACE, "No broker can take a-0");
+  }
+
+  @Test
+  void brokerThatWouldDeleteMoreIsNoPlaceForAReplica() {
+    cluster.brokers(1, 4).topic("a", 4);
+    cluster.told.set(4, "log.retention.bytes", -1);
+    cluster.told.set(1, "log.retention.bytes", 1 << 30);
+    assertRefused(Code.RETENTION_DIFFERS, "its default of retention.bytes is 1GiB instead of -1");
+  }
 }

@@ -8,6 +8,7 @@ import static io.gofka.tools.removal.RemovalPlan.Step.UNREGISTER_CONTROLLER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.GofkaException;
 import io.gofka.tools.admin.ClusterDescription.ControllerRole;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,7 @@ class RemovalRunTest {
   private final Map<Step, Supplier<Result>> instead = new EnumMap<>(Step.class);
 
   private Runnable duringPause = () -> {};
+  private final List<String> restoredCordons = new ArrayList<>();
   private RemovalRun run;
 
   private final class MemorySteps implements Steps {
@@ -71,6 +74,11 @@ class RemovalRunTest {
         after.remove(step).run();
       }
       return step == DRAIN ? new Moved(moves.size(), Map.of(), false) : new Taken();
+    }
+
+    @Override
+    public void restoreCordon(String directories) {
+      restoredCordons.add(directories);
     }
 
     @Override
@@ -234,5 +242,21 @@ class RemovalRunTest {
     Outcome outcome = run();
     assertEquals(End.REMOVED, outcome.end());
     assertLinesMatch(List.of(">> 2 >>", "Its registration .* too old."), outcome.notes());
+  }
+
+  @Test
+  void operatorsCordonIsPutBackAfterAStopAndAfterAFailure() throws Exception {
+    cluster.ownCordon = Optional.of("/second");
+    after.put(CORDON, () -> run.stop());
+    assertTrue(run().notes().contains("Its cordoned.log.dirs is '/second' again."));
+
+    cluster.cordons.put(4, false);
+    instead.put(DRAIN, RemovalRunTest::noAnswer);
+    assertThrows(GofkaException.Unavailable.class, this::run);
+
+    cluster.cordons.put(4, false);
+    instead.clear();
+    assertTrue(run().notes().toString().contains("set broker 4 cordoned.log.dirs=/second"));
+    assertEquals(List.of("/second", "/second"), restoredCordons);
   }
 }

@@ -10,6 +10,7 @@ import io.gofka.tools.admin.ClusterDescription.Controller;
 import io.gofka.tools.admin.ClusterDescription.ControllerRole;
 import io.gofka.tools.admin.ClusterDescription.Node;
 import io.gofka.tools.admin.ClusterDescription.Quorum;
+import io.gofka.tools.balance.ToldBrokers;
 import io.gofka.tools.removal.RemovalSurvey.TopicFacts;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,8 @@ final class Surveys {
   final Map<TopicPartition, List<Integer>> adding = new HashMap<>();
   final Map<String, TopicFacts> topics = new HashMap<>();
   Optional<String> whyNoCordon = Optional.empty();
+  final ToldBrokers told = new ToldBrokers();
+  Optional<String> ownCordon = Optional.empty();
   UUID directoryId = Uuids.ONE;
 
   Surveys brokers(int... ids) {
@@ -116,6 +119,8 @@ final class Surveys {
             adding,
             cordons,
             whyNoCordon,
+            ownCordon,
+            told.destinations(),
             topics));
   }
 }

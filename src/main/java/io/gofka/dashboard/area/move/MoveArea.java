@@ -131,7 +131,7 @@ public final class MoveArea implements Area {
             Access.COMMAND,
             MOVE.and(Permission.onCluster(Operation.ALTER_CONFIGS))
                 .and(Permission.onEvery(ResourceType.TOPIC, Operation.ALTER_CONFIGS)),
-            "Cancels all moves in the cluster, also those of other tools, and removes all throttles.",
+            "Cancels all moves in the cluster, also those of other tools, and removes the throttles of Gofka's moves, or else all throttles.",
             List.of(),
             this::cancelAll),
         new Call(
@@ -329,8 +329,12 @@ public final class MoveArea implements Area {
   }
 
   private Future<JsonObject> cancelAll(Arguments wanted) {
+    boolean endsRun = run.filter(RunShell::isActive).isPresent();
     run.ifPresent(RunShell::stop);
-    return ask(wanted.caller(), "Moves or throttles remain.", Cancellation::ofAll)
+    return ask(
+            wanted.caller(),
+            "Moves or throttles remain.",
+            tools -> Cancellation.ofAll(tools, endsRun))
         .map(RecordJson::of);
   }
 

@@ -20,6 +20,7 @@ public final class ClusterChecks {
             ReplicaChecks.replicas(facts),
             ReplicaChecks.racks(facts),
             ReplicaChecks.minInsyncReplicas(facts),
+            RetentionCheck.of(facts),
             DiskChecks.disks(facts),
             DiskChecks.setAside(facts),
             DamageChecks.damage(facts),

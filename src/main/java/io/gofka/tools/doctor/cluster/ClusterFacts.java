@@ -4,6 +4,7 @@ import io.gofka.client.OpenTransaction;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.platform.config.Retention;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.tools.admin.ClusterDescription;
@@ -36,6 +37,7 @@ public record ClusterFacts(
     Known<Election> elections,
     List<TopicPartition> offlineLogs,
     Known<TopicRules> rules,
+    Known<BrokerDefaults> defaults,
     Known<LogDirectory> directories,
     Known<BrokerFolder> setAside,
     Known<BrokerDamage> damage,
@@ -45,6 +47,9 @@ public record ClusterFacts(
     Known<AccessRules> accessRules) {
   /** The settings of a topic that decide whether acknowledged records can be lost. */
   public record TopicRules(String topic, int minInsyncReplicas, boolean electsUncleanly) {}
+
+  /** What a broker applies to the topics that have no retention of their own. */
+  public record BrokerDefaults(int brokerId, Retention retention) {}
 
   /**
    * @param totalBytes negative if it is unknown

@@ -33,6 +33,7 @@ import io.gofka.tools.admin.UserGroupAdmin;
 import io.gofka.tools.aside.BrokerFolder;
 import io.gofka.tools.aside.SetAsideAdmin;
 import io.gofka.tools.doctor.Words;
+import io.gofka.tools.doctor.cluster.ClusterFacts.BrokerDefaults;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
 import io.gofka.tools.election.Election;
@@ -50,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 
 /** Asks a cluster for its {@link ClusterFacts}. A question that fails leaves a gap in them. */
 public final class FactReader {
@@ -57,7 +59,10 @@ public final class FactReader {
   private static final String UNCLEAN = "unclean.leader.election.enable";
 
   private record OnDisks(
-      Known<LogDirectory> directories, Known<BrokerFolder> setAside, Known<BrokerDamage> damage) {}
+      Known<LogDirectory> directories,
+      Known<BrokerFolder> setAside,
+      Known<BrokerDamage> damage,
+      Known<BrokerDefaults> defaults) {}
 
   private record Access(Known<DescribedNode> nodes, Known<AccessRules> rules) {}
 
@@ -98,7 +103,11 @@ public final class FactReader {
             topics.chain(this::rules),
             Uni.combine()
                 .all()
-                .unis(brokers.chain(this::directories), setAside(), damage())
+                .unis(
+                    brokers.chain(known -> ofEach(known, this::directories)),
+                    setAside(),
+                    damage(),
+                    brokers.chain(known -> ofEach(known, this::defaults)))
                 .with(OnDisks::new),
             recoveryHold(),
             topics.chain(this::transactions),
@@ -114,6 +123,7 @@ public final class FactReader {
                     partitions.elections(),
                     partitions.offlineLogs(),
                     rules,
+                    disks.defaults(),
                     disks.directories(),
                     disks.setAside(),
                     disks.damage(),
@@ -234,11 +244,12 @@ public final class FactReader {
     return new Known<>(rules, gaps);
   }
 
-  private Uni<Known<LogDirectory>> directories(Known<MetadataResponseBroker> brokers) {
+  private static <T> Uni<Known<T>> ofEach(
+      Known<MetadataResponseBroker> brokers, IntFunction<Uni<Known<T>>> ask) {
     return Multi.createFrom()
         .iterable(brokers.items())
         .onItem()
-        .transformToUniAndMerge(broker -> directories(broker.nodeId()))
+        .transformToUniAndMerge(broker -> ask.apply(broker.nodeId()))
         .collect()
         .asList()
         .map(all -> all.stream().reduce(new Known<>(List.of(), brokers.gaps()), Known::plus));
@@ -268,6 +279,13 @@ public final class FactReader {
                         it.totalBytes(),
                         it.usableBytes()))
             .toList());
+  }
+
+  private Uni<Known<BrokerDefaults>> defaults(int brokerId) {
+    return known(
+        "The settings of broker " + brokerId,
+        "DescribeConfigs on the cluster",
+        RetentionCheck.ask(tools, brokerId));
   }
 
   private Uni<Known<BrokerFolder>> setAside() {

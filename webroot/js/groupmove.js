@@ -30,6 +30,7 @@ export class GroupMove {
   #plan;
   #refused = '';
   #asking;
+  #wayBack;
   #asked = 0;
 
   constructor(draw) {
@@ -106,7 +107,17 @@ export class GroupMove {
   #buttons(plan) {
     const { group, members, topics } = this.#state;
     return html`<div class="bar"><button class="btn" type="button" ?disabled=${members > 0 || !plan || (!plan.again && !plan.skipped)} @click=${() => this.#command('group.move', this.#request(), `${group} is moved.`)}>Move ${brief(group)}</button><a class="btn bare" href=${`#reset?group=${encodeURIComponent(group)}`}>Another place …</a></div>
-      ${this.#asking ? this.#deleting() : html`<div class="bar"><button class="btn bare tiny" type="button" @click=${() => { this.#asking = true; this.#draw(); }}>Delete ${topics.length > 1 ? 'it or a part' : brief(group)} …</button></div>`}`;
+      ${this.#asking ? this.#deleting() : html`<div class="bar"><button class="btn bare tiny" type="button" @click=${() => this.#askToDelete()}>Delete ${topics.length > 1 ? 'it or a part' : brief(group)} …</button></div>`}`;
+  }
+
+  async #askToDelete() {
+    const group = this.#group;
+    this.#asking = true;
+    this.#wayBack = undefined;
+    this.#draw();
+    const found = await call('group.offsets', { group }).then(it => it.commands.join('\n'), cause => cause.message);
+    if (group === this.#group) this.#wayBack = found;
+    this.#draw();
   }
 
   #deleting() {
@@ -114,6 +125,7 @@ export class GroupMove {
     const keep = html`<button class="btn bare tiny" type="button" @click=${() => { this.#asking = undefined; this.#refused = ''; this.#draw(); }}>Keep it</button>`;
     if (members) return note('warn', `${group} can’t be deleted now.`, busy(members), keep);
     return html`<div class="asks"><p><b>Delete ${group}?</b> <span class="quiet">It forgets where it was. Its next members begin anew.</span></p>
+      ${this.#wayBack ? html`<p class="quiet small">Keep these commands to put its offsets back:</p><pre class="json" tabindex="0">${this.#wayBack}</pre>` : nothing}
       <div class="bar"><button class="btn tiny" type="button" @click=${() => this.#command('group.delete', { group }, `${group} is deleted.`)}>Delete ${brief(group)}</button>${topics.length > 1 ? topics.map(topic => html`<button class="btn tiny" type="button" @click=${() => this.#command('group.forget', { group, topic }, `${group} has forgotten ${topic}.`)}>Only forget ${brief(topic)}</button>`) : nothing}${keep}</div></div>`;
   }
 }

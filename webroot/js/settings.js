@@ -15,7 +15,6 @@ const tierNames = { 'remote.storage.enable': 'Tiered storage', 'local.retention.
 const usual = { topic: Object.keys(names), broker: ['log.retention.ms', 'log.retention.bytes', 'log.segment.bytes', 'message.max.bytes', 'min.insync.replicas', 'compression.type'] };
 const policies = ['delete', 'compact', 'compact,delete'];
 const sources = { OWN: 'set for this topic', BROKER: 'set for a broker', ALL_BROKERS: 'set for all brokers', FILE: 'from the brokers’ file', DEFAULT: '' };
-const OLDER_MS = 300;
 const HIDDEN = 'hidden';
 
 export class Settings {
@@ -29,8 +28,9 @@ export class Settings {
   #shown = false;
   #failure = '';
   #busy = false;
-  #older;
-  #timer;
+  #losses;
+  #checks = 0;
+  #checked;
 
   /**
    * `owner` is `{ topic }`, or `{ broker }` with an id or `all`. `draw` is called when something has changed; for a topic,
@@ -99,30 +99,37 @@ export class Settings {
     if (text !== undefined && value === one.value) this.#draft.delete(one.name);
     else this.#draft.set(one.name, value);
     this.#failure = '';
-    this.#countOlder();
+    this.#checked = this.#check();
     this.#draw();
   }
 
   #find = name => this.#all.find(one => one.name === name);
 
-  /** Asks how many records a shorter time would delete. */
-  #countOlder() {
-    clearTimeout(this.#timer);
-    this.#older = undefined;
-    const ms = this.#draft.get('retention.ms');
-    if (!/^\d+$/.test(ms ?? '')) return;
-    this.#timer = setTimeout(async () => {
-      const found = await call('topic.older', { ...this.#owner, ms }).catch(() => undefined);
-      if (this.#draft.get('retention.ms') !== ms) return;
-      this.#older = found?.records;
-      this.#draw();
-    }, OLDER_MS);
+  /** The draft as the fields of a call. */
+  #change() {
+    const set = {}, reset = [];
+    for (const [name, value] of this.#draft) {
+      if (value === this.#find(name).standard) reset.push(name);
+      else set[name] = value;
+    }
+    return { ...this.#owner, set, reset };
+  }
+
+  /** Asks what the draft would delete. */
+  async #check() {
+    const number = ++this.#checks;
+    this.#losses = undefined;
+    if (!this.#draft.size) return;
+    const found = await call(`${this.#kind}.losses`, this.#change()).catch(refused => ({ warnings: [refused.message] }));
+    if (number !== this.#checks) return;
+    this.#losses = found;
+    this.#draw();
   }
 
   #effect(name, value) {
     if (this.#kind === 'broker') return this.#find(name).about;
     const copies = this.facts().copies;
-    if (name === 'retention.ms') return this.#older ? `${plural(this.#older, 'record')} ${this.#older === 1 ? 'is' : 'are'} older; their files are deleted within 5 min.` : this.#older === 0 ? 'No record is so old: nothing is deleted now.' : 'Older records are deleted within 5 min.';
+    if (name === 'retention.ms') return value === '-1' ? 'Records are kept for ever.' : 'Older records are deleted within 5 min.';
     if (name === 'min.insync.replicas') return Number(value) > copies ? `There are only ${copies} replicas: nobody could write with acks=all.` : Number(value) === copies && copies > 1 ? 'One failed broker stops all writes with acks=all.' : Number(value) === 1 ? 'A record may be acknowledged with a single replica.' : `${plural(copies - Number(value), 'broker')} may fail.`;
     if (name === 'cleanup.policy') return value.includes('compact') ? 'Only the newest record of each key is kept. Records without a key are refused.' : 'Records go when they are old enough.';
     if (name === 'retention.bytes') return 'The oldest files of larger partitions are deleted within 5 min.';
@@ -136,7 +143,8 @@ export class Settings {
     return html`<section class="panel"><header><h2>Difference</h2></header><div class="pad diff" aria-live="polite">${list.length ? html`
       <pre class="json" tabindex="0">${list.map(([one, value], i) => html`${i ? '\n' : ''}<span>  ${one.name}</span>\n<del>− ${this.#text(one, one.value)}</del>\n<ins>+ ${this.#text(one, value)}</ins>`)}</pre>
       ${this.#failure ? note('bad', ...sentences(this.#failure)) : html`<p class="quiet">${list.map(([one, value]) => this.#effect(one.name, value)).join(' ')}</p>`}
-      <div class="bar"><button class="btn" type="button" ?disabled=${this.#busy} @click=${() => this.#save()}>Change ${plural(list.length, 'setting')}</button><button class="btn bare" type="button" @click=${() => this.#drop()}>Drop</button></div>`
+      <div class="bar"><button class="btn" type="button" ?disabled=${this.#busy} @click=${() => this.#save()}>Change ${plural(list.length, 'setting')}</button><button class="btn bare" type="button" @click=${() => this.#drop()}>Drop</button></div>
+      ${this.#failure ? nothing : this.#losses?.warnings.map(text => note(this.#losses.deletes ? 'bad' : 'warn', '', text))}`
       : html`<p class="quiet">Edit a value: what changes, and what follows from it, stands here before anything happens.</p>`}</div></section>`;
   }
 
@@ -147,26 +155,25 @@ export class Settings {
   }
 
   async #save() {
-    const set = {}, reset = [];
-    for (const [name, value] of this.#draft) {
-      if (value === this.#find(name).standard) reset.push(name);
-      else set[name] = value;
-    }
+    const seen = this.#losses;
     this.#busy = true;
     this.#draw();
+    await this.#checked;
     try {
-      await call(`${this.#kind}.configure`, { ...this.#owner, set, reset });
+      if (!this.#draft.size || (!seen && this.#losses?.deletes !== false)) return; // The warning is read first.
+      await call(`${this.#kind}.configure`, this.#change());
       toast(`${this.#owner.topic ?? (this.#owner.broker === 'all' ? 'The cluster' : `Broker ${this.#owner.broker}`)} has ${plural(this.#draft.size, 'new setting')}.`);
       this.#draft.clear();
       await this.load();
     } catch (refused) {
       this.#failure = refused.message;
+    } finally {
+      this.#busy = false;
+      this.#draw();
     }
-    this.#busy = false;
-    this.#draw();
   }
 
   close() {
-    clearTimeout(this.#timer);
+    this.#checks++;
   }
 }

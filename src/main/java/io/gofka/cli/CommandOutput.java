@@ -138,6 +138,13 @@ public class CommandOutput {
     }
   }
 
+  /** Prints a warning on the standard error at once; for programs, as a line of JSON. */
+  public final void warn(String message) {
+    JsonObject forPrograms = JsonObject.of("warning", JsonObject.of("message", message));
+    err().println(json() ? forPrograms.encode() : "Warning: " + message);
+    err().flush();
+  }
+
   /** A mistake in the command line that Picocli can't see. */
   public final ParameterException mistake(String message) {
     return new ParameterException(spec.commandLine(), message);

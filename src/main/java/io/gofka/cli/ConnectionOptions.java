@@ -88,11 +88,15 @@ public class ConnectionOptions extends CommandOutput {
    * a pasted command would use the default cluster.
    */
   public final String withClusterOptions(String text) {
-    String options =
-        LoginOptions.CLUSTER_OPTIONS.stream()
-            .flatMap(name -> option(name).map(value -> " " + name + " " + value).stream())
-            .collect(Collectors.joining());
-    return text.replaceAll("('gofka [^']+)'", "$1" + Matcher.quoteReplacement(options) + "'");
+    return text.replaceAll(
+        "('gofka [^']+)'", "$1" + Matcher.quoteReplacement(clusterOptions()) + "'");
+  }
+
+  /** The options that have chosen this cluster, each after a space. */
+  public final String clusterOptions() {
+    return LoginOptions.CLUSTER_OPTIONS.stream()
+        .flatMap(name -> option(name).map(value -> " " + name + " " + value).stream())
+        .collect(Collectors.joining());
   }
 
   /** TLS and login. The first call may ask for the password. */

@@ -52,9 +52,20 @@ public final class PlanOptions {
    */
   public <P extends Plan> int carryOut(
       ClientConnection connection, List<P> plans, BiConsumer<List<P>, PrintWriter> show) {
+    return carryOut(connection, plans, show, new JsonObject());
+  }
+
+  /**
+   * @param details further fields of the result for programs
+   */
+  public <P extends Plan> int carryOut(
+      ClientConnection connection,
+      List<P> plans,
+      BiConsumer<List<P>, PrintWriter> show,
+      JsonObject details) {
     int done = 0;
     if (!confirms(connection, out -> show.accept(plans, out))) {
-      print(plans, done, UNCHANGED, connection.json());
+      print(plans, done, UNCHANGED, connection.json(), details);
       return 0;
     }
     try {
@@ -64,10 +75,10 @@ public final class PlanOptions {
       }
     } catch (RuntimeException failure) {
       // The error names the plan that has failed, which may be done all the same.
-      print(plans, done, "Done: " + done + " of " + plans.size() + ".", connection.json());
+      print(plans, done, "Done: " + done + " of " + plans.size() + ".", connection.json(), details);
       throw failure;
     }
-    print(plans, done, "Done.", connection.json());
+    print(plans, done, "Done.", connection.json(), details);
     return 0;
   }
 
@@ -92,9 +103,10 @@ public final class PlanOptions {
     return !dryRun && (yes || asked(output, "add --yes"));
   }
 
-  private void print(List<? extends Plan> plans, int done, String text, boolean json) {
+  private void print(
+      List<? extends Plan> plans, int done, String text, boolean json, JsonObject details) {
     PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? json(plans, done).encodePrettily() : text);
+    out.println(json ? json(plans, done).mergeIn(details).encodePrettily() : text);
     out.flush();
   }
 

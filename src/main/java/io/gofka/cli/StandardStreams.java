@@ -60,6 +60,11 @@ public final class StandardStreams {
     return isTerminal(1);
   }
 
+  /** Whether somebody sees the standard error, and can press Ctrl-C. */
+  public static boolean isWatched() {
+    return isTerminal(0) && isTerminal(2);
+  }
+
   private static boolean isTerminal(int descriptor) {
     return kind(descriptor)
         .map(kind -> kind.matches("/dev/(pts/|tty|console).*"))

@@ -1,5 +1,6 @@
 package io.gofka.common;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -41,6 +42,33 @@ public final class SettingValues {
       return "; a duration may have the units ms, s, m, h, d and w, as in 1h30m";
     }
     return isSize(name) ? "; a size may have a unit such as KiB, MiB, GiB, kB, MB or GB" : "";
+  }
+
+  /** The value for a warning, with its unit spelled out: {@code 1 hour 30 minutes}. */
+  public static String inWords(String name, String text) {
+    String value = text.strip();
+    if (!(isTime(name) || isSize(name)) || !value.matches("-?\\d{1,18}")) {
+      return value.isEmpty() ? "none" : value.equals("" + Long.MAX_VALUE) ? "unlimited" : value;
+    }
+    long rest = Long.parseLong(value);
+    if (rest < 0) {
+      return "unlimited";
+    }
+    if (isSize(name)) {
+      String withUnit = withUnit(name, value);
+      return withUnit.equals(value)
+          ? Counts.of(rest, "byte")
+          : withUnit.replaceFirst("\\d+", "$0 ");
+    }
+    List<String> parts = new ArrayList<>();
+    for (String unit : List.of("day", "hour", "minute", "second", "millisecond")) {
+      long unitMs = Units.durationMs("1" + unit).orElseThrow();
+      if (rest >= unitMs) {
+        parts.add(Counts.of(rest / unitMs, unit));
+        rest %= unitMs;
+      }
+    }
+    return parts.isEmpty() ? "0 milliseconds" : String.join(" ", parts);
   }
 
   /** The value with the largest unit that {@link #parse} reads back exactly. */

@@ -83,6 +83,7 @@ class RequiredPermissionsTest {
         acl.create COMMAND: ALTER CLUSTER kafka-cluster
         acl.delete COMMAND: ALTER CLUSTER kafka-cluster
         broker.configure COMMAND: ALTER_CONFIGS CLUSTER kafka-cluster
+        broker.losses FIGURES: DESCRIBE_CONFIGS CLUSTER kafka-cluster
         broker.settings FIGURES: DESCRIBE_CONFIGS CLUSTER kafka-cluster
         clock FIGURES: nothing
         doctor FIGURES: DESCRIBE all
@@ -95,6 +96,7 @@ class RequiredPermissionsTest {
         group.forget COMMAND: DELETE GROUP g, READ TOPIC t
         group.history FIGURES: DESCRIBE GROUP g
         group.move COMMAND: READ GROUP g
+        group.offsets FIGURES: DESCRIBE GROUP g
         group.plan FIGURES: DESCRIBE GROUP g
         group.remove COMMAND: READ GROUP g
         letters.preview RECORDS: READ TOPIC t
@@ -132,6 +134,7 @@ class RequiredPermissionsTest {
         topic.create COMMAND: CREATE TOPIC n
         topic.delete COMMAND: DELETE TOPIC t
         topic.empty COMMAND: DELETE TOPIC t
+        topic.losses FIGURES: DESCRIBE_CONFIGS TOPIC t
         topic.names FIGURES: nothing
         topic.older FIGURES: DESCRIBE TOPIC t
         topic.partitions COMMAND: ALTER TOPIC t

@@ -52,7 +52,8 @@ class DoctorKafkaIT extends ConnectionScenario {
             "certificates",
             "clocks",
             "versions",
-            "access"),
+            "access",
+            "protection"),
         notChecked());
   }
 

@@ -74,9 +74,10 @@ public final class ApplyCommand implements Callable<Integer> {
 
   private int apply(Applier applier) throws InterruptedException {
     var rules = new PlanRules(delete, setPasswords, connection.security().login().map(Login::user));
-    ChangePlan plan = applier.plan(rules);
+    ChangePlan planned = applier.plan(rules);
     var references = new References(System.getenv(), new ArrayList<>(), new ArrayList<>());
-    Applier.Checked checked = applier.check(plan, references::value);
+    Applier.Checked checked = applier.check(planned, references::value);
+    ChangePlan plan = applier.counted(planned, connection.timeout());
     if (plan.changes().isEmpty()) {
       if (!connection.json()) {
         PlanReport.print(plan, file.toString(), connection.out());
@@ -91,7 +92,7 @@ public final class ApplyCommand implements Callable<Integer> {
       return report(applier, plan, 0, PlanOptions.UNCHANGED);
     }
     if (confirmation.asks()) {
-      applier.requireCurrent(plan, rules);
+      applier.requireCurrent(planned, rules);
     }
     List<Change> done = new ArrayList<>();
     try {

@@ -36,7 +36,9 @@ public final class DiffCommand implements Callable<Integer> {
     return new FileSession(connection, registry)
         .run(
             () -> ClusterFileReader.read(file),
-            applier -> report(applier.plan(PlanRules.NO_DELETIONS)));
+            applier ->
+                report(
+                    applier.counted(applier.plan(PlanRules.NO_DELETIONS), connection.timeout())));
   }
 
   private int report(ChangePlan plan) {

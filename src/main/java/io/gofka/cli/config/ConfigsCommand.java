@@ -69,11 +69,13 @@ public final class ConfigsCommand implements Callable<Integer> {
   /** {@code gofka configs set}. */
   @Command(
       name = "set",
-      description = "Set some settings; the others stay as they are.",
+      description =
+          "Set some settings; the others stay as they are. Warns if that deletes records.",
       abbreviateSynopsis = true)
   static final class Change implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private Owner owner;
+    @Mixin LossWarnings warnings;
     @Spec private CommandSpec spec;
 
     @Parameters(
@@ -90,6 +92,7 @@ public final class ConfigsCommand implements Callable<Integer> {
       return connection.use(
           kafka -> {
             owner.check(connection, kafka);
+            warnings.give(connection, Tools.of(kafka), resource, parsed, Set.of());
             connection.await(kafka.admin().ensureSettings(resource, parsed));
             Map<String, Object> now = new TreeMap<>(parsed);
             now.replaceAll((name, value) -> owner.isSecret(name) ? SettingReport.HIDDEN : value);
@@ -107,6 +110,7 @@ public final class ConfigsCommand implements Callable<Integer> {
   static final class Unset implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private Owner owner;
+    @Mixin LossWarnings warnings;
     @Spec private CommandSpec spec;
 
     @Parameters(
@@ -124,6 +128,7 @@ public final class ConfigsCommand implements Callable<Integer> {
           kafka -> {
             owner.check(connection, kafka);
             report(connection, kafka, resource).requireKnown(removed);
+            warnings.give(connection, Tools.of(kafka), resource, Map.of(), removed);
             connection.await(kafka.admin().ensureDefaults(resource, removed));
             Map<String, Object> now = new TreeMap<>();
             removed.forEach(name -> now.put(name, "default"));

@@ -4,10 +4,15 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.text.Printable;
+import io.gofka.cli.text.Sentences;
 import io.gofka.client.Gofka;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
+import io.gofka.tools.admin.SavedOffsets;
 import io.gofka.tools.admin.Tools;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -138,7 +143,7 @@ public final class GroupsCommand implements Callable<Integer> {
       name = "delete",
       description = {
         "Delete groups with their offsets, after asking.",
-        "Their consumers must be stopped."
+        "Shows the commands that put the offsets back. The consumers must be stopped."
       },
       abbreviateSynopsis = true)
   static final class Delete implements Callable<Integer> {
@@ -160,16 +165,40 @@ public final class GroupsCommand implements Callable<Integer> {
       return connection.use(
           kafka -> {
             List<Plan> plans = new ArrayList<>();
+            List<String> lines = new ArrayList<>();
+            JsonArray offsets = new JsonArray();
             for (String name : names) {
-              GroupLookup.find(connection, kafka, name);
+              GroupDetails group = GroupLookup.find(connection, kafka, name);
               plans.add(
                   connection.await(
                       topic == null
                           ? kafka.admin().planDeleteGroup(name)
                           : kafka.admin().planDeleteOffsets(name, topic)));
+              var all = connection.await(Tools.of(kafka).groups().committedOffsets(name));
+              SavedOffsets saved = new SavedOffsets(name, all);
+              saved = topic == null ? saved : saved.only(topic);
+              offsets.addAll(saved.json());
+              lines.add(Sentences.begin(plans.get(plans.size() - 1) + "."));
+              lines.addAll(wayBack(group, saved));
             }
-            return options.carryOut(connection, plans);
+            return options.carryOut(
+                connection,
+                plans,
+                (all, out) -> lines.forEach(line -> out.println(Printable.of(line))),
+                JsonObject.of("committed", offsets));
           });
+    }
+
+    private List<String> wayBack(GroupDetails group, SavedOffsets saved) {
+      List<String> lines = new ArrayList<>();
+      if (!saved.offsets().isEmpty()) {
+        lines.add(
+            group.type() == GroupDetails.Type.SHARE && topic == null
+                ? "To put the offsets back, start and stop a consumer, so that the share group exists, and run:"
+                : "To put the offsets back, run:");
+        saved.commands(connection.clusterOptions()).forEach(command -> lines.add("  " + command));
+      }
+      return lines;
     }
   }
 }

@@ -15,7 +15,9 @@ import io.gofka.common.Counts;
 import io.gofka.tools.admin.Tools;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -40,6 +42,7 @@ import picocli.CommandLine.Parameters;
     })
 final class ResetGroup implements Callable<Integer> {
   private static final Pattern SHIFT = Pattern.compile("[+-]\\d{1,18}");
+  private static final Pattern OFFSET_OF_PARTITION = Pattern.compile("\\d{1,9}=\\d{1,18}");
 
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions options;
@@ -66,13 +69,15 @@ final class ResetGroup implements Callable<Integer> {
       paramLabel = "POSITION",
       required = true,
       description =
-          PositionText.FORMS + "; or a number of records forward or back, as in +1 or -100.")
+          PositionText.FORMS
+              + "; a number of records forward or back, as in +1 or -100; or offsets by partition, as in 0=4711,1=93.")
   private String to;
 
   @Override
   public Integer call() {
     boolean shift = SHIFT.matcher(to).matches();
-    Position position = shift ? null : connection.position("--to", to);
+    List<ResetTarget> fixed =
+        shift ? List.of() : to.contains("=") ? listed() : moved(connection.position("--to", to));
     return connection.use(
         kafka -> {
           TopicLookup.find(connection, kafka, topic);
@@ -81,13 +86,33 @@ final class ResetGroup implements Callable<Integer> {
           if (!options.isDryRun() && !connection.json()) {
             connection.await(tools.groups().requireNoMembers(group));
           }
-          List<ResetTarget> targets = shift ? shifted(tools, Long.parseLong(to)) : moved(position);
+          List<ResetTarget> targets = shift ? shifted(tools, Long.parseLong(to)) : fixed;
           List<PlannedReset> plans =
               targets.stream()
                   .map(each -> connection.await(tools.groups().planReset(group, each)))
                   .toList();
           return options.carryOut(connection, plans, this::print);
         });
+  }
+
+  private List<ResetTarget> listed() {
+    Map<Integer, ResetTarget> targets = new TreeMap<>();
+    for (String pair : to.split(",", -1)) {
+      if (!OFFSET_OF_PARTITION.matcher(pair).matches()) {
+        throw connection.mistake(
+            "--to takes PARTITION=OFFSET, as in 0=4711,1=93; not '" + pair + "'");
+      }
+      int partition = Integer.parseInt(pair.substring(0, pair.indexOf('=')));
+      Position offset = Position.offset(Long.parseLong(pair.substring(pair.indexOf('=') + 1)));
+      if (targets.put(partition, new ResetTarget(topic, OptionalInt.of(partition), offset))
+          != null) {
+        throw connection.mistake("--to names partition " + partition + " twice");
+      }
+    }
+    if (!partitions.isEmpty()) {
+      throw connection.mistake("--to names the partitions: leave out --partition");
+    }
+    return List.copyOf(targets.values());
   }
 
   private List<ResetTarget> moved(Position position) {

@@ -3,20 +3,15 @@ package io.gofka.cli.metadata;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.metadata.RetentionPreview.Expiry;
 import io.gofka.cli.metadata.RetentionPreview.Limit;
-import io.gofka.cli.tiered.TieredCommand;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.admin.TopicSettings;
-import io.gofka.client.fetch.OffsetRanges;
-import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.message.DescribeTiersResponse;
-import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
-import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierTopic;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.loss.Excesses;
+import io.gofka.tools.loss.Excesses.Excess;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +24,7 @@ import java.util.stream.Collectors;
 final class RetentionReader {
   private final ClientConnection connection;
   private final Tools tools;
+  private final Excesses excesses;
   private final Map<String, TopicDescription> topics = new TreeMap<>();
   private final List<Expiry> expiries = new ArrayList<>();
   private final Set<String> unchecked = new TreeSet<>();
@@ -36,6 +32,7 @@ final class RetentionReader {
   RetentionReader(ClientConnection connection, Tools tools) {
     this.connection = connection;
     this.tools = tools;
+    this.excesses = new Excesses(tools);
   }
 
   RetentionPreview read() {
@@ -65,95 +62,30 @@ final class RetentionReader {
   }
 
   private void readTimes(List<TopicSettings> limited) {
-    OffsetRanges ranges =
-        connection
-            .await(
-                tools.topics().ranges(limited.stream().map(it -> topics.get(it.topic())).toList()))
-            .value();
-    Map<TopicPartition, Long> firstKept = new HashMap<>();
-    limited.stream()
-        .collect(Collectors.groupingBy(it -> limit(it, Limit.TIME)))
-        .forEach(
-            (retentionMs, alike) -> {
-              var led =
-                  alike.stream()
-                      .flatMap(it -> partitions(it).stream())
-                      .filter(ranges.ends()::containsKey)
-                      .toList();
-              firstKept.putAll(
-                  connection
-                      .await(
-                          tools.topics().offsetsAt(led, Clock.SYSTEM.timestampMs() - retentionMs))
-                      .value());
-            });
-    for (TopicSettings topic : limited) {
-      add(
-          topic,
-          Limit.TIME,
-          firstKept.keySet(),
-          it -> firstKept.get(it) - ranges.starts().get(it),
-          it -> Math.max(firstKept.get(it), ranges.ends().get(it)) - ranges.starts().get(it));
-    }
+    var partitions = limited.stream().flatMap(it -> partitions(it).stream()).toList();
+    var found = connection.await(excesses.byTime(partitions, limits(limited, Limit.TIME)));
+    limited.forEach(topic -> add(topic, Limit.TIME, found));
   }
 
   private void readSizes(List<TopicSettings> limited) {
-    Map<TopicPartition, Long> sizes =
-        limited.stream().anyMatch(RetentionReader::isTiered)
-            ? tieredSizes(limited)
-            : new HashMap<>();
-    for (TopicSettings topic : limited) {
-      if (!isTiered(topic)) {
-        for (var partition : topics.get(topic.topic()).partitions()) {
-          partition
-              .sizeBytes()
-              .ifPresent(
-                  bytes -> sizes.put(new TopicPartition(topic.topic(), partition.number()), bytes));
-        }
-      }
-      add(
-          topic,
-          Limit.SIZE,
-          sizes.keySet(),
-          it -> sizes.get(it) - limit(topic, Limit.SIZE),
-          sizes::get);
-    }
+    var described = limited.stream().map(it -> topics.get(it.topic())).toList();
+    var found = connection.await(excesses.bySize(described, limits(limited, Limit.SIZE)));
+    limited.forEach(topic -> add(topic, Limit.SIZE, found));
   }
 
-  private Map<TopicPartition, Long> tieredSizes(List<TopicSettings> limited) {
-    Set<String> withoutUploads =
-        limited.stream()
-            .filter(it -> Boolean.parseBoolean(value(it, "remote.log.copy.disable")))
-            .map(TopicSettings::topic)
-            .collect(Collectors.toSet());
-    Map<TopicPartition, Long> sizes = new HashMap<>();
-    for (DescribeTiersResponse answer :
-        connection.await(tools.askBrokers(TieredCommand.describing(null)))) {
-      for (DescribedTierTopic topic : answer.topics()) {
-        for (DescribedTierPartition it : topic.partitions()) {
-          // While uploads are disabled, no bytes count as waiting.
-          long notUploaded =
-              withoutUploads.contains(topic.name()) ? it.localBytes() : it.waitingBytes();
-          if (it.manifestRead()) {
-            sizes.put(new TopicPartition(topic.name(), it.index()), it.bucketBytes() + notUploaded);
-          }
-        }
-      }
-    }
-    return sizes;
+  private static ToLongFunction<TopicPartition> limits(List<TopicSettings> limited, Limit limit) {
+    Map<String, Long> values =
+        limited.stream().collect(Collectors.toMap(TopicSettings::topic, it -> limit(it, limit)));
+    return partition -> values.get(partition.topic());
   }
 
-  private void add(
-      TopicSettings topic,
-      Limit limit,
-      Set<TopicPartition> known,
-      ToLongFunction<TopicPartition> beyondLimit,
-      ToLongFunction<TopicPartition> all) {
+  private void add(TopicSettings topic, Limit limit, Map<TopicPartition, Excess> found) {
     long deleted = 0;
     long total = 0;
     for (TopicPartition partition : partitions(topic)) {
-      if (known.contains(partition)) {
-        deleted += Math.max(0, beyondLimit.applyAsLong(partition));
-        total += all.applyAsLong(partition);
+      if (found.containsKey(partition)) {
+        deleted += found.get(partition).beyond();
+        total += found.get(partition).total();
       } else {
         unchecked.add(partition.toString());
       }
@@ -167,10 +99,6 @@ final class RetentionReader {
     return topics.get(topic.topic()).partitions().stream()
         .map(it -> new TopicPartition(topic.topic(), it.number()))
         .toList();
-  }
-
-  private static boolean isTiered(TopicSettings topic) {
-    return Boolean.parseBoolean(value(topic, "remote.storage.enable"));
   }
 
   private static long limit(TopicSettings topic, Limit limit) {

@@ -154,7 +154,11 @@ public final class ProduceCommand implements Callable<Integer> {
     } catch (IOException unreadable) {
       return connection.fail(unreadable("The input", unreadable));
     }
-    return send(new SendRun(kafka, report, report::warn), format, report);
+    OldRecords old =
+        readsJson() || connection.option("--timestamp").isPresent()
+            ? OldRecords.in(Tools.of(kafka), topic, connection.timeout())
+            : OldRecords.NONE;
+    return send(new SendRun(kafka, report, report::warn, old), format, report);
   }
 
   /** With {@code --whole}, {@code --json} is only about what is printed. */

@@ -57,10 +57,7 @@ final class SendReport implements SendRun.Complaints {
   /** Prints each warning once, for the first place that it applies to. */
   void warn(String place, String warning) {
     if (warned.add(warning)) {
-      String message = about(place, warning);
-      JsonObject json = new JsonObject().put("warning", new JsonObject().put("message", message));
-      command.getErr().println(connection.json() ? json.encode() : "Warning: " + message);
-      command.getErr().flush();
+      connection.warn(about(place, warning));
       if (connection.json() && lastError != null) { // Programs find it in the last line.
         print(lastError);
       }
@@ -78,6 +75,9 @@ final class SendReport implements SendRun.Complaints {
       if (!printed) {
         printed = true;
         run.awaitAnswers(waitMs);
+        if (run.tooOld() > 1) {
+          warn("the input", Counts.of(run.tooOld(), "record") + " are older than the topic keeps");
+        }
         print(run, command.getOut());
       }
     } catch (InterruptedException stopped) {

@@ -29,6 +29,8 @@ final class SendRun {
   private final Sender sender;
   private final BiConsumer<String, String> warnings;
   private final Complaints complaints;
+  private final OldRecords old;
+  private final AtomicLong tooOld = new AtomicLong();
   private final Semaphore room = new Semaphore(MAX_BYTES_UNDERWAY, true);
   private final AtomicLong open = new AtomicLong();
   private final AtomicLong sent = new AtomicLong();
@@ -38,7 +40,9 @@ final class SendRun {
   /**
    * @param warnings is told of a place and what has happened to its record, on any thread
    */
-  SendRun(Sender sender, Complaints complaints, BiConsumer<String, String> warnings) {
+  SendRun(
+      Sender sender, Complaints complaints, BiConsumer<String, String> warnings, OldRecords old) {
+    this.old = old;
     this.warnings = warnings;
     this.sender = sender;
     this.complaints = complaints;
@@ -57,6 +61,9 @@ final class SendRun {
               if (record instanceof RecordToSend<?, ?> given
                   && given.hasOtherTimestamp(done.timestamp())) {
                 warnings.accept(place, TIMESTAMP_REPLACED);
+              }
+              if (old.include(done.timestamp()) && tooOld.getAndIncrement() == 0) {
+                warnings.accept(place, old.warning());
               }
               sent.incrementAndGet();
               open.decrementAndGet();
@@ -96,6 +103,11 @@ final class SendRun {
 
   long sent() {
     return sent.get();
+  }
+
+  /** Sent records that are older than the topic keeps. */
+  long tooOld() {
+    return tooOld.get();
   }
 
   long failed() {

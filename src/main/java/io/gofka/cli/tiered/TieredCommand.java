@@ -2,9 +2,7 @@ package io.gofka.cli.tiered;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
-import io.gofka.client.connection.Call;
-import io.gofka.protocol.message.DescribeTiersRequest;
-import io.gofka.protocol.message.DescribeTiersResponse;
+import io.gofka.tools.tiered.TieredTopic;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,9 +18,6 @@ import picocli.CommandLine.Parameters;
 public final class TieredCommand implements Callable<Integer> {
   public static final String SUMMARY = "Show, verify and restore topics in tiered storage.";
 
-  /** How long a broker waits for its check of the bucket. */
-  private static final int CHECK_MS = 3_000;
-
   @Mixin private ClientConnection connection;
 
   @Parameters(
@@ -31,18 +26,10 @@ public final class TieredCommand implements Callable<Integer> {
       description = "Show the partitions of this topic.")
   private String topic;
 
-  /**
-   * @param topic null for all
-   */
-  public static Call<DescribeTiersResponse> describing(String topic) {
-    var request = new DescribeTiersRequest().topic(topic);
-    return Call.of(request, CHECK_MS);
-  }
-
   @Override
   public Integer call() {
     return connection.ask(
-        tools -> tools.askBrokers(describing(topic)),
+        tools -> tools.askBrokers(TieredTopic.describing(topic)),
         answers -> {
           TierReport report = new TierReport(answers);
           if (report.hasProblem()) {

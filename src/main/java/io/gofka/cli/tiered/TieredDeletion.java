@@ -10,6 +10,7 @@ import io.gofka.common.Counts;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.tiered.TieredTopic;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.Comparator;
@@ -63,7 +64,7 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
 
   private static Uni<Optional<String>> outlook(Tools tools, String topic) {
     return tools
-        .askBrokers(TieredCommand.describing(topic))
+        .askBrokers(TieredTopic.describing(topic))
         .chain(
             answers ->
                 tools

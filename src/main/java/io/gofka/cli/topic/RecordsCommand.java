@@ -4,8 +4,14 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.PositionText;
+import io.gofka.cli.text.Sentences;
+import io.gofka.client.Plan;
 import io.gofka.client.Position;
+import io.gofka.common.SettingValues;
+import io.gofka.common.StateTopics;
+import io.gofka.common.Units;
 import io.gofka.tools.admin.Tools;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -74,8 +80,18 @@ public final class RecordsCommand implements Callable<Integer> {
             }
             var plan =
                 Tools.of(kafka).topics().planDeleteRecords(topic, Set.copyOf(partitions), position);
-            return options.carryOut(connection, List.of(connection.await(plan)));
+            return options.carryOut(connection, List.of(connection.await(plan)), this::print);
           });
+    }
+
+    private void print(List<Plan> plans, PrintWriter out) {
+      String kept =
+          Units.durationMs(before)
+              .map(ms -> " It keeps the last " + SettingValues.inWords("age.ms", "" + ms) + ".")
+              .orElse("");
+      String state =
+          StateTopics.contents(topic).map(it -> " This topic holds the " + it + ".").orElse("");
+      out.println(Sentences.begin(plans.get(0) + ".") + kept + state);
     }
   }
 }

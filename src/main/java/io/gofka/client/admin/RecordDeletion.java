@@ -25,6 +25,10 @@ import java.util.TreeMap;
 
 /** Deletes the oldest records of topics, by a plan or at once. */
 public final class RecordDeletion {
+  /** The answer has no field for a message. */
+  private static final String REFUSAL =
+      "the topic is protected, mirrored, or has no cleanup.policy with delete. The brokers' setting gofka.topic.policy.unprotected.pattern lifts a protection";
+
   private final AdminCalls calls;
 
   RecordDeletion(AdminCalls calls) {
@@ -155,7 +159,10 @@ public final class RecordDeletion {
                   failed = answer.errorCode();
                 }
               }
-              AdminCalls.check(failed, "records of " + topic + " can't be deleted", null);
+              AdminCalls.check(
+                  failed,
+                  "records of " + topic + " can't be deleted",
+                  failed == ErrorCode.POLICY_VIOLATION.code() ? REFUSAL : null);
               return null;
             });
   }

@@ -8,6 +8,7 @@ import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.StateTopics;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.protocol.ApiKey;
@@ -27,9 +28,6 @@ final class TopicDeletion {
   /** Perhaps by an attempt whose answer was lost. */
   private static final Set<ErrorCode> GONE =
       Set.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_ID);
-
-  private static final String LOST_SCHEMAS =
-      ", and so all schemas of the registry; records that use them become unreadable";
 
   private final AdminCalls calls;
 
@@ -71,7 +69,7 @@ final class TopicDeletion {
         + Counts.of(all.size(), "partition")
         + " with "
         + records
-        + (name.equals("_schemas") ? LOST_SCHEMAS : "");
+        + StateTopics.contents(name).map(lost -> ", and so all " + lost).orElse("");
   }
 
   private static long sum(Map<TopicPartition, Long> offsets) {

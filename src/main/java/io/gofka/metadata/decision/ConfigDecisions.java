@@ -184,7 +184,7 @@ public final class ConfigDecisions {
     ConfigResource resource = alteration.resource();
     checkExists(image, resource);
     Map<String, String> before = image.overrides(resource);
-    Map<String, String> after = altered(image, alteration, before);
+    Map<String, String> after = altered(alteration, before, config.under(image));
     checkMinIsr(image, resource, before, after);
     Set<String> keys = new TreeSet<>(before.keySet());
     keys.addAll(after.keySet());
@@ -208,11 +208,14 @@ public final class ConfigDecisions {
       records.addAll(BalancingSettings.following(image, resource, after));
     }
     records.addAll(RecordLimit.following(image, resource, after));
+    // Last, because the other settings raise gofka.version to a lower level.
+    records.addAll(TopicProtection.following(image, resource, after));
     return records;
   }
 
   /** Not part of {@link #decide}, because a mirrored topic follows its source. */
   private void checkPolicy(ClusterImage image, Alteration alteration) {
+    TopicProtection.in(image).check(alteration, config.under(image));
     ConfigResource resource = alteration.resource();
     if (resource.type() == ConfigResource.Type.TOPIC) {
       BrokerConfig cluster = config.under(image);
@@ -220,13 +223,12 @@ public final class ConfigDecisions {
       TopicPolicy.of(cluster, resource.name())
           .checkSettings(
               Optional.of(TopicConfig.of(cluster, before)),
-              TopicConfig.of(cluster, altered(image, alteration, before)));
+              TopicConfig.of(cluster, altered(alteration, before, cluster)));
     }
   }
 
-  private Map<String, String> altered(
-      ClusterImage image, Alteration alteration, Map<String, String> before) {
-    BrokerConfig holds = config.under(image);
+  static Map<String, String> altered(
+      Alteration alteration, Map<String, String> before, BrokerConfig holds) {
     if (alteration instanceof Change change) {
       return ConfigAlterations.altered(change.resource(), before, change.operations(), holds);
     }

@@ -57,6 +57,7 @@ public final class EarlierControllers {
    */
   public static void check(ClusterImage image, Alteration alteration) {
     ConfigResource resource = alteration.resource();
+    TopicProtection.following(image, resource, valuesOf(alteration));
     if (resource.type() != ConfigResource.Type.BROKER || earlierNodes(image).isEmpty()) {
       return;
     }

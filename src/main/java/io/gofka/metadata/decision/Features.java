@@ -73,6 +73,7 @@ public final class Features {
       Map.of(METADATA_VERSION, (short) 30, SHARE_VERSION, (short) 1);
 
   static final short FIRST_GOFKA_VERSION_WITH_TOPIC_POLICY = 3;
+  static final short FIRST_GOFKA_VERSION_WITH_PROTECTION = 4;
   static final short FIRST_GOFKA_VERSION_WITH_CORDONS = 3;
   static final short FIRST_GOFKA_VERSION_WITH_BALANCING = 3;
   static final short FIRST_GOFKA_VERSION_WITH_USER_GROUPS = 3;

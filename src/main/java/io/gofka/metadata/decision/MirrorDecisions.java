@@ -267,6 +267,9 @@ public final class MirrorDecisions {
                     readOnly.size(),
                     image.topicsById().get(readOnly.get(0).topicId()).name()));
       }
+      // A refusal of single topics would leave them read-only, without their mirror.
+      TopicProtection protection = TopicProtection.in(image);
+      readOnly.forEach(it -> protection.checkDeletion(image.topicsById().get(it.topicId()).name()));
       records.addAll(topics.delete(image, new DeleteTopicsRequest().topics(readOnly)).records());
     }
     records.add(new MirrorRemovalRecord().name(name));

@@ -137,6 +137,7 @@ public final class TopicDecisions {
     wanted.forEach(topic -> timesGiven.merge(topic, 1, Integer::sum));
     DeleteTopicsResponse response = new DeleteTopicsResponse();
     Map<UUID, MetadataRecord> records = new LinkedHashMap<>();
+    TopicProtection protection = TopicProtection.in(image);
     for (TopicReference given : wanted) {
       try {
         if (timesGiven.get(given) > 1) {
@@ -144,6 +145,7 @@ public final class TopicDecisions {
               ErrorCode.INVALID_REQUEST, "the topic occurs twice in the request");
         }
         TopicImage topic = resolve(image, given);
+        protection.checkDeletion(topic.name());
         if (records.putIfAbsent(topic.id(), new TopicRemovalRecord().topicId(topic.id())) != null) {
           throw new ApiException(
               ErrorCode.INVALID_REQUEST,

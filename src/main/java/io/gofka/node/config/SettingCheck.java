@@ -2,6 +2,7 @@ package io.gofka.node.config;
 
 import io.gofka.common.SettingValues;
 import io.gofka.common.SimilarName;
+import io.gofka.common.Units;
 import io.gofka.node.config.file.FileText;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigError;
@@ -57,6 +58,23 @@ public final class SettingCheck {
       return setting.withValue(HomeDirectory.expand(value));
     }
     return kafkaKey(setting.key()).map(key -> setting.withValue(plain(key, value))).orElse(setting);
+  }
+
+  /** A capital M means minutes here, but its author has probably meant months. */
+  static Optional<String> noteOnMonths(Setting written) {
+    String key = written.key();
+    return Durations.withUnit(written.value())
+        .filter(ms -> SettingValues.isTime(key) && Units.durationMs(written.value()).isEmpty())
+        .map(
+            ms ->
+                "%s is %s, which means %s, not months.%s Write days, as in 180d, or a small m for minutes."
+                    .formatted(
+                        key,
+                        written.value().strip(),
+                        SettingValues.inWords(key, ms.toString()),
+                        key.contains("retention")
+                            ? " Older data is deleted soon after the start."
+                            : ""));
   }
 
   /** The value in Kafka's form. */

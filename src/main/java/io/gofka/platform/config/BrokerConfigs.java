@@ -79,6 +79,7 @@ public final class BrokerConfigs {
       errors.addAll(BrokerRules.check(config));
       errors.addAll(BrokerAclKeys.mistakes(config));
       errors.addAll(RemoteConfig.mistakes(config));
+      errors.addAll(TopicPolicyKeys.mistakesInFile(config));
     }
     return errors;
   }

@@ -64,6 +64,11 @@ public final class TopicConfig implements ConfigValues {
     return key.overrideIn(overrides).isEmpty();
   }
 
+  /** The text of a setting's effective value; empty if it has none. */
+  public Optional<String> text(ConfigKey<?> key) {
+    return inherits(key) ? broker.inheritedText(key) : Optional.of(overrides.get(key.name()));
+  }
+
   /** Size at which a new segment is started. */
   public int segmentBytes() {
     return find(TopicConfigs.INTERNAL_SEGMENT_BYTES).orElse(get(TopicConfigs.SEGMENT_BYTES));

@@ -2,6 +2,7 @@ package io.gofka.platform.config;
 
 import io.gofka.common.ApiException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The settings with which a cluster restricts its topics. A rule without a value is off. */
 public final class TopicPolicyKeys {
@@ -29,7 +30,16 @@ public final class TopicPolicyKeys {
           "The highest retention.bytes that a topic may have, unless it is only compacted.");
   public static final ConfigKey<NamePattern> EXEMPT_PATTERN =
       pattern(
-          "exempt.pattern", "No rule applies to a topic whose whole name matches this pattern.");
+          "exempt.pattern",
+          "No rule applies to a topic whose whole name matches this pattern, except for its protection.");
+  public static final ConfigKey<NamePattern> PROTECTED_PATTERN =
+      pattern(
+          "protected.pattern",
+          "A topic whose whole name matches this pattern refuses its deletion, DeleteRecords, and settings that delete more records. Set it for all brokers while the cluster runs, not in a file.");
+  public static final ConfigKey<NamePattern> UNPROTECTED_PATTERN =
+      pattern(
+          "unprotected.pattern",
+          "A topic whose whole name matches this pattern isn't protected. Set it for all brokers while the cluster runs, not in a file.");
 
   private TopicPolicyKeys() {}
 
@@ -41,6 +51,19 @@ public final class TopicPolicyKeys {
   /** The names of the rules that have a value. */
   public static List<String> setIn(BrokerConfig config) {
     return SECTION.keys().stream().filter(config::isSet).map(ConfigKey::name).toList();
+  }
+
+  /** Nodes whose files differ would protect different topics. */
+  static List<ConfigError> mistakesInFile(BrokerConfig file) {
+    return Stream.of(PROTECTED_PATTERN, UNPROTECTED_PATTERN)
+        .filter(file::isSet)
+        .map(
+            key ->
+                ConfigError.of(
+                    key.name(),
+                    file.text(key.name()).orElseThrow(),
+                    "set for the running cluster, with 'gofka configs set broker all', and not in a file"))
+        .toList();
   }
 
   private static ConfigKey<Long> bound(String name, String documentation) {

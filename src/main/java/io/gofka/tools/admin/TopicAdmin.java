@@ -74,6 +74,17 @@ public final class TopicAdmin {
     return loop.uni(() -> Partial.of(skipped -> calls.ranges(all, true, skipped)));
   }
 
+  /** The first offset and the high watermark of each partition whose leader answers. */
+  public Uni<Partial<OffsetRanges>> writtenRanges(List<TopicPartition> of) {
+    return loop.uni(() -> Partial.of(skipped -> calls.ranges(of, false, skipped)));
+  }
+
+  /** The first offset on the disk of each leader that answers. */
+  public Uni<Partial<Map<TopicPartition, Long>>> localStarts(List<TopicPartition> of) {
+    return loop.uni(
+        () -> Partial.of(skipped -> calls.offsets(false).skipping(skipped).earliestLocal(of)));
+  }
+
   /** The first offset at or after a time, in each partition whose leader can read its records. */
   public Uni<Partial<Map<TopicPartition, Long>>> offsetsAt(
       List<TopicPartition> of, long timestampMs) {

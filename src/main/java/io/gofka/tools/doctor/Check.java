@@ -22,7 +22,8 @@ public enum Check {
   CLOCKS("Clocks"),
   TRANSACTIONS("Transactions"),
   VERSIONS("Versions"),
-  ACCESS("Access");
+  ACCESS("Access"),
+  PROTECTION("Protection");
 
   private final String title;
 

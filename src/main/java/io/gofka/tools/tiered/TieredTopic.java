@@ -2,7 +2,10 @@ package io.gofka.tools.tiered;
 
 import static io.gofka.platform.bucket.BucketException.withoutRequestId;
 
+import io.gofka.client.connection.Call;
 import io.gofka.platform.bucket.BucketException;
+import io.gofka.protocol.message.DescribeTiersRequest;
+import io.gofka.protocol.message.DescribeTiersResponse;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +25,19 @@ public record TieredTopic(
     String name, int partitions, Map<Integer, ReportedTier> led, Map<String, String> brokers) {
   public static final String NO_LEADER =
       "No leader answers, so its figures and folders are missing.";
+
+  /** How long a broker waits for its check of the bucket. */
+  private static final int CHECK_MS = 3_000;
+
+  /**
+   * The request to which brokers answer with these figures.
+   *
+   * @param topic null for all
+   */
+  public static Call<DescribeTiersResponse> describing(String topic) {
+    var request = new DescribeTiersRequest().topic(topic);
+    return Call.of(request, CHECK_MS);
+  }
 
   /** The sizes of all partitions, and the longest wait; without offsets. */
   public ReportedTier sum() {

@@ -413,7 +413,7 @@ public abstract class CommandsScenario {
             WARNING: keys move to other partitions, so their records lose their order; this can't be undone
         ~ topic grow
             retention.ms: 7d -> 1d
-            WARNING: the new retention.ms can delete older records
+            WARNING: retention.ms becomes 1 day, which deletes no record now
         Not in the file; only 'gofka apply --delete' removes:
         ~ topic grow
             compression.type: lz4 -> not set

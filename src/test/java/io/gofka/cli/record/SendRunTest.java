@@ -27,7 +27,8 @@ class SendRunTest {
       new SendRun(
           new Later(),
           (line, cause) -> complaints.add(line + " " + cause.getMessage()),
-          (line, why) -> warned.add(line));
+          (line, why) -> warned.add(line),
+          OldRecords.NONE);
 
   /** Answers when the test wants it. */
   private final class Later implements Sender {

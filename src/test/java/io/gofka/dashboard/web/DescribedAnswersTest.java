@@ -24,6 +24,8 @@ class DescribedAnswersTest {
       POST /topics/{topic}/records {'key':'k','value':'v'}
       PUT /topics/{topic}/settings {'set':{'retention.ms':'1h30m'}}
       PUT /brokers/{broker}/settings {'set':{'log.retention.ms':'86400000'}}
+      POST /topics/{topic}/settings/check {'set':{'retention.ms':'1'}}
+      POST /brokers/{broker}/settings/check {'set':{'log.retention.ms':'1'}}
       POST /groups/{group}/move {'topic':'orders','to':'start'}
       POST /schemas/{subject} {'schema':'{\\'type\\':\\'record\\',\\'name\\':\\'A\\',\\'fields\\':[]}'}
       POST /schemas/{subject}/check {'schema':'{\\'type\\':\\'record\\',\\'name\\':\\'B\\',\\'fields\\':[]}'}

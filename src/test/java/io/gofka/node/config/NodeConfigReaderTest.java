@@ -43,6 +43,17 @@ class NodeConfigReaderTest {
   @TempDir private Path folder;
 
   @Test
+  void capitalMIsSpelledOutAsMinutes() {
+    NodeConfig config =
+        NodeConfigReader.read(
+            Optional.empty(), Map.of("KAFKA_LOG_RETENTION_MS", "6M", "KAFKA_LOG_ROLL_MS", "6m"));
+    assertEquals(
+        List.of(
+            "kafka.log.retention.ms is 6M, which means 6 minutes, not months. Older data is deleted soon after the start. Write days, as in 180d, or a small m for minutes."),
+        config.notes());
+  }
+
+  @Test
   void nothingSetMeansASingleNodeForThisMachineOnly() {
     NodeConfig config = NodeConfigReader.read(Optional.empty(), Map.of());
     assertEquals("gofka-1", config.server().nodeId());

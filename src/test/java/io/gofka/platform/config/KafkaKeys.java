@@ -48,6 +48,8 @@ final class KafkaKeys {
           "gofka.topic.policy.max.retention.ms",
           "gofka.topic.policy.max.retention.bytes",
           "gofka.topic.policy.exempt.pattern",
+          "gofka.topic.policy.protected.pattern",
+          "gofka.topic.policy.unprotected.pattern",
           "gofka.schema.validation.mode",
           "gofka.key.schema.validation",
           "confluent.key.schema.validation",

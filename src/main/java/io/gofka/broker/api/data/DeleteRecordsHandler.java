@@ -13,6 +13,7 @@ import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
 import io.gofka.log.message.LogAddresses;
+import io.gofka.metadata.decision.TopicProtection;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.TopicWriters;
@@ -35,7 +36,7 @@ import java.util.Optional;
 /**
  * DeleteRecords, key 21, versions 0 to 2: move the log start offset forward (KIP-107). Internal
  * topics are refused, as Kafka does. So are mirrored topics until they are promoted: their log
- * start follows the source's.
+ * start follows the source's. Protected topics are refused too.
  */
 public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
   private static final long NO_WATERMARK = -1;
@@ -53,7 +54,10 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     DeleteRecordsResponse response = new DeleteRecordsResponse();
     List<Deletion> deletions = new ArrayList<>();
     List<DeleteRecordsPartitionResult> awaiting = new ArrayList<>();
+    TopicProtection protection = TopicProtection.in(image);
     for (DeleteRecordsTopic topic : withoutRepetitions(request)) {
+      boolean isProtected =
+          image.topic(topic.name()).isPresent() && protection.covers(topic.name());
       boolean allowed = broker.may(context, Operation.DELETE, ResourceType.TOPIC, topic.name());
       boolean internal = image.topic(topic.name()).map(TopicImage::internal).orElse(false);
       DeleteRecordsTopicResult answer = new DeleteRecordsTopicResult().name(topic.name());
@@ -72,7 +76,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
           partAnswer.errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
         } else if (internal) {
           partAnswer.errorCode(ErrorCode.INVALID_TOPIC_EXCEPTION.code());
-        } else if (!TopicWriters.of(image, partition.get().topicId()).areClients()) {
+        } else if (isProtected || !TopicWriters.of(image, partition.get().topicId()).areClients()) {
           partAnswer.errorCode(ErrorCode.POLICY_VIOLATION.code());
         } else {
           deletions.add(new Deletion(partition.get(), asked.offset()));

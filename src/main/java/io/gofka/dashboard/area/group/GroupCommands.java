@@ -8,8 +8,10 @@ import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.admin.SavedOffsets;
 import io.gofka.tools.admin.Tools;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -61,7 +63,29 @@ final class GroupCommands {
             Permission.onGroup(Operation.DESCRIBE),
             "Tells a group's last rebalances, the latest first, and the partitions that nobody owns.",
             List.of(GROUP),
-            this::history));
+            this::history),
+        new Call(
+            "group.offsets",
+            "GET",
+            "/groups/{group}/offsets",
+            Access.FIGURES,
+            Permission.onGroup(Operation.DESCRIBE),
+            "Tells a group's committed offsets, and the commands that put them back after a deletion.",
+            List.of(GROUP),
+            this::offsets));
+  }
+
+  private Future<JsonObject> offsets(Arguments wanted) {
+    String group = wanted.text("group");
+    return client
+        .ask(
+            wanted.caller(),
+            "The offsets of " + group + " can’t be shown.",
+            gofka -> Tools.of(gofka).groups().committedOffsets(group))
+        .map(offsets -> new SavedOffsets(group, offsets))
+        .map(
+            it ->
+                JsonObject.of("committed", it.json(), "commands", new JsonArray(it.commands(""))));
   }
 
   private Future<JsonObject> history(Arguments wanted) {

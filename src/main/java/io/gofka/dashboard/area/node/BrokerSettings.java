@@ -71,7 +71,16 @@ final class BrokerSettings {
             Permission.onCluster(Operation.ALTER_CONFIGS),
             "Changes settings of a broker or of all brokers; others stay as they are.",
             List.of(BROKER, SettingChanges.SET, SettingChanges.RESET),
-            this::change));
+            this::change),
+        new Call(
+            "broker.losses",
+            "POST",
+            "/brokers/{broker}/settings/check",
+            Access.FIGURES,
+            Permission.onCluster(Operation.DESCRIBE_CONFIGS),
+            "What new settings of a broker or of all brokers would delete. Changes nothing.",
+            List.of(BROKER, SettingChanges.SET, SettingChanges.RESET),
+            asked -> SettingChanges.check(client, asked, resource(asked), BrokerConfigs.KEYS)));
   }
 
   /** Only a broker itself answers for its settings. */

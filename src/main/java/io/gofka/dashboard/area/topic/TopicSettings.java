@@ -56,6 +56,17 @@ final class TopicSettings {
             List.of(TOPIC, SettingChanges.SET, SettingChanges.RESET),
             this::change),
         new Call(
+            "topic.losses",
+            "POST",
+            "/topics/{topic}/settings/check",
+            Access.FIGURES,
+            Permission.onTopic(Operation.DESCRIBE_CONFIGS),
+            "What new settings of a topic would delete. Changes nothing.",
+            List.of(TOPIC, SettingChanges.SET, SettingChanges.RESET),
+            asked ->
+                SettingChanges.check(
+                    client, asked, ConfigResource.topic(asked.text("topic")), TopicConfigs.KEYS)),
+        new Call(
             "topic.older",
             "GET",
             "/topics/{topic}/older-records",

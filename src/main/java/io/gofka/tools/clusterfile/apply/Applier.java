@@ -16,6 +16,7 @@ import io.gofka.tools.clusterfile.plan.EarlierStarts;
 import io.gofka.tools.clusterfile.plan.NewDeclarations;
 import io.gofka.tools.clusterfile.plan.PlanRules;
 import io.gofka.tools.clusterfile.plan.Planner;
+import io.gofka.tools.loss.LossCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -72,6 +73,11 @@ public final class Applier {
 
   public ChangePlan plan(PlanRules rules) {
     return Planner.plan(file, new StateReader(tools, registry, file).readForPlan(), rules);
+  }
+
+  /** The plan to show: its risks say how many records go. */
+  public ChangePlan counted(ChangePlan plan, Duration limit) {
+    return new CountedRisks(new LossCheck(tools, limit), limit).in(plan);
   }
 
   /**

@@ -152,6 +152,6 @@ public final class Planner {
                     wanted.line(),
                     new Operation.AlterSettings(part.set(), part.removed(), wanted),
                     part.details(own, effective),
-                    kind == Kind.TOPICS ? TopicRisks.of(part, effective) : List.of()));
+                    kind == Kind.TOPICS ? part.risks(effective) : List.of()));
   }
 }

@@ -5,6 +5,7 @@ import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigType;
 import io.gofka.platform.config.GroupConfigs;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.common.TopicRisks;
 import io.gofka.tools.clusterfile.ManagedElsewhere;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -124,6 +125,22 @@ record SettingsDifference(SortedMap<String, String> set, SortedSet<String> remov
         });
     removed.forEach(name -> details.add(name + ": " + shown(name, own.get(name)) + " -> not set"));
     return details;
+  }
+
+  /** The default that follows a removed setting isn't known here, so it counts as the worst. */
+  List<String> risks(Map<String, String> effective) {
+    Map<String, String> after = new TreeMap<>(effective);
+    after.putAll(set);
+    after.keySet().removeAll(removed);
+    return TopicRisks.between(effective, after).stream()
+        .filter(risk -> !risk.keepsRecords())
+        .map(
+            risk ->
+                (removed.contains(risk.setting()) ? "the default of " : "the new ")
+                    + risk.setting()
+                    + " can delete "
+                    + risk.lost())
+        .toList();
   }
 
   private static String shown(String name, String value) {

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a cluster has told about itself.
@@ -24,7 +25,7 @@ import java.util.Map;
  * @param addingReplicas of each partition that is being reassigned
  * @param elections of the partitions without a leader; none if the controller doesn't explain them
  * @param offlineLogs the partitions whose leader can't open its log
- * @param recoveryHold one item, or none: whether the hold after a recovery is set
+ * @param shared one item, or none
  * @param nodes also the nodes that haven't answered, with their errors
  * @param accessRules one item; none without an authorizer
  */
@@ -41,10 +42,13 @@ public record ClusterFacts(
     Known<LogDirectory> directories,
     Known<BrokerFolder> setAside,
     Known<BrokerDamage> damage,
-    Known<Boolean> recoveryHold,
+    Known<SharedSettings> shared,
     Known<OpenTransaction> transactions,
     Known<DescribedNode> nodes,
     Known<AccessRules> accessRules) {
+  /** Settings of all brokers. */
+  public record SharedSettings(boolean recoveryHold, Optional<String> protectedPattern) {}
+
   /** The settings of a topic that decide whether acknowledged records can be lost. */
   public record TopicRules(String topic, int minInsyncReplicas, boolean electsUncleanly) {}
 

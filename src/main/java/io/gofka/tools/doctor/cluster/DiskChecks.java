@@ -57,7 +57,7 @@ public final class DiskChecks {
       }
     }
     freeParts.forEach((place, free) -> judge(place, free, verdict));
-    if (verdict.use(facts.recoveryHold()).contains(true)) {
+    if (verdict.use(facts.shared()).stream().anyMatch(ClusterFacts.SharedSettings::recoveryHold)) {
       verdict.warn(
           Cause.RECOVERY_HOLD,
           RECOVERY_HOLD + " is set: retention, compaction and mirrors pause, so the disks fill up.",

@@ -35,6 +35,7 @@ import io.gofka.tools.aside.SetAsideAdmin;
 import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts.BrokerDefaults;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
+import io.gofka.tools.doctor.cluster.ClusterFacts.SharedSettings;
 import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
 import io.gofka.tools.election.Election;
 import io.gofka.tools.election.ElectionAdmin;
@@ -109,11 +110,11 @@ public final class FactReader {
                     damage(),
                     brokers.chain(known -> ofEach(known, this::defaults)))
                 .with(OnDisks::new),
-            recoveryHold(),
+            sharedSettings(),
             topics.chain(this::transactions),
             Uni.combine().all().unis(nodes(), accessRules()).with(Access::new))
         .with(
-            (cluster, running, layouts, partitions, rules, disks, hold, open, access) ->
+            (cluster, running, layouts, partitions, rules, disks, shared, open, access) ->
                 new ClusterFacts(
                     Instant.ofEpochMilli(Clock.SYSTEM.timestampMs()),
                     cluster,
@@ -127,7 +128,7 @@ public final class FactReader {
                     disks.directories(),
                     disks.setAside(),
                     disks.damage(),
-                    hold,
+                    shared,
                     open,
                     access.nodes(),
                     access.rules()));
@@ -311,24 +312,26 @@ public final class FactReader {
             .toList());
   }
 
-  private Uni<Known<Boolean>> recoveryHold() {
+  private Uni<Known<SharedSettings>> sharedSettings() {
     var allBrokers =
         new DescribeConfigsResource()
             .resourceType(NamedResource.Kind.BROKER.code())
             .resourceName("")
-            .configurationKeys(List.of(DiskChecks.RECOVERY_HOLD));
+            .configurationKeys(List.of(DiskChecks.RECOVERY_HOLD, ClusterChecks.PROTECTED_PATTERN));
     var call = Call.of(new DescribeConfigsRequest().resources(List.of(allBrokers)));
     return known(
         "The settings of all brokers",
         "DescribeConfigs on the cluster",
-        tools.askOnce(call).map(answer -> Known.all(List.of(hasHold(answer.results().get(0))))));
+        tools.askOnce(call).map(answer -> Known.all(List.of(sharedIn(answer.results().get(0))))));
   }
 
-  private static boolean hasHold(DescribeConfigsResult result) {
+  private static SharedSettings sharedIn(DescribeConfigsResult result) {
     AdminCalls.check(result.errorCode(), result.errorMessage());
-    return result.configs().stream()
-        .anyMatch(
-            it -> it.name().equals(DiskChecks.RECOVERY_HOLD) && Boolean.parseBoolean(it.value()));
+    Map<String, String> values = new HashMap<>();
+    result.configs().forEach(config -> values.put(config.name(), config.value()));
+    return new SharedSettings(
+        Boolean.parseBoolean(values.get(DiskChecks.RECOVERY_HOLD)),
+        Optional.ofNullable(values.get(ClusterChecks.PROTECTED_PATTERN)));
   }
 
   private Uni<Known<OpenTransaction>> transactions(Known<TopicLayout> topics) {

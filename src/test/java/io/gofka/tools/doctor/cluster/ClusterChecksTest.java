@@ -99,7 +99,7 @@ class ClusterChecksTest {
             Known.all(directories),
             Known.all(List.of()),
             Known.all(List.of(BrokerDamage.of(1, damage))),
-            Known.all(List.of(false)),
+            Known.all(List.of(new ClusterFacts.SharedSettings(false, Optional.empty()))),
             Known.all(transactions),
             Known.all(nodes),
             Known.all(List.of())));

@@ -1,0 +1,52 @@
+package io.gofka.cli.record;
+
+import io.gofka.client.ConfigResource;
+import io.gofka.common.Clock;
+import io.gofka.common.SettingValues;
+import io.gofka.common.TopicRisks;
+import io.gofka.tools.admin.Tools;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Recognises records that are older than their topic keeps, so that retention deletes them at its
+ * next check.
+ *
+ * @param retentionMs empty if the topic has no such limit, or if it isn't known
+ */
+record OldRecords(String topic, Optional<Long> retentionMs) {
+  static final OldRecords NONE = new OldRecords("", Optional.empty());
+
+  private static final String RETENTION_MS = "retention.ms";
+
+  /** A user who may write to a topic may not always read its settings. */
+  static OldRecords in(Tools tools, String topic, Duration limit) {
+    Map<String, String> values = new HashMap<>();
+    tools
+        .admin()
+        .settings(ConfigResource.topic(topic))
+        .ifNoItem()
+        .after(limit)
+        .fail()
+        .onFailure()
+        .recoverWithItem(Map.of())
+        .await()
+        .indefinitely()
+        .forEach((name, setting) -> setting.value().ifPresent(text -> values.put(name, text)));
+    return new OldRecords(
+        topic, TopicRisks.limit(values, RETENTION_MS).filter(any -> TopicRisks.deletes(values)));
+  }
+
+  boolean include(Instant timestamp) {
+    return retentionMs.isPresent()
+        && Clock.SYSTEM.timestampMs() - timestamp.toEpochMilli() > retentionMs.get();
+  }
+
+  String warning() {
+    return "the record is older than the %s that %s keeps, so retention may delete it within minutes. To keep such records, run: gofka configs set topic %2$s retention.ms=-1"
+        .formatted(SettingValues.inWords(RETENTION_MS, "" + retentionMs.orElseThrow()), topic);
+  }
+}

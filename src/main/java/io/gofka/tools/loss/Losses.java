@@ -1,0 +1,55 @@
+package io.gofka.tools.loss;
+
+import io.gofka.common.Counts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a change of settings costs.
+ *
+ * @param gap why topics could not be checked, as a sentence
+ */
+public record Losses(List<Loss> each, Optional<String> gap) {
+  static final Losses NONE = new Losses(List.of(), Optional.empty());
+
+  private static final int MAX_SENTENCES = 10;
+
+  public Losses {
+    each =
+        each.stream()
+            .sorted(
+                Comparator.comparing(Loss::isImminent).thenComparing(Losses::records).reversed())
+            .toList();
+  }
+
+  private static long records(Loss loss) {
+    return loss.count().map(Loss.Count::records).orElse(0L);
+  }
+
+  /** Whether records go, or may go, although nothing fails. */
+  public boolean areImminent() {
+    return gap.isPresent() || each.stream().anyMatch(Loss::isImminent);
+  }
+
+  /** The worst losses, a sum of the others, and the gap. */
+  public List<String> sentences() {
+    List<String> sentences = new ArrayList<>();
+    each.stream()
+        .limit(MAX_SENTENCES)
+        .forEach(it -> sentences.add("Topic " + it.topic() + ": " + it.text() + "."));
+    List<Loss> rest = each.stream().skip(MAX_SENTENCES).toList();
+    if (!rest.isEmpty()) {
+      long records =
+          rest.stream().filter(it -> it.risk().deletes()).mapToLong(Losses::records).sum();
+      sentences.add(
+          "Not shown: warnings for %s, which lose up to %s as far as they can be counted."
+              .formatted(
+                  Counts.of(rest.stream().map(Loss::topic).distinct().count(), "topic"),
+                  Counts.of(records, "record")));
+    }
+    gap.ifPresent(sentences::add);
+    return sentences;
+  }
+}

@@ -1,0 +1,171 @@
+package io.gofka.tools.loss;
+
+import io.gofka.client.ConfigResource;
+import io.gofka.client.Setting;
+import io.gofka.client.connection.Call;
+import io.gofka.client.value.NamedResource;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicRisk;
+import io.gofka.common.TopicRisks;
+import io.gofka.protocol.message.DescribeConfigsRequest;
+import io.gofka.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.gofka.protocol.message.DescribeConfigsResponse;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsSynonym;
+import io.gofka.tools.admin.Tools;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the values that topics have before and after a change of their own settings or of brokers'
+ * defaults. A topic's synonyms (KIP-226) are all values that could apply, in order of precedence.
+ */
+record ValueChanges(NamedResource resource, Map<String, String> set, Set<String> removed) {
+  private static final int TOPICS_PER_REQUEST = 500;
+
+  // The sources of values, as DescribeConfigs tells them. The lowest has precedence.
+  private static final byte OF_TOPIC = 1;
+  private static final byte OF_BROKER = 2;
+  private static final byte OF_ALL_BROKERS = 3;
+
+  private static final String RETENTION_MS = TopicRisk.SHORTER_RETENTION.setting();
+
+  /** In order of precedence. */
+  private static final List<String> BROKER_RETENTIONS =
+      List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
+
+  /**
+   * @param before empty if the topic's settings can't be read
+   * @param after without the values that are unknown
+   */
+  record Values(String topic, Map<String, String> before, Map<String, String> after) {}
+
+  boolean isOfTopic() {
+    return resource.kind() == NamedResource.Kind.TOPIC;
+  }
+
+  /** The id, if the change is for a single broker. */
+  Optional<Integer> broker() {
+    return isOfTopic() || resource.name().isEmpty()
+        ? Optional.empty()
+        : Optional.of(Integer.parseInt(resource.name()));
+  }
+
+  /** Whether the change touches a setting that can have a risk. */
+  boolean matters() {
+    return resource.kind() != NamedResource.Kind.GROUP
+        && TopicRisks.SETTINGS.stream()
+            .map(this::changedName)
+            .anyMatch(name -> set.containsKey(name) || removed.contains(name));
+  }
+
+  private String changedName(String setting) {
+    return isOfTopic() ? setting : TopicRisks.nameAtBrokers(setting);
+  }
+
+  Uni<List<Values>> read(Tools tools, Collection<String> topics) {
+    return Multi.createFrom()
+        .iterable(topics)
+        .group()
+        .intoLists()
+        .of(TOPICS_PER_REQUEST)
+        .onItem()
+        .transformToUniAndConcatenate(some -> describe(tools, some))
+        .onItem()
+        .transformToIterable(DescribeConfigsResponse::results)
+        .map(this::values)
+        .onItem()
+        .transformToUniAndConcatenate(values -> withBrokersRetention(tools, values))
+        .collect()
+        .asList();
+  }
+
+  private Uni<DescribeConfigsResponse> describe(Tools tools, List<String> topics) {
+    var request = new DescribeConfigsRequest().includeSynonyms(true);
+    for (String topic : topics) {
+      request
+          .resources()
+          .add(
+              new DescribeConfigsResource()
+                  .resourceType(NamedResource.Kind.TOPIC.code())
+                  .resourceName(topic)
+                  .configurationKeys(TopicRisks.SETTINGS));
+    }
+    Call<DescribeConfigsResponse> call = Call.of(request);
+    return broker().map(id -> tools.askBroker(id, call)).orElseGet(() -> tools.askOnce(call));
+  }
+
+  Values values(DescribeConfigsResult topic) {
+    var values = new Values(topic.resourceName(), new HashMap<>(), new HashMap<>());
+    if (topic.errorCode() == ErrorCode.NONE.code()) {
+      topic.configs().stream().filter(it -> it.value() != null).forEach(it -> add(it, values));
+    }
+    return values;
+  }
+
+  private void add(DescribeConfigsResourceResult setting, Values values) {
+    byte source = isOfTopic() ? OF_TOPIC : broker().isPresent() ? OF_BROKER : OF_ALL_BROKERS;
+    // The own values of the broker that answers don't hold for the other brokers.
+    List<DescribeConfigsSynonym> layers =
+        setting.synonyms().stream()
+            .filter(it -> it.value() != null)
+            .filter(it -> source != OF_ALL_BROKERS || it.source() != OF_BROKER)
+            .toList();
+    String name = changedName(setting.name());
+    String now = first(layers.stream()).orElse(setting.value());
+    values.before().put(setting.name(), now);
+    Optional<String> next = Optional.of(now);
+    if (layers.stream().noneMatch(it -> it.source() < source)) {
+      if (removed.contains(name) && layers.stream().anyMatch(it -> it.source() == source)) {
+        next = first(layers.stream().filter(it -> it.source() != source));
+      } else if (set.containsKey(name)) {
+        next = Optional.of(set.get(name));
+      }
+    }
+    next.ifPresent(value -> values.after().put(setting.name(), value));
+  }
+
+  private static Optional<String> first(Stream<DescribeConfigsSynonym> layers) {
+    return layers.findFirst().map(it -> inMs(it.name(), it.value()));
+  }
+
+  private static String inMs(String name, String value) {
+    long unitMs = name.endsWith(".hours") ? 3_600_000 : name.endsWith(".minutes") ? 60_000 : 1;
+    return unitMs == 1
+        ? value
+        : Long.toString(Math.max(-1, Long.parseLong(value.strip()) * unitMs));
+  }
+
+  /** Apache Kafka leaves a retention in hours or minutes out of a topic's synonyms. */
+  private Uni<Values> withBrokersRetention(Tools tools, Values values) {
+    if (!isOfTopic() || values.before().isEmpty() || values.after().containsKey(RETENTION_MS)) {
+      return Uni.createFrom().item(values);
+    }
+    return tools
+        .admin()
+        .brokers()
+        .chain(all -> tools.admin().settings(ConfigResource.broker(all.get(0).id())))
+        .invoke(
+            settings ->
+                BROKER_RETENTIONS.stream()
+                    .flatMap(
+                        name ->
+                            Optional.ofNullable(settings.get(name))
+                                .flatMap(Setting::value)
+                                .map(value -> inMs(name, value))
+                                .stream())
+                    .findFirst()
+                    .ifPresent(value -> values.after().put(RETENTION_MS, value)))
+        .replaceWith(values)
+        .onFailure()
+        .recoverWithItem(values);
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * Says what a change will delete, before it is made. The command line, the dashboard and cluster
+ * files all ask {@link io.gofka.tools.loss.LossCheck}, which uses only requests that Apache Kafka
+ * has, too.
+ *
+ * <p>{@code ValueChanges} reads each topic's values before and after the change. {@link
+ * io.gofka.common.TopicRisks} compares them, {@link io.gofka.tools.loss.Excesses} counts the
+ * records beyond the new limits, and {@link io.gofka.tools.loss.Loss} puts that into a sentence.
+ */
+package io.gofka.tools.loss;

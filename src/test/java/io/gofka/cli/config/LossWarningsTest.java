@@ -1,0 +1,19 @@
+package io.gofka.cli.config;
+
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@InCi
+class LossWarningsTest extends LossScenario {
+  @RegisterExtension
+  static final TestNode NODE =
+      TestNode.inMemory()
+          .with("kafka.log.initial.task.delay.ms", "1d")
+          .with("kafka.log.retention.check.interval.ms", "1d");
+
+  @Override
+  protected String address() {
+    return NODE.address();
+  }
+}

@@ -1,0 +1,231 @@
+package io.gofka.metadata.decision;
+
+import static io.gofka.common.ErrorCode.NONE;
+import static io.gofka.common.ErrorCode.POLICY_VIOLATION;
+import static io.gofka.common.ErrorCode.UNSUPPORTED_VERSION;
+import static io.gofka.platform.config.ConfigResource.ALL_BROKERS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicRisks;
+import io.gofka.metadata.command.Alteration;
+import io.gofka.metadata.command.MirrorAction;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.VersionRange;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.Images;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfigs;
+import io.gofka.protocol.message.AlterConfigsRequest;
+import io.gofka.protocol.message.AlterConfigsResponse;
+import io.gofka.protocol.message.DeleteTopicsRequest;
+import io.gofka.protocol.message.DeleteTopicsResponse;
+import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
+import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.support.Requests;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TopicProtectionTest {
+  private static final String RULE = "gofka.topic.policy.protected.pattern";
+  private static final String WAY_OUT = "gofka.topic.policy.unprotected.pattern";
+  private static final ConfigResource TOPIC = ConfigResource.topic("local");
+
+  private final MirrorController controller = new MirrorController(1);
+
+  /** Sets each {@code name=value}, and removes each bare name. */
+  private ErrorCode alter(ConfigResource resource, String changes) {
+    var wanted =
+        new IncrementalAlterConfigsRequest.AlterConfigsResource()
+            .resourceType(resource.type().code())
+            .resourceName(resource.name());
+    for (String change : changes.split(" ", -1)) {
+      String[] parts = change.split("=", 2);
+      wanted
+          .configs()
+          .add(
+              new IncrementalAlterConfigsRequest.AlterableConfig()
+                  .name(parts[0])
+                  .value(parts.length == 1 ? null : parts[1])
+                  .configOperation((byte) (parts.length == 1 ? 1 : 0)));
+    }
+    var request = new IncrementalAlterConfigsRequest().resources(List.of(wanted));
+    return ErrorCode.of(
+        ((IncrementalAlterConfigsResponse) controller.ask(request)).responses().get(0).errorCode());
+  }
+
+  private void given(ConfigResource resource, String changes) {
+    assertEquals(NONE, alter(resource, changes));
+  }
+
+  private ErrorCode replace(ConfigResource resource, Map<String, String> values) {
+    var wanted =
+        new AlterConfigsRequest.AlterConfigsResource()
+            .resourceType(resource.type().code())
+            .resourceName(resource.name());
+    values.forEach(
+        (name, value) ->
+            wanted
+                .configs()
+                .add(new AlterConfigsRequest.AlterableConfig().name(name).value(value)));
+    var request = new AlterConfigsRequest().resources(List.of(wanted));
+    return ErrorCode.of(
+        ((AlterConfigsResponse) controller.ask(request)).responses().get(0).errorCode());
+  }
+
+  private ErrorCode delete(String topic) {
+    var byId =
+        new DeleteTopicsRequest.DeleteTopicState()
+            .name(null)
+            .topicId(controller.image.topic(topic).orElseThrow().id());
+    var answer = controller.ask(new DeleteTopicsRequest().topics(List.of(byId)));
+    return ErrorCode.of(((DeleteTopicsResponse) answer).responses().get(0).errorCode());
+  }
+
+  private void create(String topic) {
+    controller.ask(Requests.create(Requests.topic(topic, 1, 1)));
+  }
+
+  private void apply(MetadataRecord record) {
+    controller.image =
+        ImageUpdate.apply(controller.image, controller.image.metadataOffset() + 1, List.of(record))
+            .image();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          segment.ms=9                | retention.ms=360000            | true
+          segment.ms=9                | retention.ms=-1                | false
+          segment.ms=9                | retention.bytes=1000000000     | true
+          segment.ms=9                | cleanup.policy=compact         | true
+          segment.ms=9                | cleanup.policy=                | false
+          retention.ms=-1             | retention.ms                   | true
+          retention.ms=1000           | retention.ms                   | false
+          cleanup.policy=compact      | cleanup.policy                 | true
+          cleanup.policy=compact      | cleanup.policy=compact,delete  | true
+          cleanup.policy=compact      | retention.ms=1                 | false
+          cleanup.policy=compact      | delete.retention.ms=1          | true
+          min.insync.replicas=2       | min.insync.replicas=1          | false
+          segment.ms=9                | local.retention.ms=1           | false
+          """)
+  void onlySettingsThatDeleteMoreAreRefused(String own, String change, boolean isRefused) {
+    given(TOPIC, own);
+    given(ALL_BROKERS, RULE + "=loc.*");
+    assertEquals(isRefused ? POLICY_VIOLATION : NONE, alter(TOPIC, change));
+    given(ALL_BROKERS, WAY_OUT + "=local");
+    assertEquals(NONE, alter(TOPIC, change));
+  }
+
+  @Test
+  void defaultsOfBrokersAreRefusedWhileAProtectedTopicInheritsThem() {
+    given(ConfigResource.broker(2), "log.retention.bytes=5");
+    given(ALL_BROKERS, "log.retention.ms=-1 " + RULE + "=local");
+    assertEquals(POLICY_VIOLATION, alter(ALL_BROKERS, "log.retention.ms"));
+    assertEquals(POLICY_VIOLATION, alter(ALL_BROKERS, "log.retention.ms=5 " + RULE));
+    assertEquals(POLICY_VIOLATION, alter(ConfigResource.broker(1), "log.retention.ms=5"));
+    given(TOPIC, "retention.ms=-1 retention.bytes=-1");
+    assertEquals(NONE, alter(ALL_BROKERS, "log.retention.ms=5"));
+    assertEquals(POLICY_VIOLATION, alter(TOPIC, "retention.bytes"), "broker 2 has a limit");
+  }
+
+  @Test
+  void defaultsInTheFileOfTheForwardingBrokerCount() {
+    given(ALL_BROKERS, RULE + "=local");
+    var month = new Alteration.Replacement(TOPIC, Map.of("retention.ms", "2592000000"));
+    TopicProtection protection = TopicProtection.in(controller.image);
+    protection.check(month, BrokerConfig.DEFAULTS);
+    BrokerConfig forEver = BrokerConfig.of(Map.of("log.retention.hours", "-1"));
+    assertEquals(
+        "Topic 'local' is protected by %s=local: its retention.ms would change from unlimited to 30 days, which can delete older records. To allow that, first run: gofka configs set broker all '%s=local'"
+            .formatted(RULE, WAY_OUT),
+        assertThrows(ApiException.class, () -> protection.check(month, forEver)).getMessage());
+  }
+
+  @Test
+  void alterConfigsDropsNeitherTheRuleNorARetention() {
+    given(TOPIC, "retention.ms=-1");
+    given(ALL_BROKERS, RULE + "=local");
+    assertEquals(POLICY_VIOLATION, replace(TOPIC, Map.of("segment.ms", "9")));
+    assertEquals(POLICY_VIOLATION, replace(ALL_BROKERS, Map.of("min.insync.replicas", "1")));
+    assertEquals(NONE, replace(ALL_BROKERS, Map.of("min.insync.replicas", "1", RULE, "local")));
+    assertEquals(POLICY_VIOLATION, delete("local"));
+    given(ALL_BROKERS, RULE);
+    assertEquals(NONE, delete("local"));
+  }
+
+  @Test
+  void exemptionFromTheOtherRulesLiftsNoProtection() {
+    given(ALL_BROKERS, RULE + "=.* gofka.topic.policy.exempt.pattern=.*");
+    assertEquals(POLICY_VIOLATION, delete("local"));
+  }
+
+  @Test
+  void topicsThatStreamsApplicationsEmptyAreNotProtected() {
+    given(ALL_BROKERS, RULE + "=.*");
+    List.of("app.streams", "video.streams").forEach(this::create);
+    given(ALL_BROKERS, WAY_OUT + "=app.streams");
+    given(ConfigResource.topic("app.streams"), "cleanup.policy=compact");
+    given(ALL_BROKERS, WAY_OUT);
+    TopicProtection protection = TopicProtection.in(controller.image);
+    for (String name :
+        List.of("k-by-user-repartition", "app.streams", "app.a.repartition", "app.a.changelog")) {
+      assertFalse(protection.covers(name), name);
+    }
+    for (String name :
+        List.of("k-sums-changelog", "video.streams", "video.requests", "app.orders", "_schemas")) {
+      assertTrue(protection.covers(name), name);
+    }
+  }
+
+  @Test
+  void standbyIsNotDeletedButAnUnfinishedRestoreIs() {
+    controller.ask(MirrorController.newMirror("m"));
+    controller.copying("kept");
+    controller.copying("other");
+    given(ALL_BROKERS, RULE + "=kept");
+    assertEquals(POLICY_VIOLATION, delete("kept"));
+    controller.refused(
+        POLICY_VIOLATION, MirrorController.request(MirrorAction.REMOVE_WITH_TOPICS, "m"));
+    assertTrue(controller.image.topic("other").isPresent());
+
+    apply(
+        ToRecord.mirror(
+            new MirrorImage("m", "", "other", ".*", "", "", Set.of(), Map.of(), false, 0, 99)));
+    assertEquals(NONE, delete("kept"));
+  }
+
+  @Test
+  void ruleWaitsUntilNoNodeWouldIgnoreIt() {
+    apply(Images.broker(2, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 3))));
+    assertEquals(UNSUPPORTED_VERSION, alter(ALL_BROKERS, RULE + "=local"));
+    apply(Images.broker(2, Features.supported()));
+    given(ALL_BROKERS, RULE + "=local gofka.balance.enable=true");
+    assertEquals((short) 4, controller.image.featureLevels().get(Features.GOFKA_VERSION));
+    assertEquals(1, BrokerConfigs.validate(Map.of(RULE, "local")).size(), "in a file");
+  }
+
+  @Test
+  void toolsKnowTheBrokersNameOfEachDefault() {
+    for (String setting : TopicRisks.SETTINGS) {
+      var inherited = TopicConfigs.KEYS.find(setting).orElseThrow().inherited();
+      assertEquals(
+          inherited.isEmpty() ? setting : inherited.get(0).name(),
+          TopicRisks.nameAtBrokers(setting));
+    }
+  }
+}

@@ -178,9 +178,10 @@ class TieredRestoreIT {
     assertPrints(0, "tiered restore", "TIME LEFT.*clicks +" + folder + " .* ago +(1 d|23 h)");
     createAndUpload();
     assertPrints(1, "tiered restore clicks", "Choose another name with --as");
-    gofka(
+    assertPrints(
         0,
-        "configs set topic clicks remote.storage.enable=false remote.log.delete.on.disable=true");
+        "configs set topic clicks remote.storage.enable=false remote.log.delete.on.disable=true",
+        "deletes the records that are only in the bucket: \\d+ of 100 records");
     assertPrints(1, "tiered restore clicks", "'clicks' has 2 folders");
 
     assertPrints(

@@ -11,6 +11,7 @@ import io.gofka.common.TopicRisk;
 import io.gofka.common.TopicRisks;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigKey;
@@ -97,7 +98,7 @@ public final class TopicProtection {
         .mirrored(topic)
         .filter(MirroredTopicImage::isReadOnly)
         .flatMap(it -> image.mirrors().mirror(it.mirror()))
-        .filter(it -> it.source().isEmpty())
+        .filter(it -> it.source().startsWith(MirrorImage.RESTORED_POINT))
         .isPresent();
   }
 

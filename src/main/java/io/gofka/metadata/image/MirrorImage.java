@@ -40,6 +40,9 @@ public record MirrorImage(
 
   public static final String DEFAULT_GROUPS = ".*";
 
+  /** Begins the source of a restore, which no address does. The name of the point follows. */
+  public static final String RESTORED_POINT = "backup point ";
+
   public MirrorImage {
     exclusions = sorted(exclusions);
     clientProperties = TreePMap.from(clientProperties);

@@ -205,7 +205,18 @@ class TopicProtectionTest {
 
     apply(
         ToRecord.mirror(
-            new MirrorImage("m", "", "other", ".*", "", "", Set.of(), Map.of(), false, 0, 99)));
+            new MirrorImage(
+                "m",
+                MirrorImage.RESTORED_POINT + "1",
+                "other",
+                ".*",
+                "",
+                "",
+                Set.of(),
+                Map.of(),
+                false,
+                0,
+                99)));
     assertEquals(NONE, delete("kept"));
   }
 

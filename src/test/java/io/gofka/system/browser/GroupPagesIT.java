@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
 
 /** The pages Groups and Flow, with groups that have read everything and stopped. */
 @TestMethodOrder(OrderAnnotation.class)
@@ -98,6 +99,24 @@ class GroupPagesIT {
     BROWSER.see("billing is moved.");
     assertEquals(sent, lag("billing"));
     BROWSER.see("nobody reads for it.");
+  }
+
+  @Test
+  void whatWouldBeLostIsShownFirst() {
+    BROWSER.open(page + "/groups/mailer");
+    BROWSER.see("mailer would");
+    BROWSER.click(Kind.BUTTON, "Delete mailer");
+    BROWSER.see("gofka groups reset --topic=mail --to 0=1 mailer");
+
+    BROWSER.open(page + "/topics/mail");
+    BROWSER.type("Keep records for", "1 ms");
+    BROWSER.press(Keys.TAB);
+    BROWSER.see("retention.ms becomes 1 millisecond, which deletes up to 1 of 1 record.");
+    BROWSER.type("Keep records for", "3 days");
+    BROWSER.press(Keys.TAB);
+    BROWSER.see("retention.ms becomes 3 days, which deletes no record now.");
+    BROWSER.click(Kind.BUTTON, "Change 1 setting");
+    BROWSER.see("mail has 1 new setting.");
   }
 
   @Test

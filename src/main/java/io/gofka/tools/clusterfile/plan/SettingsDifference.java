@@ -1,11 +1,11 @@
 package io.gofka.tools.clusterfile.plan;
 
 import io.gofka.common.SettingValues;
+import io.gofka.common.TopicRisks;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigType;
 import io.gofka.platform.config.GroupConfigs;
 import io.gofka.platform.config.TopicConfigs;
-import io.gofka.common.TopicRisks;
 import io.gofka.tools.clusterfile.ManagedElsewhere;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

@@ -15,6 +15,7 @@ import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.CleanerLimits;
 import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.segment.HeaderHash;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.SegmentIndexer;
 import io.gofka.log.segment.SegmentSummary;
@@ -216,25 +217,43 @@ public final class LogCleaning {
     return SegmentGroups.of(concerned, plan.config().segmentBytes());
   }
 
+  /** Reads the whole segment even without room for its keys: only its end proves the offsets. */
   private boolean readKeys(SegmentShape segment, TransactionOutcomes dirtyOutcomes)
       throws IOException {
-    DiskFile file = plan.disk().open(path(segment));
-    try (WholeBatches batches = batches(segment, file)) {
+    boolean hasRoom = true;
+    int hash = HeaderHash.INITIAL;
+    try (DiskFile file = plan.disk().open(path(segment));
+        WholeBatches batches = batches(segment, file)) {
       while (batches.next()) {
         RecordBatch batch = batches.batch();
-        if (batch.nextOffset() <= plan.scope().firstDirtyOffset()) {
-          continue;
+        hash = HeaderHash.next(hash, batch);
+        if (hasRoom && batch.nextOffset() > plan.scope().firstDirtyOffset()) {
+          hasRoom = readKeys(batch, dirtyOutcomes);
         }
-        if (batch.isControl()) {
-          dirtyOutcomes.isUnneeded(batch); // Only its effect matters here: it ends the transaction.
-        } else if (!dirtyOutcomes.isAborted(batch) && !readKeys(batch)) {
-          return false;
-        }
-        endOffset = Math.max(endOffset, batch.nextOffset());
       }
-      return true;
-    } finally {
-      file.release();
+    }
+    requireSameHeaders(segment, hash);
+    return hasRoom;
+  }
+
+  private boolean readKeys(RecordBatch batch, TransactionOutcomes dirtyOutcomes) {
+    if (batch.isControl()) {
+      dirtyOutcomes.isUnneeded(batch); // Only its effect matters here: it ends the transaction.
+    } else if (!dirtyOutcomes.isAborted(batch) && !readKeys(batch)) {
+      return false;
+    }
+    endOffset = Math.max(endOffset, batch.nextOffset());
+    return true;
+  }
+
+  /**
+   * No CRC covers a batch's offset. A false offset would remove the wrong records, and its copy
+   * would get a valid hash, so that the damage could never be detected.
+   */
+  private void requireSameHeaders(SegmentShape segment, int hash) throws LogCorruptException {
+    if (hash != segment.headerHash()) {
+      throw new LogCorruptException(
+          path(segment) + " has batches with another offset, leader epoch or size than it had");
     }
   }
 
@@ -331,11 +350,7 @@ public final class LogCleaning {
         changed |= !filter.filter(batches.batch(), thinning, output.buffer());
         output.onAppended(from);
       }
-      if (old.summary().headerHash() != segment.headerHash()) {
-        // A copy would get a valid CRC and hash, and the damage could never be detected.
-        throw new LogCorruptException(
-            path(segment) + " has batches with another offset, leader epoch or size than it had");
-      }
+      requireSameHeaders(segment, old.summary().headerHash());
       done = true;
     } finally {
       if (!done) {

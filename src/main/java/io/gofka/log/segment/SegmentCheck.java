@@ -114,6 +114,21 @@ public final class SegmentCheck {
     return spans;
   }
 
+  /**
+   * Verifies what a reader has used of the bytes between two positions.
+   *
+   * @param fromOffset damage before it is ignored, because deleted records get no repair
+   * @throws LogCorruptException when later batches are damaged or unreadable
+   */
+  public void requireIntact(DiskFile file, int from, int to, long fromOffset) throws IOException {
+    for (OffsetRange damage :
+        Span.damageOf(run(file, SegmentScan.around(indexed(file), from, to)))) {
+      if (damage.endOffset() > fromOffset) {
+        throw new LogCorruptException(segment.path() + " is damaged at " + damage);
+      }
+    }
+  }
+
   /** The batches between two index entries, on the heap. */
   public record Corrected(List<RecordBatch> batches, long endOffset) {}
 

@@ -1,9 +1,7 @@
 package io.gofka.log.segment;
 
 import io.gofka.common.ApiException;
-import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogCorruptException;
-import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
@@ -16,52 +14,51 @@ import java.util.Optional;
  * Searches a segment for the first record of at least a timestamp. May read much data and inflate a
  * batch, so it is for a worker; it doesn't use the log's state.
  *
- * @param fromPosition start of a batch, at or before the one searched for
- * @param end of the segment when the search was requested
+ * <p>A search verifies the batches that it has passed: a damaged header could have hidden the right
+ * record, or given it another offset.
+ *
+ * @param segment as it was when the search was requested
  * @param minOffset records below it are ignored
  */
 public record TimestampSearch(
-    DiskFile file, int fromPosition, int end, long baseOffset, long timestampMs, long minOffset) {
-
+    SegmentCheck segment, DiskFile file, long timestampMs, long minOffset) {
   /** A record that was found. */
   public record Found(long offset, long timestampMs) {}
 
   /**
-   * Searches, and verifies the batches that the search has passed: a damaged header could have
-   * hidden the right record, or given it another offset.
+   * The first record of at least the timestamp.
    *
-   * @throws IOException when the disk fails, or these batches are damaged
+   * @throws IOException when the disk fails, or the batches are damaged
    */
-  public Optional<Found> run(TopicIdPartition partition, Indexed known) throws IOException {
+  public Optional<Found> run() throws IOException {
     Optional<Found> found = Optional.empty();
-    int searchedTo = end;
-    try (BatchScanner scanner =
-        new BatchScanner(file, fromPosition, end, baseOffset, BatchScanner.SEARCH_CHUNK_BYTES)) {
+    int from = startPosition();
+    int searchedTo = end();
+    try (BatchScanner scanner = scanner(from)) {
       while (found.isEmpty() && scanner.next()) {
         RecordBatch header = scanner.header();
         if (header.maxTimestamp() >= timestampMs && header.lastOffset() >= minOffset) {
           found = within(scanner.position(), header.sizeInBytes());
-          searchedTo = found.isPresent() ? scanner.nextPosition() : end;
+          searchedTo = found.isPresent() ? scanner.nextPosition() : end();
         }
       }
     }
-    SegmentScan.Part passed = SegmentScan.around(known, fromPosition, searchedTo);
-    SegmentScan.verify(file, partition, baseOffset, known, passed);
+    segment.requireIntact(file, from, searchedTo, minOffset);
     return found;
   }
 
   /**
    * The first record with the highest timestamp.
    *
-   * @throws IOException when the disk fails
+   * @throws IOException when the disk fails, or the batches are damaged
    */
   public Optional<Found> latest() throws IOException {
     Optional<Found> latest = Optional.empty();
     long known = RecordBatch.NO_TIMESTAMP;
     int position = -1;
     int size = 0;
-    try (BatchScanner scanner =
-        new BatchScanner(file, fromPosition, end, baseOffset, BatchScanner.SEARCH_CHUNK_BYTES)) {
+    int from = startPosition();
+    try (BatchScanner scanner = scanner(from)) {
       while (scanner.next()) {
         RecordBatch header = scanner.header();
         if (header.lastOffset() < minOffset || header.maxTimestamp() <= known) {
@@ -76,11 +73,29 @@ public record TimestampSearch(
           size = header.sizeInBytes();
         }
       }
-      if (scanner.nextPosition() != end) {
-        throw new LogCorruptException("there is no batch at position " + scanner.nextPosition());
-      }
     }
-    return position < 0 ? latest : later(known - 1).within(position, size);
+    Optional<Found> found = position < 0 ? latest : later(known - 1).within(position, size);
+    segment.requireIntact(file, from, end(), minOffset);
+    return found;
+  }
+
+  /** Skips deleted records, whose damage could end the scan early. */
+  private int startPosition() throws IOException {
+    SparseIndex index = segment.indexed(file).index();
+    return Math.max(
+        index.positionForTimestamp(timestampMs), index.positionForOffset(minOffset - baseOffset()));
+  }
+
+  private BatchScanner scanner(int from) {
+    return new BatchScanner(file, from, end(), baseOffset(), BatchScanner.SEARCH_CHUNK_BYTES);
+  }
+
+  private long baseOffset() {
+    return segment.segment().baseOffset();
+  }
+
+  private int end() {
+    return segment.summary().sizeBytes();
   }
 
   /** For the batch that contains the log start: its header also covers records that are deleted. */
@@ -97,7 +112,7 @@ public record TimestampSearch(
   }
 
   private TimestampSearch later(long thanMs) {
-    return new TimestampSearch(file, fromPosition, end, baseOffset, thanMs + 1, minOffset);
+    return new TimestampSearch(segment, file, thanMs + 1, minOffset);
   }
 
   private Optional<Found> within(int position, int size) throws IOException {

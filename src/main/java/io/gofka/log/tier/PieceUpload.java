@@ -7,9 +7,8 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
-import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
-import io.gofka.log.segment.SegmentScan;
+import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.TierStep.PutPiece;
 import io.gofka.log.tier.format.Piece;
@@ -75,9 +74,8 @@ public final class PieceUpload {
           Math.max(segment.batchEnd(start), segment.lastWholeBatch(start, start + put.maxBytes()));
     }
     // No CRC covers the offsets and epochs, and the bucket's copy may soon be the last.
-    Indexed known = segment.indexed();
-    SegmentScan.verify(
-        file, id, segment.baseOffset(), known, SegmentScan.around(known, start, end));
+    new SegmentCheck(id, segment, config.indexIntervalBytes())
+        .requireIntact(file, start, end, put.fromOffset());
     int chunkBytes = Math.min(PieceScan.CHUNK_BYTES, put.maxBytes() / 4); // For tests' tiny pieces.
     Before before = before(bucket);
     Scanned scanned =

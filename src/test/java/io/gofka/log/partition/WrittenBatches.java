@@ -243,13 +243,8 @@ final class WrittenBatches {
       process.loadIndex(segment.baseOffset());
       found =
           new TimestampSearch(
-                  segment.file(),
-                  segment.index().positionForTimestamp(wanted),
-                  segment.sizeBytes(),
-                  segment.baseOffset(),
-                  wanted,
-                  log.logStartOffset())
-              .run(log.partition(), segment.indexed())
+                  log.reader().check(segment), segment.file(), wanted, log.logStartOffset())
+              .run()
               .orElse(found);
       from = segment.endOffset(); // The late record may lie before the log's start.
     }

@@ -27,6 +27,7 @@ import io.gofka.log.shard.work.ThrottledTransfer;
 import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.UnreadableException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -608,6 +609,9 @@ public final class LogMove {
       moves.ended(this);
     }
     removeCopy();
+    if (why instanceof LogCorruptException || why instanceof UnreadableException) {
+      failures.onSuspicion(partition);
+    }
   }
 
   /**

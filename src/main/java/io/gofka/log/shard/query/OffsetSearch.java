@@ -10,7 +10,6 @@ import io.gofka.log.message.FindRemote.Goal;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.TimestampSearch;
 import io.gofka.log.shard.read.ReadPreparation;
@@ -171,7 +170,7 @@ final class OffsetSearch {
     long firstEnd = first.endOffset();
     var search =
         new TimestampSearch(
-            file, 0, first.sizeBytes(), first.baseOffset(), RecordBatch.NO_TIMESTAMP, start);
+            partition.log().reader().check(first), file, RecordBatch.NO_TIMESTAMP, start);
     onWorker(releasing(file, search::latest), found -> run(() -> findHighestFrom(firstEnd, found)));
   }
 
@@ -221,14 +220,10 @@ final class OffsetSearch {
     PartitionLog log = partition.log();
     long start = Math.max(log.logStartOffset(), partition.visibleStartOffset());
     long segmentEnd = segment.endOffset();
-    int position = segment.index().positionForTimestamp(timestampMs);
     DiskFile file = segment.file().retain();
-    var search =
-        new TimestampSearch(
-            file, position, segment.sizeBytes(), segment.baseOffset(), timestampMs, start);
-    Indexed known = segment.indexed();
+    var search = new TimestampSearch(log.reader().check(segment), file, timestampMs, start);
     onWorker(
-        releasing(file, () -> search.run(partition.id(), known)),
+        releasing(file, search::run),
         found -> {
           if (found.isPresent() || segmentEnd >= endOffset) {
             answer(log, found);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.disk.LogFiles;
@@ -204,6 +205,18 @@ class LogMoveTest extends TwoDirectories {
             .move(new MoveLogs(List.of(new Move(new TopicPartition("other", 0), "/b"))))
             .get(0)
             .error());
+  }
+
+  @Test
+  void damageThatEndsAMoveIsFound() {
+    appendMany(0, 40);
+    memoryA.flip(fixture.partition(ID).log().segments().get(0).path(), RecordBatch.CRC_AT, 0);
+
+    move("/b");
+    finishMove();
+
+    assertEquals("/a", directory());
+    assertEquals(List.of(new OffsetRange(0, 1)), fixture.partition(ID).log().damage().ranges());
   }
 
   @Test

@@ -329,6 +329,19 @@ class UploadsTest extends UploadingShards {
   }
 
   @Test
+  void damageInDeletedRecordsDoesNotStopUploads() throws IOException {
+    isBucketDown = true;
+    append(id, 2);
+    try (DiskFile file = log().segments().get(0).file().retain()) {
+      file.write(Unpooled.wrappedBuffer(new byte[] {7}), 0, 1, RecordBatch.HEADER_BYTES + 3);
+    }
+    deleteBefore(1);
+    isBucketDown = false;
+    runFor(15);
+    assertEquals(2, pointer(id).endOffset());
+  }
+
+  @Test
   void failingBucketIsNamedAndKeepsTheSegmentsUntilItWorks() {
     configure("internal.segment.bytes", "300", "local.retention.bytes", "0");
     isBucketDown = true;

@@ -1,5 +1,6 @@
 package io.gofka.log.aside;
 
+import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogDirectory;
@@ -65,6 +66,21 @@ public record SetAsideFolder(
     List<SetAsideFolder> folders = new ArrayList<>();
     for (String name : disk.list(Disk.ROOT)) {
       read(disk, name).ifPresent(folders::add);
+    }
+    return folders;
+  }
+
+  /** The set-aside folders of one partition in a log directory. */
+  static List<SetAsideFolder> list(Disk disk, TopicIdPartition partition) throws IOException {
+    List<SetAsideFolder> folders = new ArrayList<>();
+    for (String name : disk.list(Disk.ROOT)) {
+      // A long name is shortened.
+      if (Kind.of(name).isPresent()
+          && LogDirectory.folderOf(partition).startsWith(original(name))) {
+        read(disk, name)
+            .filter(it -> it.note.partition().equals(partition))
+            .ifPresent(folders::add);
+      }
     }
     return folders;
   }

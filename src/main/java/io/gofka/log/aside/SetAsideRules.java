@@ -65,6 +65,16 @@ public final class SetAsideRules {
   }
 
   /**
+   * Whether a reassignment leaves one replica that it hasn't copied. A copy verifies all records,
+   * but this replica may have damage that only its next scrub finds.
+   */
+  public static boolean leavesOneUnverified(PartitionImage before, PartitionImage after) {
+    return after.replicas().size() == 1
+        && before.replicas().containsAll(after.replicas())
+        && !before.addingReplicas().containsAll(after.replicas());
+  }
+
+  /**
    * For a folder without a replica, unless its topic is known to be deleted. A reassignment in the
    * broker's absence can't be told from metadata that was rolled back.
    */

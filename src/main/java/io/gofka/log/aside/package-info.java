@@ -4,7 +4,7 @@
  *
  * <p>{@link io.gofka.log.aside.SetAsideRules} decides what is set aside. In a shard, {@code
  * LogTruncations} and {@code ShardSetAside} create the folders, and {@code SetAsideExpiry} deletes
- * them.
+ * them. Repairs read them through {@link io.gofka.log.aside.FolderCopy}.
  *
  * <h2>What is set aside</h2>
  *
@@ -25,9 +25,9 @@
  *       elsewhere.
  *   <li>A log whose offsets the leader has deleted: deleted.
  *   <li>Its log, in a reassignment: deleted, or expiring if the replica was neither in sync nor
- *       copying. The log is also set aside unless an in-sync replica answers that it knows of no
- *       damage, and doesn't expire before such an answer. It is kept if all in-sync replicas are
- *       damaged.
+ *       copying, or if one replica remains that the reassignment hasn't copied. The log is also set
+ *       aside unless an in-sync replica answers that it knows of no damage, and doesn't expire
+ *       before such an answer. It is kept if all in-sync replicas are damaged.
  *   <li>A log with records whose objects the bucket has lost: kept.
  * </ul>
  *

@@ -14,9 +14,14 @@ import java.util.Optional;
  * @param endOffset the offset after the last damaged batch
  * @param emptiesAborted whether batches of aborted transactions must come without their records.
  *     The asking log may have compacted such records away, and forgotten their transaction.
+ * @param isFromSetAside whether the broker reads its set-aside logs instead of its replica
  */
 public record CopyBatches(
-    TopicIdPartition partition, long startOffset, long endOffset, boolean emptiesAborted) {
+    TopicIdPartition partition,
+    long startOffset,
+    long endOffset,
+    boolean emptiesAborted,
+    boolean isFromSetAside) {
 
   /** A copy ends after about so many bytes. */
   public static final int USUAL_BYTES = 1 << 20;
@@ -28,6 +33,17 @@ public record CopyBatches(
     if (startOffset < 0 || endOffset <= startOffset) {
       throw new IllegalArgumentException("no offsets from " + startOffset + " to " + endOffset);
     }
+  }
+
+  /** Asks the replica itself. */
+  public CopyBatches(
+      TopicIdPartition partition, long startOffset, long endOffset, boolean emptiesAborted) {
+    this(partition, startOffset, endOffset, emptiesAborted, false);
+  }
+
+  /** The same request for a broker's set-aside logs. */
+  public CopyBatches fromSetAside() {
+    return new CopyBatches(partition, startOffset, endOffset, emptiesAborted, true);
   }
 
   /**

@@ -7,9 +7,7 @@ import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.partition.LogCleaning.Cleaned;
 import io.gofka.log.partition.LogCleaning.Replaced;
 import io.gofka.log.segment.AbortedTransaction;
-import io.gofka.log.segment.HeaderHash;
 import io.gofka.log.segment.IndexFile.Indexed;
-import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.SegmentScan;
@@ -20,8 +18,6 @@ import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.UnreadableException;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -55,9 +51,9 @@ public final class SegmentRewrite {
   private final CleanedSegment.Target target;
   private final String path;
   private final long nextBaseOffset;
-  private final boolean isCompacted;
   private final AbortedLoad abortedLoad;
   private final DiskFile file;
+  private final SegmentPatch patch;
   private final AwaitedMarkers awaited = new AwaitedMarkers();
   // Checked, and not written yet.
   private final Deque<Span> spans = new ArrayDeque<>();
@@ -90,15 +86,20 @@ public final class SegmentRewrite {
             log.config().indexIntervalBytes());
     this.path = segment.path();
     this.nextBaseOffset = log.compaction().nextBaseOffset(LogCompaction.shape(segment));
-    this.isCompacted = log.config().compact() || log.compaction().firstDirtyOffset() > 0;
     this.abortedLoad = abortedLoad;
     this.offset = segment.baseOffset();
     this.file = segment.file().retain();
+    this.patch = new SegmentPatch(log, disk, check, file);
   }
 
   /** The offsets up to the next segment. */
   public OffsetRange offsets() {
     return new OffsetRange(target.baseOffset(), nextBaseOffset);
+  }
+
+  /** For the old segment; usable until {@link #close}. */
+  public SegmentPatch patch() {
+    return patch;
   }
 
   public boolean isAtEnd() {
@@ -169,7 +170,7 @@ public final class SegmentRewrite {
     if (batches.isEmpty() || !knowsAborted) {
       return Filled.REFUSED;
     }
-    boolean isSame = isSame(span, copy, batches.get());
+    boolean isSame = offset == span.offsets().startOffset() && patch.isSame(span, copy);
     if (!isSame && !(mayDiffer && hasAbortMarkers(copy, batches.get()))) {
       return Filled.REFUSED;
     }
@@ -195,48 +196,6 @@ public final class SegmentRewrite {
     }
     return copy.verifiedBatches()
         .filter(batches -> batches.isEmpty() || batches.get(0).baseOffset() >= offset);
-  }
-
-  /**
-   * The index proves the headers. In a compacted log it can't prove the records, since compaction
-   * may leave different records of equal size. But of each damaged batch, either the CRC or the
-   * rest is usually intact.
-   */
-  private boolean isSame(Span span, Copy copy, List<RecordBatch> batches) {
-    int length = span.to() - span.from();
-    int hash = span.hashBefore();
-    for (RecordBatch batch : batches) {
-      hash = HeaderHash.next(hash, batch);
-    }
-    if (offset != span.offsets().startOffset()
-        || copy.endOffset() != span.offsets().endOffset()
-        || copy.batches().readableBytes() != length
-        || hash != span.hashAfter()) {
-      return false;
-    }
-    if (!isCompacted) {
-      return true;
-    }
-    ByteBuf damaged;
-    try {
-      damaged = LogSlice.read(file, span.from(), length, PooledByteBufAllocator.DEFAULT);
-    } catch (IOException unreadable) {
-      return false;
-    }
-    try {
-      int start = copy.batches().readerIndex();
-      return batches.stream().allMatch(batch -> matches(batch, damaged, batch.start() - start));
-    } finally {
-      damaged.release();
-    }
-  }
-
-  private static boolean matches(RecordBatch good, ByteBuf damaged, int position) {
-    int covered = good.sizeInBytes() - RecordBatch.ATTRIBUTES_AT;
-    return new RecordBatch(damaged, position).crc() == good.crc()
-        || damaged
-            .slice(position + RecordBatch.ATTRIBUTES_AT, covered)
-            .equals(good.bytes().slice(good.start() + RecordBatch.ATTRIBUTES_AT, covered));
   }
 
   /**

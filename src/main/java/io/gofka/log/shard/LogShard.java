@@ -183,7 +183,16 @@ public final class LogShard {
     holds = new SegmentHolds(loop, work, failures, leading, this::isMoving);
     cleanings =
         new ShardCleaning(table, loop, work, failures, uniqueIds, holds, resources.pauseMs());
-    damage = new ShardDamage(table, loop, work, failures, aborts, tier, holds);
+    damage =
+        new ShardDamage(
+            table,
+            loop,
+            work,
+            failures,
+            aborts,
+            tier,
+            holds,
+            opened.stream().map(LogDirectory::disk).toList());
 
     directories = new ShardDirectories(opened, offline, shard);
     var folders = new ShardFolders(table, loop, work, failures, uniqueIds, new FolderListener());

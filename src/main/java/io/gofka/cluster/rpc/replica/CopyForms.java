@@ -22,6 +22,7 @@ public final class CopyForms
         .setStartOffset(question.startOffset())
         .setEndOffset(question.endOffset())
         .setEmptiesAborted(question.emptiesAborted())
+        .setFromSetAside(question.isFromSetAside())
         .build();
   }
 
@@ -32,7 +33,8 @@ public final class CopyForms
             Forms.uuid(request.getTopicId()), request.getTopic(), request.getPartition()),
         request.getStartOffset(),
         request.getEndOffset(),
-        request.getEmptiesAborted());
+        request.getEmptiesAborted(),
+        request.getFromSetAside());
   }
 
   @Override

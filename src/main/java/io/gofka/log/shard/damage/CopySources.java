@@ -22,11 +22,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Where a repair asks for good copies: the other replicas, the bucket, and the own disk. */
+/**
+ * Where a repair asks for good copies: the other replicas, the bucket, the own disk, and logs that
+ * are set aside.
+ */
 final class CopySources {
   /** Stands for the bucket where a broker id is expected. */
-  static final int BUCKET = -1;
+  private static final int BUCKET = -1;
+
+  /**
+   * A holder of copies.
+   *
+   * @param id of a broker, or {@link #BUCKET}
+   * @param isSetAside whether it is the broker's set-aside logs. These may have another history, so
+   *     only a copy that fits counts.
+   */
+  record Holder(int id, boolean isSetAside) {
+    boolean isBucket() {
+      return id == BUCKET;
+    }
+  }
 
   /** Each wait lasts {@code remote.fetch.max.wait.ms} at most. */
   private static final int MAX_BUCKET_WAITS = 20;
@@ -44,10 +61,10 @@ final class CopySources {
   }
 
   /**
-   * The sources in the order in which to ask them. This broker is the last, since its disk may have
-   * failed only for a while.
+   * The sources in the order in which to ask them. This broker's replica is among them, since its
+   * disk may have failed only for a while. Any broker may have a removed replica's log.
    */
-  List<Integer> of(ShardPartition partition, long offset) {
+  List<Holder> of(ShardPartition partition, long offset) {
     PartitionImage state = partition.image();
     List<Integer> sources = new ArrayList<>(state.replicas());
     sources.removeIf(id -> id == table.brokerId());
@@ -56,11 +73,17 @@ final class CopySources {
       sources.add(BUCKET);
     }
     sources.add(table.brokerId());
-    return sources;
+    return Stream.concat(
+            sources.stream().map(id -> new Holder(id, false)),
+            table.image().brokers().keySet().stream()
+                .filter(table.image()::isActive)
+                .map(id -> new Holder(id, true)))
+        .toList();
   }
 
-  int own() {
-    return table.brokerId();
+  /** This broker's replica. */
+  Holder own() {
+    return new Holder(table.brokerId(), false);
   }
 
   /** Such as {@code broker 2 and the bucket}. */
@@ -74,18 +97,19 @@ final class CopySources {
    * @param answered gets nothing if the source can't be reached; may be called at once
    */
   void ask(
-      int source,
+      Holder source,
       ShardPartition partition,
-      CopyBatches request,
+      CopyBatches batches,
       Consumer<Optional<Copy>> answered) {
-    if (source == table.brokerId()) {
+    CopyBatches request = source.isSetAside() ? batches.fromSetAside() : batches;
+    if (source.id() == table.brokerId()) {
       own.copy(request, Integer.MAX_VALUE, copy -> answered.accept(Optional.of(copy)));
-    } else if (source == BUCKET) {
+    } else if (source.isBucket()) {
       askBucket(partition, request, MAX_BUCKET_WAITS, answered);
     } else {
       loop.ask(
           LogAddresses.LOG_COPY_BATCHES.elsewhere(),
-          new ToBroker<>(source, request),
+          new ToBroker<>(source.id(), request),
           copy -> answered.accept(Optional.of(copy)),
           unreachable -> answered.accept(Optional.empty()));
     }

@@ -4,7 +4,9 @@ import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.GiveUpRecords;
+import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.shard.damage.CopySources.Holder;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.RecordBatch;
@@ -115,16 +117,16 @@ final class CopyWalk {
   private final class Step {
     private final CopyBatches request =
         new CopyBatches(partition.id(), offset, ranges.element().endOffset(), false);
-    private final Iterator<Integer> remaining =
+    private final Iterator<Holder> remaining =
         sources.of(partition, offset).stream()
-            .sorted(Comparator.comparing(source -> source != sources.own()))
+            .sorted(Comparator.comparing(source -> !source.equals(sources.own())))
             .iterator();
     private final List<Integer> uncertain = new ArrayList<>();
     private long lostEndOffset = request.endOffset();
 
     void askNext() {
       if (remaining.hasNext()) {
-        int source = remaining.next();
+        Holder source = remaining.next();
         sources.ask(source, partition, request, copy -> whileValid(() -> onAnswer(source, copy)));
       } else if (uncertain.isEmpty()) {
         boolean isAdjacent = !lost.isEmpty() && lost.getLast().endOffset() == offset;
@@ -140,13 +142,19 @@ final class CopyWalk {
       }
     }
 
-    private void onAnswer(int source, Optional<Copy> answer) {
+    private void onAnswer(Holder source, Optional<Copy> answer) {
       Optional<List<RecordBatch>> batches =
           answer.flatMap(Copy::verifiedBatches).filter(this::haveOwnHistory);
-      if (batches.isPresent() && answer.get().covers(offset)) {
+      if (batches.isPresent()
+          && answer.get().covers(offset)
+          && !(source.isSetAside() && answer.get().leaderEpoch() == LeaderEpochs.NONE)) {
         batches.get().forEach(visitor);
         offset = answer.get().endOffset();
         proceedSoon();
+        return;
+      }
+      if (source.isSetAside()) {
+        askNext();
         return;
       }
       long firstOffset =
@@ -158,7 +166,7 @@ final class CopyWalk {
                           .reduce(answer.get().startOffset(), Math::min))
               .orElse(offset);
       if (firstOffset <= offset) {
-        uncertain.add(source);
+        uncertain.add(source.id());
       }
       lostEndOffset = Math.min(lostEndOffset, firstOffset);
       askNext();

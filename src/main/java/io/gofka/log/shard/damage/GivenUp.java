@@ -35,6 +35,11 @@ record GivenUp(
     return partition.log() == log && partition.leaderEpoch() == leaderEpoch;
   }
 
+  boolean overlaps(OffsetRange offsets) {
+    return lost.stream()
+        .anyMatch(range -> range.countBetween(offsets.startOffset(), offsets.endOffset()) > 0);
+  }
+
   /** The number of lost offsets in a segment. */
   long countIn(Segment segment) {
     long start = Math.max(segment.baseOffset(), log.logStartOffset());

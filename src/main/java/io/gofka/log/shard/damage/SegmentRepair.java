@@ -12,6 +12,7 @@ import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.cleaning.SegmentHolds.Hold;
+import io.gofka.log.shard.damage.CopySources.Holder;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardPools;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
 /**
  * One attempt to repair one segment: controls the steps of its {@link SegmentRewrite}, and asks the
  * sources for each damaged range. The segment is replaced only if all its damage is repaired.
+ * Otherwise {@link Patching} repairs the other ranges in the old segment.
  */
 final class SegmentRepair {
   /** How an attempt has ended. */
@@ -53,9 +55,14 @@ final class SegmentRepair {
    * @param silent the sources that didn't answer
    * @param undamaged the sources that have answered, and know of no damage in their log
    * @param unfitting the sources that have the offsets, but with another history or compaction
+   * @param patches what was repaired nevertheless
    */
   record Uncopied(
-      OffsetRange range, Set<Integer> silent, Set<Integer> undamaged, Set<Integer> unfitting)
+      OffsetRange range,
+      Set<Integer> silent,
+      Set<Integer> undamaged,
+      Set<Integer> unfitting,
+      Patching.Result patches)
       implements Outcome {}
 
   /** The parts of the shard that a repair uses. */
@@ -73,6 +80,7 @@ final class SegmentRepair {
   private final Optional<GivenUp> givenUp;
   private final List<OffsetRange> gaps = new ArrayList<>();
   private final MarkerCheck markers;
+  private long patchOffset;
   private boolean isAsking;
 
   /** Holds the log's segments until {@code ended} is called. */
@@ -98,8 +106,10 @@ final class SegmentRepair {
   /**
    * @param uncopied the range at which the last attempt has failed. The segment is written only if
    *     a source offers that range now.
+   * @param nextPatchOffset of the last attempt's {@link Patching.Result}
    */
-  void start(Optional<OffsetRange> uncopied) {
+  void start(Optional<OffsetRange> uncopied, long nextPatchOffset) {
+    patchOffset = nextPatchOffset;
     uncopied
         .filter(range -> range.endOffset() > log.logStartOffset())
         .ifPresentOrElse(range -> new Search(range, true).askNext(), this::copyIntact);
@@ -198,6 +208,19 @@ final class SegmentRepair {
         failure -> discard(hold.mustEnd() ? new Interrupted() : new Failed(failure)));
   }
 
+  private void ask(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
+    isAsking = true;
+    var request =
+        new CopyBatches(partition.id(), range.startOffset(), range.endOffset(), isCompacted(range));
+    parts.sources.ask(
+        source, partition, request, answer -> whenAnswered(() -> answered.accept(answer)));
+  }
+
+  private boolean isCompacted(OffsetRange range) {
+    return log.compaction().mayHaveChanged(segment)
+        && log.compaction().removals().replacingEndOffset() > range.startOffset();
+  }
+
   private void whenAnswered(Runnable action) {
     if (hold.mustEnd()) {
       stopAsking();
@@ -239,11 +262,11 @@ final class SegmentRepair {
     private final OffsetRange range;
     // Only finds out whether an attempt is worth while.
     private final boolean isProbe;
-    private final Iterator<Integer> remaining;
+    private final Iterator<Holder> remaining;
     private final SortedSet<Integer> silent = new TreeSet<>();
     private final SortedSet<Integer> undamaged = new TreeSet<>();
     private final SortedSet<Integer> unfitting = new TreeSet<>();
-    private int source;
+    private Holder source;
 
     Search(OffsetRange range, boolean isProbe) {
       this.range = range;
@@ -257,17 +280,14 @@ final class SegmentRepair {
         return;
       }
       source = remaining.next();
-      isAsking = true;
-      var request =
-          new CopyBatches(partition.id(), range.startOffset(), range.endOffset(), isCompacted());
-      parts.sources.ask(source, partition, request, answer -> whenAnswered(() -> onAnswer(answer)));
+      ask(source, range, this::onAnswer);
     }
 
     private void onNoCopy() {
       Optional<Copy> gap = givenUp.flatMap(lost -> lost.replacement(range));
       // The markers are planned for gaps that are left in the order of the log.
       if (gap.isEmpty() || !unfitting.isEmpty() || hasEarlierDamage()) {
-        discard(new Uncopied(range, silent, undamaged, unfitting));
+        patchOtherRanges();
       } else if (isProbe) {
         copyIntact();
       } else {
@@ -275,20 +295,41 @@ final class SegmentRepair {
       }
     }
 
-    private boolean isCompacted() {
-      return log.compaction().mayHaveChanged(segment)
-          && log.compaction().removals().replacingEndOffset() > range.startOffset();
+    private void patchOtherRanges() {
+      List<OffsetRange> others =
+          log.damage().ranges().stream()
+              .filter(each -> each.countBetween(segment.baseOffset(), segment.endOffset()) > 0)
+              .filter(each -> !each.contains(range.startOffset()))
+              .map(
+                  each ->
+                      new OffsetRange(
+                          Math.max(each.startOffset(), segment.baseOffset()),
+                          Math.min(each.endOffset(), segment.endOffset())))
+              .toList();
+      new Patching(
+              each -> parts.sources.of(partition, each.startOffset()),
+              SegmentRepair.this::ask,
+              (each, copy, done) -> onWorker(() -> rewrite.patch().write(each, copy), done),
+              patches -> discard(new Uncopied(range, silent, undamaged, unfitting, patches)))
+          .start(others, patchOffset);
+    }
+
+    /** A set-aside log is no reason to wait, or to copy this replica again. */
+    private void note(Set<Integer> sources) {
+      if (!source.isSetAside()) {
+        sources.add(source.id());
+      }
     }
 
     private void onAnswer(Optional<Copy> answer) {
       if (answer.isEmpty()) {
-        silent.add(source);
+        note(silent);
         askNext();
         return;
       }
       Copy copy = answer.get();
       if (!copy.source().isDamaged()) {
-        undamaged.add(source);
+        note(undamaged);
       }
       if (copy.endOffset() > Math.max(copy.startOffset(), range.startOffset())
           && copy.startOffset() <= Math.max(range.startOffset(), log.logStartOffset())) {
@@ -312,7 +353,7 @@ final class SegmentRepair {
 
     private boolean mayDiffer(Copy copy) {
       // The bucket doesn't tell how its records were compacted.
-      boolean isUnknown = source == CopySources.BUCKET && isCompacted();
+      boolean isUnknown = source.isBucket() && isCompacted(range);
       // A lagging follower would drop its log, which may have the only copy of earlier damage.
       boolean expiresTooEarly =
           CopyRules.expiredEndOffset(range.startOffset(), copy) > 0 && hasEarlierDamage();
@@ -324,11 +365,15 @@ final class SegmentRepair {
     }
 
     private void probe(Copy copy, boolean mayDiffer) {
-      if (mayDiffer || copy.endOffset() == range.endOffset()) {
-        copyIntact();
-      } else {
-        onUnfitting();
-      }
+      onWorker(
+          () -> mayDiffer || rewrite.patch().fits(range, copy),
+          fits -> {
+            if (fits) {
+              copyIntact();
+            } else {
+              onUnfitting();
+            }
+          });
     }
 
     private void checkMarkers(Copy copy) {
@@ -338,7 +383,7 @@ final class SegmentRepair {
     }
 
     void onUnfitting() {
-      unfitting.add(source);
+      note(unfitting);
       askNext();
     }
   }

@@ -1,6 +1,7 @@
 package io.gofka.log.shard.damage;
 
 import io.gofka.common.OffsetRange;
+import io.gofka.log.aside.FolderCopy;
 import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
@@ -16,6 +17,7 @@ import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardAborts;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
+import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.RecordBatch;
@@ -38,8 +40,15 @@ public final class ShardCopies {
   private final ShardWork work;
   private final ShardFailures failures;
   private final ShardAborts aborts;
+  private final List<Disk> logDirectories;
 
-  ShardCopies(PartitionTable table, ShardWork work, ShardFailures failures, ShardAborts aborts) {
+  ShardCopies(
+      PartitionTable table,
+      ShardWork work,
+      ShardFailures failures,
+      ShardAborts aborts,
+      List<Disk> logDirectories) {
+    this.logDirectories = logDirectories;
     this.table = table;
     this.work = work;
     this.failures = failures;
@@ -52,7 +61,13 @@ public final class ShardCopies {
 
   void copy(CopyBatches request, int maxBytes, Consumer<Copy> reply) {
     Optional<ShardPartition> found = table.partition(request.partition()).filter(this::isReadable);
-    if (found.isEmpty()) {
+    if (request.isFromSetAside()) {
+      Copy none = Copy.none(request.startOffset(), UNREADABLE);
+      work.unordered(
+          () -> FolderCopy.find(logDirectories, request).orElse(none),
+          reply,
+          failure -> reply.accept(none));
+    } else if (found.isEmpty()) {
       reply.accept(Copy.none(request.startOffset(), UNREADABLE));
     } else if (request.emptiesAborted()) {
       long offset = Math.max(request.startOffset(), found.get().log().logStartOffset());

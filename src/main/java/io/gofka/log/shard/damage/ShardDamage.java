@@ -18,6 +18,7 @@ import io.gofka.log.shard.work.ShardAborts;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
+import io.gofka.platform.disk.Disk;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,11 +45,12 @@ public final class ShardDamage {
       ShardFailures failures,
       ShardAborts aborts,
       ShardTier tier,
-      SegmentHolds holds) {
+      SegmentHolds holds,
+      List<Disk> logDirectories) {
     this.table = table;
     this.work = work;
     this.scrubs = new ShardScrubs(table, loop, work, failures, ledger);
-    this.copies = new ShardCopies(table, work, failures, aborts);
+    this.copies = new ShardCopies(table, work, failures, aborts, logDirectories);
     var sources = new CopySources(table, loop, tier, copies);
     var parts = new SegmentRepair.Parts(loop, work, failures, holds, sources);
     this.repairs = new ShardRepairs(table, parts, ledger);

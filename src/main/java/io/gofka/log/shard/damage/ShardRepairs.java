@@ -65,7 +65,7 @@ final class ShardRepairs {
   }
 
   /** The range for which a segment's last repair had no copy, and since when a copy is lacking. */
-  private record Lack(OffsetRange range, long sinceMs) {}
+  private record Lack(OffsetRange range, long sinceMs, long nextPatchOffset) {}
 
   private final PartitionTable table;
   private final Loop loop;
@@ -193,7 +193,7 @@ final class ShardRepairs {
               segment,
               plan.givenUp,
               outcome -> onEnded(plan, segment, offset, outcome))
-          .start(lack.map(Lack::range));
+          .start(lack.map(Lack::range), lack.map(Lack::nextPatchOffset).orElse(0L));
     } catch (IOException failure) {
       onEnded(plan, segment, offset, new Failed(failure));
     }
@@ -225,6 +225,7 @@ final class ShardRepairs {
             plan, new OffsetRange(start, repaired.offsets().endOffset()), repaired.givenUp());
       } else if (outcome instanceof Uncopied uncopied) {
         plan.nextOffset = segment.endOffset();
+        uncopied.patches().repaired().forEach(range -> onPatched(plan, range));
         onUncopied(plan, segment, uncopied);
       } else if (outcome instanceof Failed failed) {
         plan.nextOffset = segment.endOffset();
@@ -233,6 +234,12 @@ final class ShardRepairs {
       }
     }
     endAttempt(plan);
+  }
+
+  private void onPatched(Plan plan, OffsetRange range) {
+    // If lost offsets have come back, the restored markers need other places.
+    plan.givenUp = plan.givenUp.filter(lost -> !lost.overlaps(range));
+    onRepaired(plan, range, List.of());
   }
 
   private void onRepaired(Plan plan, OffsetRange written, List<OffsetRange> givenUp) {
@@ -263,7 +270,8 @@ final class ShardRepairs {
     plan.lacks.keySet().removeIf(base -> base < partition.log().segments().get(0).baseOffset());
     Lack before = plan.lacks.get(segment.baseOffset());
     long sinceMs = before == null ? loop.nowMs() : before.sinceMs;
-    plan.lacks.put(segment.baseOffset(), new Lack(uncopied.range(), sinceMs));
+    plan.lacks.put(
+        segment.baseOffset(), new Lack(uncopied.range(), sinceMs, uncopied.patches().nextOffset()));
     if (!plan.problems.containsKey(segment.baseOffset())) {
       plan.backoff.reset(); // The next segment may not have had its attempt either.
     }

@@ -9,7 +9,9 @@
  *       compaction pauses.
  *   <li>{@link ShardRepairs} starts a {@link SegmentRepair}, which writes the segment anew. It gets
  *       the damaged batches from the {@link CopySources}: the {@link ShardCopies} of other
- *       replicas, or the bucket. A damaged replica gives its intact batches too.
+ *       replicas, the bucket, or logs that are set aside. A damaged replica gives its intact
+ *       batches too. If a range has no copy, {@link Patching} repairs the other ranges in the old
+ *       segment.
  *   <li>A repair that finds no usable copy is tried again for as long as the damage exists. If
  *       another in-sync replica has no damage, the replica is set aside after a while, and copied
  *       again. A leader that the ISR needs only hands over.

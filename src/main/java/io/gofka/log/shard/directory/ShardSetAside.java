@@ -139,7 +139,8 @@ public final class ShardSetAside {
         .map(
             after ->
                 partition.agreesWithLeader()
-                    && SetAsideRules.keepsCommitted(partition.image(), after))
+                    && SetAsideRules.keepsCommitted(partition.image(), after)
+                    && !SetAsideRules.leavesOneUnverified(partition.image(), after))
         .orElse(true);
   }
 

@@ -2,6 +2,7 @@ package io.gofka.log.shard.damage;
 
 import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
 import static io.gofka.log.shard.damage.RottingShards.batch;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import io.gofka.log.KeyValues;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.partition.Cleanings;
+import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
@@ -115,6 +117,44 @@ class CompactedRepairTest {
   private void assertSameTable() throws IOException {
     shards.assertRepaired();
     assertEquals(KeyValues.of(shards.batches(1)), KeyValues.of(shards.batches(2)));
+  }
+
+  /** The false offset would make the first abort marker end both transactions. */
+  @Test
+  void flippedOffsetDoesNotLetAnAbortedRecordReplaceAValue() throws IOException {
+    long committed = put("key", "committed");
+    finishSegment();
+    finishSegment();
+    long lastOfSegment = shards.log(2).segments().get(1).endOffset() - 1;
+    for (String key : List.of("other", "key")) {
+      shards.putInTransaction(7, key);
+      shards.end(7, EndTxnMarker.Type.ABORT);
+    }
+    finishSegment();
+    shards.flip(2, lastOfSegment, Long.BYTES - 2);
+
+    assertTrue(compact(2));
+    shards.cluster.advance(2_000);
+
+    assertTrue(hasRecordAt(2, committed));
+    assertSameTable();
+  }
+
+  @Test
+  void logThatIsSetAsideRepairsACompactedSegment() throws IOException {
+    put("key", "old");
+    long offset = put("key", "new");
+    finishSegment();
+    assertTrue(compact(1));
+    assertTrue(compact(2));
+    byte[] written = shards.broker(1).bytes(shards.id);
+    shards.cluster.change(
+        "t", DivergingShards.next(shards.cluster.state(shards.id), List.of(1), List.of(1), -1));
+    shards.cluster.settle();
+
+    damageAndRepair(1, offset);
+
+    assertArrayEquals(written, shards.broker(1).bytes(shards.id));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.aside.SetAsideFolder;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.shard.DivergingShards;
@@ -42,9 +43,19 @@ class RemovedReplicaTest {
     shards.scrub(broker);
   }
 
+  /** Otherwise the removed log would repair the remaining replicas. */
+  private void damageAll() {
+    shards.flip(3, 5, IN_RECORDS);
+    damage(1);
+    damage(2);
+  }
+
   private void removeReplica() {
+    keepOnly(List.of(1, 2));
+  }
+
+  private void keepOnly(List<Integer> rest) {
     PartitionImage state = shards.cluster.state(shards.id);
-    List<Integer> rest = List.of(1, 2);
     shards.cluster.change("t", DivergingShards.next(state, rest, rest, state.uncleanLeaderEpoch()));
     shards.cluster.settle();
   }
@@ -61,17 +72,54 @@ class RemovedReplicaTest {
   }
 
   @Test
-  void logIsKeptIfAllRemainingReplicasAreDamaged() throws IOException {
-    shards.isolate(3);
-    damage(1);
-    damage(2);
-    shards.cluster.connect(1, 3);
-    shards.cluster.connect(2, 3);
+  void logIsKeptIfAllRemainingReplicasStayDamaged() throws IOException {
+    damageAll();
+
     removeReplica();
     checkAfter(SetAsideFolder.EXPIRY_MS);
 
     assertEquals(List.of("5-6"), shards.damage(1));
     assertKept();
+  }
+
+  @Test
+  void removedLogRepairsTheRemainingReplicas() throws IOException {
+    shards.isolate(3);
+    damage(1);
+    damage(2);
+    removeReplica();
+
+    shards.connect();
+    shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
+
+    assertArrayEquals(written, shards.broker(1).bytes(shards.id));
+    assertArrayEquals(written, shards.broker(2).bytes(shards.id));
+  }
+
+  @Test
+  void onlyRemainingReplicaIsRepairedIfItFindsItsDamageAfterTheRemoval() throws IOException {
+    shards.flip(1, 5, IN_RECORDS);
+    keepOnly(List.of(1));
+    checkAfter(SetAsideFolder.EXPIRY_MS / 2);
+
+    shards.scrub(1);
+    shards.cluster.advance(2_000);
+
+    assertArrayEquals(written, shards.broker(1).bytes(shards.id));
+    checkAfter(SetAsideFolder.EXPIRY_MS);
+    assertEquals(List.of(), removed.disk().files(LogFiles.SEGMENT));
+  }
+
+  @Test
+  void offsetThatARemovedLogHasIsNotNamedAsLost() {
+    shards.flip(1, 5, IN_RECORDS);
+    shards.flip(1, 6, IN_RECORDS);
+    shards.flip(2, 6, IN_RECORDS);
+    shards.flip(3, 6, IN_RECORDS);
+    keepOnly(List.of(1));
+    shards.scrub(1);
+
+    assertEquals(List.of(new OffsetRange(6, 7)), shards.giveUp(List.of()).ranges());
   }
 
   @Test
@@ -88,8 +136,7 @@ class RemovedReplicaTest {
   @Test
   void logDoesNotExpireBeforeTheRemainingReplicasAnswer() throws IOException {
     shards.isolate(3);
-    damage(1);
-    damage(2);
+    damageAll();
     removeReplica();
     removed.restart();
     checkAfter(SetAsideFolder.EXPIRY_MS);

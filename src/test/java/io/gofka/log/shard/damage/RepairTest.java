@@ -163,6 +163,142 @@ class RepairTest {
     assertAllIsRight();
   }
 
+  /** Offset 17 has no good copy, while offsets 13 and 21 of the same segment have. */
+  private void damageAroundAHopelessBatch() throws IOException {
+    start(2);
+    shards.broker(1).restart(); // Syncs all records.
+    shards.connect();
+    shards.flip(2, 17, IN_RECORDS + 1);
+    shards.flip(1, 17, IN_RECORDS);
+    shards.flip(1, 13, IN_RECORDS);
+    shards.flip(1, 21, IN_RECORDS);
+    shards.scrub(1);
+    assertEquals(List.of("13-14", "17-18", "21-22"), shards.damage(1));
+  }
+
+  @Test
+  void batchWithoutAGoodCopyHoldsUpNoOtherDamageOfItsSegment() throws IOException {
+    damageAroundAHopelessBatch();
+    shards.makeUnreadable(1, 23);
+    shards.scrub(1);
+
+    shards.cluster.advance(2_000);
+
+    assertEquals(List.of("17-18"), shards.damage(1));
+    assertEquals(17, shards.consume(0).nextOffset());
+    assertEquals(RECORDS, shards.consume(18).nextOffset());
+    shards.broker(1).restart();
+    shards.scrub(1);
+    assertEquals(List.of("17-18"), shards.damage(1));
+    shards.broker(2).disk().removeRot();
+    shards.connect();
+    shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
+    assertAllIsRight();
+  }
+
+  @Test
+  void powerFailureAtAnyStepOfAPartialRepairLosesNothing() throws IOException {
+    boolean hasDied = true;
+    for (int change = 1; hasDied; change++) {
+      stop();
+      damageAroundAHopelessBatch();
+      shards.broker(1).disk().dieAfter(change);
+      shards.cluster.advance(200);
+      hasDied = shards.broker(1).disk().hasDied();
+
+      shards.isolate(1);
+      shards.broker(1).losePower(new Random(change));
+      shards.cluster.lead("t", 2, 2, 2);
+      shards.connect();
+      shards.scrub(1);
+      shards.cluster.advance(5_000);
+
+      assertEquals(List.of("17-18"), shards.damage(1), "change " + change);
+      shards.broker(2).disk().removeRot();
+      shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
+      assertAllIsRight();
+    }
+  }
+
+  @Test
+  void manyRangesWithoutAGoodCopyDoNotHideALaterRange() throws IOException {
+    shards = new RottingShards(2, Map.of("internal.segment.bytes", "10000"));
+    shards.append(RECORDS);
+    shards.age();
+    for (int offset = 0; offset < RECORDS - 2; offset += 2) {
+      shards.flip(1, offset, IN_RECORDS);
+      shards.flip(2, offset, IN_RECORDS);
+    }
+    shards.flip(1, RECORDS - 2, IN_RECORDS);
+    shards.scrub(1);
+
+    shards.cluster.advance(5_000);
+
+    assertEquals(RECORDS / 2 - 1, shards.damage(1).size());
+    assertEquals(RECORDS, shards.consume(RECORDS - 2).nextOffset());
+  }
+
+  @Test
+  void logThatIsSetAsideWithAnotherHistoryRepairsNothing() throws IOException {
+    shards = new RottingShards(3, Map.of());
+    shards.append(6);
+    shards.isolate(1);
+    shards.append(4);
+    shards.cluster.change(
+        "t", DivergingShards.next(shards.cluster.state(shards.id), List.of(2), List.of(2), -1));
+    shards.cluster.advance(100);
+    for (int i = 0; i < 4; i++) {
+      shards.cluster.append(shards.id, 1, "w" + (100 + i));
+      shards.cluster.settle();
+    }
+    shards.connect();
+    shards.age();
+    shards.flip(2, 2, IN_RECORDS);
+    shards.flip(2, 7, IN_RECORDS);
+    shards.scrub(2);
+
+    shards.cluster.advance(5_000);
+
+    assertEquals(List.of("7-8"), shards.damage(2));
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+    shards.cluster.advance(5_000);
+    assertEquals(10, shards.consume(0).nextOffset());
+  }
+
+  @Test
+  void unreadableLastCopyOutlivesTheRepairOfOtherDamage() throws IOException {
+    start(2);
+    shards.ruinHeader(2, 21);
+    shards.makeUnreadable(1, 21);
+    shards.flip(1, 13, IN_RECORDS);
+    shards.scrub(1);
+    shards.cluster.advance(5_000);
+    assertEquals(List.of("20-24"), shards.damage(1));
+
+    shards.broker(1).disk().removeRot();
+    shards.cluster.advance(2 * ShardRepairs.MAX_PAUSE_MS);
+
+    assertAllIsRight();
+  }
+
+  @Test
+  void logThatIsSetAsideRepairsTheLeaderFromWhichItIsCopiedAgain() throws IOException {
+    start(2);
+    shards.isolate(2);
+    shards.ruinHeader(1, 17);
+    shards.makeUnreadable(2, 37);
+    shards.broker(2).kill();
+    shards.cluster.lead("t", 1, 2, 1);
+    shards.cluster.advance(20_000);
+    assertEquals(1, DivergingShards.setAside(shards.broker(2).disk()).size());
+
+    shards.connect();
+    shards.cluster.advance(5_000);
+
+    assertArrayEquals(written, shards.consume(0).array());
+    shards.cluster.assertEqualLogs(shards.id);
+  }
+
   @Test
   void laggingFollowerGetsPastTheLeadersDamage() throws IOException {
     shards = new RottingShards(3, Map.of());
@@ -210,8 +346,35 @@ class RepairTest {
     assertEquals(0, findFirstRecord().offset());
   }
 
+  @Test
+  void searchByTimeIgnoresDamageInDeletedRecords() throws IOException {
+    start(1);
+    shards.ruinHeader(1, 13);
+    shards.flip(1, 17, IN_RECORDS);
+    shards.cluster.deleteBefore(shards.id, 18);
+
+    assertEquals(18, findFirstRecord().offset());
+    assertEquals(18, find(FindOffsets.MAX_TIMESTAMP).offset());
+  }
+
+  @Test
+  void searchForTheHighestTimeFailsInsteadOfTrustingADamagedHeader() throws IOException {
+    start(3);
+    shards.cluster.deleteBefore(shards.id, 23);
+    shards.flip(1, 23, Long.BYTES - 2); // Its offset is 279 now.
+
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, find(FindOffsets.MAX_TIMESTAMP).error());
+
+    shards.cluster.advance(1_000);
+    assertEquals(23, find(FindOffsets.MAX_TIMESTAMP).offset());
+  }
+
   private FindOffsets.Found findFirstRecord() {
-    var query = new FindOffsets.Query(shards.id, -1, 1, FindOffsets.Replica.LEADER);
+    return find(1);
+  }
+
+  private FindOffsets.Found find(long timestamp) {
+    var query = new FindOffsets.Query(shards.id, -1, timestamp, FindOffsets.Replica.LEADER);
     List<FindOffsets.Found> found = new ArrayList<>();
     shards
         .broker(1)

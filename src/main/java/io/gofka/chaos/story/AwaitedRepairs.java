@@ -2,6 +2,7 @@ package io.gofka.chaos.story;
 
 import io.gofka.dashboard.cluster.ClusterEvent;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The brokers whose records were damaged on purpose, until they report a repair. */
@@ -22,6 +23,13 @@ final class AwaitedRepairs {
       damagedAtMs.computeIfPresent(
           event.about().getInteger("broker"), (broker, atMs) -> atMs <= event.atMs() ? null : atMs);
     }
+  }
+
+  /** Stops waiting, and returns the brokers that have reported no repair. */
+  List<Integer> takeUnreported() {
+    List<Integer> brokers = damagedAtMs.keySet().stream().sorted().toList();
+    damagedAtMs.clear();
+    return brokers;
   }
 
   boolean arePending(Moment now) {

@@ -67,8 +67,9 @@ final class Figures {
     }
   }
 
+  /** Events arrive out of order, because nodes report at different times. */
   private void notice(long atMs) {
-    if (noticedMs.isEmpty() && atMs >= beginMs) {
+    if (atMs >= beginMs && atMs - beginMs < noticedMs.orElse(Long.MAX_VALUE)) {
       noticedMs = Optional.of(atMs - beginMs);
     }
   }

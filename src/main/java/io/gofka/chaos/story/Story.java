@@ -271,6 +271,7 @@ public final class Story {
       if (isCalm(now.atMs()) && !moreToCome && !awaitsLeaders) {
         state = State.CHECKING;
         checkingSinceMs = now.atMs();
+        tellMissingRepairs(now.atMs());
         if (!concernsOnlyConsumers()) {
           add(now.atMs(), "ok", "Every partition has a leader and all its replicas in sync.");
         }
@@ -286,6 +287,18 @@ public final class Story {
 
   private PartitionCount displaced() {
     return latest.partitions().displacedSince(before.partitions());
+  }
+
+  private void tellMissingRepairs(long atMs) {
+    for (int broker : repairs.takeUnreported()) {
+      add(
+          atMs,
+          "warn",
+          "Broker "
+              + broker
+              + " has reported no repair, and knows of no damage. The batch may have been deleted"
+              + " before the scrub read it.");
+    }
   }
 
   private void tellLeadersThatStayAway(long atMs) {

@@ -372,6 +372,26 @@ class StoryTest {
     assertEquals(
         List.of("5.0 Found.", "5.0 Repaired on 1.", "10.0 Repaired on 2."), lines().subList(2, 5));
     assertEquals(Optional.of(5_000L), story.report().figures().orElseThrow().noticed());
+    assertTrue(lines().stream().noneMatch(line -> line.contains("no repair")));
+  }
+
+  @Test
+  void earliestNoticeCountsAlsoIfItsReportComesLater() {
+    damageBroker2();
+    passUntil(2);
+    long foundMs = nowMs;
+    passUntil(3);
+    event(ClusterEvent.Type.BROKER_FENCED, Level.WARN, "Fenced");
+    story.onEvent(
+        new ClusterEvent(
+            ++events,
+            foundMs,
+            ClusterEvent.Type.DISK_CHANGED,
+            Level.WARN,
+            "Hangs",
+            new JsonObject()));
+
+    assertEquals(Optional.of(2_000L), story.report().figures().orElseThrow().noticed());
   }
 
   @Test
@@ -384,5 +404,20 @@ class StoryTest {
     damagedReplicas = 0;
     passUntil(105);
     assertEquals("recovered", story.report().outcome());
+  }
+
+  @Test
+  void storySaysWhenTheDamagedBatchIsGoneWithoutARepair() {
+    damageBroker2();
+    passUntil(70);
+
+    assertEquals(
+        List.of(
+            "Broker 2 has reported no repair, and knows of no damage. The batch may have been"
+                + " deleted before the scrub read it."),
+        lines().stream()
+            .filter(line -> line.contains("repair"))
+            .map(line -> line.substring(line.indexOf(' ') + 1))
+            .toList());
   }
 }

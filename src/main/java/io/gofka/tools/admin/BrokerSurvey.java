@@ -33,7 +33,10 @@ public record BrokerSurvey(String consequence, String whenUnsupported) {
       ClusterDescription.Node node, IntFunction<Uni<Partial<List<T>>>> question) {
     if (node.broker().orElseThrow().fenced()) {
       Fault fenced =
-          fault(node.id(), ErrorCode.BROKER_NOT_AVAILABLE, "the broker is fenced; start it");
+          fault(
+              node.id(),
+              ErrorCode.BROKER_NOT_AVAILABLE,
+              "the broker is fenced; start it, or check its network and its disk if it runs");
       return Uni.createFrom().item(new Partial<List<T>>(List.of(), List.of(fenced)));
     }
     return question

@@ -9,12 +9,14 @@ import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.controller.ControllerVerticle;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.FileVoteRenewal;
+import io.gofka.metadata.node.FileVoteRenewal.Stage;
 import io.gofka.metadata.node.VoteRenewalVerticle;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.core.RaftSettings;
 import io.gofka.metadata.raft.shell.FileMetadataDirectory;
 import io.gofka.metadata.raft.shell.FormationVerticle;
+import io.gofka.metadata.raft.shell.LostVote;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.raft.shell.RaftShell;
 import io.gofka.metadata.raft.storage.RaftStorage;
@@ -94,31 +96,29 @@ final class NodeController {
         .loops()
         .callOnControlLoop(formation::settle)
         .recover(aside -> Future.failedFuture(new StartException(aside.getMessage())))
-        .compose(
-            identity ->
-                node.stages()
-                    .control(
-                        new ControllerVerticle(
-                            node.bus(), replicatedLog(identity), config.kafka(), settings()))
-                    .compose(started -> maybeRenewVote(identity)));
+        .compose(identity -> readRenewal(identity).compose(renewal -> start(identity, renewal)));
   }
 
-  /** Only a directory that has joined a quorum can be the replacement of a damaged directory. */
-  private Future<Void> maybeRenewVote(ReplicaIdentity identity) {
-    if (identity.firstVoters().isPresent()) {
-      return Future.succeededFuture();
-    }
+  private Future<Void> start(ReplicaIdentity identity, Optional<Stage> renewal) {
     var self = new ReplicaKey(config.server().nodeId(), identity.directoryId());
-    return node.vertx()
-        .executeBlocking(() -> FileVoteRenewal.read(metadata.disk()))
+    ReplicatedLog log = replicatedLog(identity, renewal.isPresent());
+    return node.stages()
+        .control(new ControllerVerticle(node.bus(), log, config.kafka(), settings()))
         .compose(
-            stage ->
-                stage.isEmpty()
+            started ->
+                renewal.isEmpty()
                     ? Future.succeededFuture()
                     : node.stages()
                         .control(
                             new VoteRenewalVerticle(
-                                node.bus(), metadata.disk(), self, stage.get())));
+                                node.bus(), metadata.disk(), self, renewal.get())));
+  }
+
+  /** Only a directory that has joined a quorum can be the replacement of a damaged directory. */
+  private Future<Optional<Stage>> readRenewal(ReplicaIdentity identity) {
+    return identity.firstVoters().isPresent()
+        ? Future.succeededFuture(Optional.empty())
+        : node.vertx().executeBlocking(() -> FileVoteRenewal.read(metadata.disk()));
   }
 
   private ControllerSettings settings() {
@@ -131,7 +131,7 @@ final class NodeController {
         config.find(NodeKeys.CLUSTER_ID));
   }
 
-  private ReplicatedLog replicatedLog(ReplicaIdentity identity) {
+  private ReplicatedLog replicatedLog(ReplicaIdentity identity, boolean renewsVote) {
     ServerSettings server = config.server();
     int timeoutMs =
         Math.max(
@@ -147,7 +147,7 @@ final class NodeController {
         node.vertx(),
         node.bus(),
         settings,
-        server.id(),
+        new LostVote(server.id(), renewsVote),
         identity,
         formation.contacts(),
         () -> RaftStorage.open(metadata.disk()));

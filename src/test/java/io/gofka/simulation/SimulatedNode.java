@@ -14,6 +14,7 @@ import io.gofka.metadata.raft.core.RaftCore;
 import io.gofka.metadata.raft.core.RaftEffect;
 import io.gofka.metadata.raft.core.RaftEnvelope;
 import io.gofka.metadata.raft.core.RaftMessage;
+import io.gofka.metadata.raft.shell.LostVote;
 import io.gofka.metadata.raft.shell.PeerUnreachable;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.raft.shell.RaftShell;
@@ -202,7 +203,7 @@ final class SimulatedNode extends SimulatedProcess {
         loop.vertx(),
         bus,
         cluster.mix().settings(disk.key()),
-        OptionalInt.empty(),
+        LostVote.renewedByHand(OptionalInt.empty()),
         identity,
         contacts,
         () -> worker,

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.common.tls.LogLines;
+import io.gofka.metadata.raft.shell.RaftShell;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
@@ -125,9 +127,12 @@ class RejoinQuorumTest {
     assertTrue(refusal.contains("'gofka metadata rejoin'"), refusal);
 
     Path kept = Path.of(new JsonObject(rejoin(3, 0)).getString("kept"));
-    third.start();
+    try (var log = new LogLines(RaftShell.class)) {
+      third.start();
 
-    Await.until("the renewal", () -> !Files.exists(data(3).resolve("metadata/vote-renewal")));
+      Await.until("the renewal", () -> !Files.exists(data(3).resolve("metadata/vote-renewal")));
+      assertEquals(0, log.count("remove-controller"), "advice to renew the vote by hand");
+    }
     assertNotEquals(oldDirectory, directoryOfVoter(3).orElseThrow());
     assertTrue(Files.exists(kept.resolve("vote")));
     nodes.get(0).stop();

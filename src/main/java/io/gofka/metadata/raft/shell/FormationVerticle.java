@@ -405,7 +405,7 @@ public final class FormationVerticle extends BusVerticle {
           peer,
           Uuids.toBase64(lostDirectory),
           Uuids.toBase64(identity.directoryId()),
-          LostVote.remedy(self.numericId()));
+          LostVote.renewedByHand(self.numericId()).remedy());
     }
   }
 

@@ -55,7 +55,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -93,7 +92,7 @@ public final class RaftShell implements ReplicatedLog {
   private final Bus bus;
   private final BusHandlers handlers;
   private final RaftSettings settings;
-  private final OptionalInt numericId;
+  private final LostVote lostVote;
   private final ReplicaIdentity identity;
   private final KnownPeers peers;
   private final PeerSearchShell search;
@@ -125,7 +124,7 @@ public final class RaftShell implements ReplicatedLog {
   private RaftCore core;
 
   /**
-   * @param numericId the configured {@code server.id}, for log lines that name commands
+   * @param lostVote what to advise if the quorum knows this node with another directory
    * @param identity of the directory; its standing is not NEW
    * @param contacts other nodes that may know the quorum, by node id
    */
@@ -133,7 +132,7 @@ public final class RaftShell implements ReplicatedLog {
       Vertx vertx,
       Bus bus,
       RaftSettings settings,
-      OptionalInt numericId,
+      LostVote lostVote,
       ReplicaIdentity identity,
       SortedMap<String, HostPort> contacts,
       Opener opener) {
@@ -141,7 +140,7 @@ public final class RaftShell implements ReplicatedLog {
         vertx,
         bus,
         settings,
-        numericId,
+        lostVote,
         identity,
         contacts,
         opener,
@@ -157,7 +156,7 @@ public final class RaftShell implements ReplicatedLog {
       Vertx vertx,
       Bus bus,
       RaftSettings settings,
-      OptionalInt numericId,
+      LostVote lostVote,
       ReplicaIdentity identity,
       SortedMap<String, HostPort> contacts,
       Opener opener,
@@ -171,7 +170,7 @@ public final class RaftShell implements ReplicatedLog {
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
     this.settings = settings;
-    this.numericId = numericId;
+    this.lostVote = lostVote;
     this.identity = identity;
     this.peers = new KnownPeers(settings.self().nodeId(), contacts);
     this.search = new PeerSearchShell(vertx, bus, clock, this::onMoved);
@@ -548,14 +547,14 @@ public final class RaftShell implements ReplicatedLog {
     boolean another =
         now != null
             && now.directoryId().filter(id -> !id.equals(identity.directoryId())).isPresent();
-    if (another && !now.equals(before)) {
+    if (another && !now.equals(before) && !lostVote.isBeingRenewed()) {
       LOG.error(
           "The quorum knows {} with the metadata directory {}, which is lost: the current one, {},"
               + " has no vote and only follows. {}",
           self,
           Uuids.toBase64(now.directoryId().orElseThrow()),
           Uuids.toBase64(identity.directoryId()),
-          LostVote.remedy(numericId));
+          lostVote.remedy());
     }
     tellAddresses();
   }

@@ -32,7 +32,7 @@ public final class LoneLog {
         vertx,
         bus,
         RaftSettings.of(self, HERE, 1_000, 200),
-        OptionalInt.empty(),
+        LostVote.renewedByHand(OptionalInt.empty()),
         metadata.identity(),
         new TreeMap<>(),
         () -> RaftStorage.open(metadata.disk()));

@@ -107,7 +107,7 @@ final class ShellNode implements ReplicatedLog.Listener {
             vertx,
             bus,
             settings,
-            OptionalInt.empty(),
+            LostVote.renewedByHand(OptionalInt.empty()),
             metadata.identity(),
             contacts,
             () -> RaftStorage.open(metadata.disk(), 4_000));

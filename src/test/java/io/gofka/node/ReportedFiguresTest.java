@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.broker.network.MeasureTraffic;
 import io.gofka.broker.network.MeasureTraffic.Errors;
 import io.gofka.broker.network.NetworkAddresses;
+import io.gofka.common.DiskHealth;
 import io.gofka.dashboard.area.figures.FiguresArea;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.ReportSource;
@@ -113,6 +114,11 @@ class ReportedFiguresTest {
       }
       producer.flush();
     }
+  }
+
+  @Test
+  void healthOfTheDisksIsReported() throws Exception {
+    readUntil("stall", stall -> DiskHealth.of(stall.getInteger("code")) != DiskHealth.UNKNOWN);
   }
 
   @Test

@@ -6,11 +6,14 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.report.ReportedDamage;
 import io.gofka.dashboard.report.ReportedSetAside;
+import io.gofka.dashboard.report.ReportedStall;
 import io.gofka.log.aside.SetAsideAddresses;
 import io.gofka.log.aside.SetAsideAddresses.ListFolders;
 import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.disk.watch.DiskAddresses;
+import io.gofka.platform.disk.watch.DiskStates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Optional;
 public final class FiguresArea implements Area {
   private static final long SET_ASIDE_EVERY_MS = 5_000;
   private static final long DAMAGE_EVERY_MS = 2_000;
+  private static final long STALL_EVERY_MS = 1_000;
   private static final long DISK_TIMEOUT_MS = 1_000;
 
   private final List<ReportSource<?>> sources;
@@ -45,6 +49,7 @@ public final class FiguresArea implements Area {
                 ReportedDamage.SECTION,
                 DAMAGE_EVERY_MS,
                 () -> damage(shards).onSuccess(events::onReport)),
+            ReportSource.of(ReportedStall.SECTION, STALL_EVERY_MS, () -> stall(bus)),
             traffic,
             traffic.requests(),
             new ConnectionsShell(bus, parts),
@@ -60,6 +65,13 @@ public final class FiguresArea implements Area {
     return bus.request(SetAsideAddresses.SET_ASIDE_LIST, new ListFolders(DISK_TIMEOUT_MS))
         .map(ReportedSetAside::of)
         .otherwise(new ReportedSetAside(0, 0, 0, List.of(), List.of("the broker hasn't started")));
+  }
+
+  /** A node without data probes no disk. */
+  private static Future<ReportedStall> stall(Bus bus) {
+    return bus.request(DiskAddresses.DISK_STATES, new DiskAddresses.CurrentStates())
+        .otherwise(DiskStates.NONE)
+        .map(disks -> new ReportedStall(disks.worst().code()));
   }
 
   private static Future<ReportedDamage> damage(ShardsShell shards) {

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.now;
 
+import io.gofka.common.DiskHealth;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupTrouble;
 import io.gofka.dashboard.area.node.NodeTrouble;
@@ -24,6 +25,8 @@ record Health(
     Level level, String said, String rest, Optional<String> group, Optional<String> manual) {
   /** A longer cause is only on the page of its topic. */
   private static final int MAX_CAUSE_CHARS = 160;
+
+  private static final String DISK_MANUAL = "troubleshooting#a-disk-hangs-or-has-damaged-records";
 
   /** How the cluster is. */
   enum Level {
@@ -156,6 +159,41 @@ record Health(
             .orElse("");
     return new Health(isStopped ? Level.BAD : Level.WARN, first, cause + others + said)
         .withManual("mirror#when-a-topic-needs-you");
+  }
+
+  /**
+   * A stalled disk comes first, unless there is other trouble. A disk that recovers only explains
+   * other trouble, because its broker is still fenced.
+   *
+   * @param node such as {@code broker 2}
+   */
+  Health withDisk(String node, DiskHealth disk) {
+    String first = "The disk of " + node + " " + disk.predicate() + ".";
+    if (level != Level.OK && disk.isStalledOrRecovering()) {
+      return new Health(level, said, rest + " " + first, group, manual);
+    }
+    return disk.isStalled()
+        ? new Health(Level.BAD, "The disk of " + node + " is stalled.", "Writes wait for it.")
+            .withManual(DISK_MANUAL)
+        : this;
+  }
+
+  /**
+   * Damaged records come first, unless there is other trouble.
+   *
+   * @param brokers such as {@code broker 2}
+   */
+  Health withDamage(List<String> brokers) {
+    if (brokers.isEmpty()) {
+      return this;
+    }
+    String first =
+        capital(list(brokers)) + (brokers.size() == 1 ? " has" : " have") + " damaged records.";
+    return level == Level.OK
+        ? new Health(
+                Level.BAD, first, "Reads of these records fail. The page Doctor names the offsets.")
+            .withManual(DISK_MANUAL)
+        : new Health(level, said, rest + " " + first, group, manual);
   }
 
   /** Tiered topics that have a problem come first, unless there is other trouble. */

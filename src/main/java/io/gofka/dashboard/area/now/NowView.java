@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.now;
 
+import io.gofka.common.DiskHealth;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.node.CurrentPlacement;
@@ -7,6 +8,7 @@ import io.gofka.dashboard.area.node.LatestEvents;
 import io.gofka.dashboard.area.node.Members;
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.area.node.NodeCondition;
+import io.gofka.dashboard.area.node.NodeName;
 import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.area.node.Placement;
 import io.gofka.dashboard.area.node.Placement.Copies;
@@ -17,6 +19,8 @@ import io.gofka.dashboard.area.topic.TieredTopics;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.ReportedDamage;
+import io.gofka.dashboard.report.ReportedStall;
 import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -89,7 +93,7 @@ final class NowView implements View {
                 members.recovering(),
                 behind.first()));
     return new JsonObject()
-        .put("health", show(health, all))
+        .put("health", show(withDisks(health, nodes), all))
         .put("detail", topology.detail().name().toLowerCase(Locale.ROOT))
         .put("topics", placement.topics())
         .put("moreTopics", topology.moreTopics())
@@ -102,6 +106,29 @@ final class NowView implements View {
         .put("groups", behind.show())
         .put("allGroups", all.size())
         .put("events", LatestEvents.of(cluster, EVENTS));
+  }
+
+  /** Adds the worst disk and the damaged records. The last report of a lost node is no news. */
+  private static Health withDisks(Health health, Collection<NodeState> nodes) {
+    List<NodeState> heard = nodes.stream().filter(node -> node.lost().isEmpty()).toList();
+    List<String> damaged =
+        heard.stream()
+            .filter(node -> node.section(ReportedDamage.SECTION).replicas() > 0)
+            .map(NowView::name)
+            .toList();
+    return heard.stream()
+        .max(Comparator.comparing(NowView::disk))
+        .map(node -> health.withDisk(name(node), disk(node)))
+        .orElse(health)
+        .withDamage(damaged);
+  }
+
+  private static DiskHealth disk(NodeState node) {
+    return node.section(ReportedStall.SECTION).health();
+  }
+
+  private static String name(NodeState node) {
+    return NodeName.of(node).toLowerCase(Locale.ROOT);
   }
 
   private void place() {

@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.chaos.area.FaultsOnPurpose;
+import io.gofka.common.DiskHealth;
 import io.gofka.common.Role;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.cluster.ClusterEvent;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.TestCluster;
+import io.gofka.dashboard.report.ReportedDamage;
+import io.gofka.dashboard.report.ReportedStall;
 import io.gofka.metadata.image.ClusterImage;
 import io.vertx.core.json.JsonObject;
 import java.util.Set;
@@ -46,6 +50,54 @@ class NowViewTest {
     assertEquals(
         "All run with 2 of 3 replicas: broker 2 is fenced, on purpose.",
         state.getJsonObject("health").getString("rest"));
+  }
+
+  private void report(int broker, String section, Record content) {
+    var sections = new JsonObject().put(section, RecordJson.of(content));
+    cluster.node("gofka-" + broker, broker, Set.of(Role.BROKER), new JsonObject(sections.encode()));
+  }
+
+  private String headline() {
+    JsonObject health = view.show().getJsonObject("health");
+    return String.join(
+        " ", health.getString("level"), health.getString("said"), health.getString("rest"));
+  }
+
+  @Test
+  void clusterWithDamagedRecordsIsNotCalledHealthy() {
+    cluster.image = Placements.withTopic(Placements.cluster(3, Set.of()), "orders", 3, 3);
+    brokers(3);
+    report(1, "damage", new ReportedDamage(0, 4, 4));
+    assertEquals("ok All 3 partitions are healthy. Every broker answers.", headline());
+
+    report(2, "damage", new ReportedDamage(1, 1, 0));
+    report(3, "damage", new ReportedDamage(1, 1, 0));
+    assertEquals(
+        "bad Broker 2 and broker 3 have damaged records. Reads of these records fail. The page"
+            + " Doctor names the offsets.",
+        headline());
+  }
+
+  @Test
+  void singleNodeWithAStalledDiskIsNotCalledHealthy() {
+    cluster.image = Placements.withTopic(Placements.cluster(1, Set.of()), "orders", 3, 1);
+    report(1, "stall", new ReportedStall(DiskHealth.HUNG.code()));
+    assertEquals("bad The disk of broker 1 is stalled. Writes wait for it.", headline());
+
+    report(1, "stall", new ReportedStall(DiskHealth.RECOVERING.code()));
+    assertEquals("ok All 3 partitions are healthy. The broker answers.", headline());
+  }
+
+  @Test
+  void stalledDiskIsNamedBesideItsFencedBroker() {
+    cluster.image = Placements.withTopic(Placements.cluster(3, Set.of(2)), "orders", 3, 3);
+    brokers(3);
+    report(2, "stall", new ReportedStall(DiskHealth.HUNG.code()));
+
+    assertEquals(
+        "warn Every partition has a leader. All run with 2 of 3 replicas: broker 2 is fenced. The"
+            + " disk of broker 2 hangs: a write or sync has not ended within 15 s.",
+        headline());
   }
 
   @Test

@@ -9,7 +9,7 @@ import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.report.ReportLinks;
 import io.gofka.common.Principal;
 import io.gofka.mirror.OwnCluster;
-import io.gofka.platform.config.Retention;
+import io.gofka.tools.admin.Retention;
 import io.gofka.tools.balance.Destinations;
 import io.gofka.tools.balance.DiskUsage;
 import io.vertx.core.Context;

@@ -1,6 +1,6 @@
 package io.gofka.balancing;
 
-import io.gofka.platform.config.Retention;
+import io.gofka.tools.admin.Retention;
 import io.gofka.tools.balance.DiskUsage;
 import java.util.Map;
 

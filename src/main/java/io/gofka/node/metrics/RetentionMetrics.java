@@ -1,7 +1,7 @@
 package io.gofka.node.metrics;
 
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.Retention;
+import io.gofka.tools.admin.Retention;
 
 /** Writes the broker's defaults for retention, so that an alert can compare the brokers. */
 final class RetentionMetrics {
@@ -12,7 +12,7 @@ final class RetentionMetrics {
     text.gauge(
         "gofka_retention_default_info",
         "Always 1. The labels have this broker's default of a topic setting for retention or compaction.");
-    Retention.of(broker)
+    Retention.ofBroker(broker::text)
         .values()
         .forEach((name, value) -> text.sample("setting", name, "value", value, 1));
     return text.toString();

@@ -3,9 +3,7 @@ package io.gofka.tools.balance;
 import io.gofka.client.Setting;
 import io.gofka.client.admin.TopicSettings;
 import io.gofka.common.TopicPartition;
-import io.gofka.platform.config.BalancingKeys;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.Retention;
+import io.gofka.tools.admin.Retention;
 import io.gofka.tools.admin.ThrottleMarks;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.ClusterLoad.Participation;
@@ -34,7 +32,8 @@ import java.util.stream.Stream;
  */
 public record Destinations(
     DiskUsage disks, int diskPercent, RetentionGuard retention, List<String> warnings) {
-  private static final String DISK_PERCENT = BalancingKeys.DISK_PERCENT.name();
+  private static final String DISK_PERCENT = "gofka.balance.disk.percent";
+  private static final int DEFAULT_DISK_PERCENT = 85;
   private static final List<String> BROKER_SETTINGS =
       Stream.of(Retention.BROKER_SETTINGS, ThrottleMarks.RATES, List.of(DISK_PERCENT))
           .flatMap(List::stream)
@@ -101,11 +100,11 @@ public record Destinations(
   public static Map<Integer, Retention> defaults(Map<Integer, Map<String, Setting>> brokers) {
     Map<Integer, Retention> defaults = new TreeMap<>();
     brokers.forEach(
-        (id, settings) -> {
-          Map<String, String> values = new HashMap<>();
-          settings.forEach((name, it) -> it.value().ifPresent(value -> values.put(name, value)));
-          defaults.put(id, Retention.ofBroker(values));
-        });
+        (id, all) ->
+            defaults.put(
+                id,
+                Retention.ofBroker(
+                    name -> Optional.ofNullable(all.get(name)).flatMap(Setting::value))));
     return defaults;
   }
 
@@ -121,10 +120,10 @@ public record Destinations(
         brokers.values().stream()
             .flatMap(all -> Stream.ofNullable(all.get(DISK_PERCENT)))
             .flatMap(setting -> setting.value().stream())
-            .filter(BalancingKeys.DISK_PERCENT::allows)
-            .mapToInt(BalancingKeys.DISK_PERCENT::parse)
+            .filter(text -> text.matches("\\d{1,3}"))
+            .mapToInt(Integer::parseInt)
             .min()
-            .orElse(BrokerConfig.DEFAULTS.get(BalancingKeys.DISK_PERCENT));
+            .orElse(DEFAULT_DISK_PERCENT);
     List<String> warnings = new ArrayList<>();
     if (brokers.isEmpty() && !disks.brokers().isEmpty()) {
       warnings.add(

@@ -1,6 +1,6 @@
 package io.gofka.tools.balance;
 
-import io.gofka.platform.config.Retention;
+import io.gofka.tools.admin.Retention;
 import io.gofka.tools.balance.ClusterLoad.Placement;
 import java.util.Collection;
 import java.util.HashMap;

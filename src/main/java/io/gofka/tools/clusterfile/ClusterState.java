@@ -1,7 +1,6 @@
 package io.gofka.tools.clusterfile;
 
 import io.gofka.common.Scram;
-import io.gofka.platform.config.SchemaValidation;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
@@ -52,7 +51,7 @@ public record ClusterState(
   public record Dependents(
       Set<String> topics,
       Set<String> mirrored,
-      SortedMap<String, SchemaValidation> validation,
+      SortedMap<String, Validation> validation,
       Set<String> undescribed,
       Map<SubjectVersion, Set<SubjectVersion>> referrers) {
     public static Dependents empty() {

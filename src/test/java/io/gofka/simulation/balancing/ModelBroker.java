@@ -8,8 +8,8 @@ import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.platform.config.BalancingKeys;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.Retention;
 import io.gofka.protocol.message.BalanceStepCommand;
+import io.gofka.tools.admin.Retention;
 import io.gofka.tools.balance.DiskUsage;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,7 +51,9 @@ public final class ModelBroker {
       Map<Integer, Retention> defaults = new HashMap<>();
       for (int other : usage.get().brokers().keySet()) {
         defaults.put(
-            other, Retention.of(new EffectiveConfigs(BrokerConfig.DEFAULTS, other).broker(view)));
+            other,
+            Retention.ofBroker(
+                new EffectiveConfigs(BrokerConfig.DEFAULTS, other).broker(view)::text));
       }
       Readings readings = new Readings(usage.get(), defaults);
       action = balancer.get().onRound(view, config, Optional.of(readings), nowMs);

@@ -5,7 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.HostPort;
 import io.gofka.common.TopicPartition;
+import io.gofka.platform.config.BalancingKeys;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.tools.admin.ClusterDescription.Broker;
+import io.gofka.tools.admin.Retention;
 import io.gofka.tools.balance.BalancePlan.Move;
 import io.gofka.tools.balance.BalancePlan.Share;
 import java.util.ArrayList;
@@ -17,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -221,5 +227,20 @@ class GoalTest {
     assertEquals(List.of(List.of(2, 1)), targets(propose(new Goal.Balance(Set.of()))));
     told.set(2, "log.retention.ms", 5);
     assertEquals(List.of(), targets(propose(new Goal.Balance(Set.of()))));
+  }
+
+  @Test
+  void limitsHaveTheNamesAndDefaultsOfTheBrokersSettings() {
+    assertEquals(
+        BrokerConfig.DEFAULTS.get(BalancingKeys.DISK_PERCENT),
+        Destinations.unknown().diskPercent());
+    Retention untold = Retention.ofBroker(name -> Optional.empty());
+    assertEquals(Retention.ofBroker(BrokerConfig.DEFAULTS::text), untold);
+    assertEquals(
+        untold.values().keySet().stream()
+            .flatMap(name -> TopicConfigs.KEYS.find(name).orElseThrow().inherited().stream())
+            .map(ConfigKey.Inherited::name)
+            .collect(Collectors.toSet()),
+        Set.copyOf(Retention.BROKER_SETTINGS));
   }
 }

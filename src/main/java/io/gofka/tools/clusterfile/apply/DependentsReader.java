@@ -5,8 +5,6 @@ import static io.gofka.tools.schema.Subjects.orEmpty;
 
 import io.gofka.client.admin.TopicSettings;
 import io.gofka.common.ErrorCode;
-import io.gofka.metadata.image.MirroredTopicImage.State;
-import io.gofka.platform.config.ValidationKeys;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.schema.Registry;
 import io.gofka.schema.SubjectVersion;
@@ -17,6 +15,7 @@ import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.ClusterState.Dependents;
 import io.gofka.tools.clusterfile.Kind;
+import io.gofka.tools.clusterfile.Validation;
 import io.smallrye.mutiny.Uni;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +25,9 @@ import java.util.Set;
 /** Reads what may still need the topics and schemas that a plan could delete. */
 final class DependentsReader {
   private static final int TOPICS_PER_REQUEST = 200;
+
+  /** The state of a mirror's topic in DescribeMirrors. */
+  private static final byte PROMOTED = 3;
 
   private final Tools tools;
   private final ClusterFile file;
@@ -107,7 +109,7 @@ final class DependentsReader {
         () ->
             await(mirrors).stream()
                 .flatMap(mirror -> mirror.topics().stream())
-                .filter(topic -> topic.state() != State.PROMOTED.code())
+                .filter(topic -> topic.state() != PROMOTED)
                 .forEach(topic -> found.mirrored().add(topic.name())),
         reason -> {});
   }
@@ -120,7 +122,7 @@ final class DependentsReader {
         if (topic.error() != ErrorCode.NONE) {
           found.undescribed().add(topic.topic());
         }
-        ValidationKeys.read(topic.own()).ifPresent(it -> found.validation().put(topic.topic(), it));
+        Validation.of(topic.own()).ifPresent(it -> found.validation().put(topic.topic(), it));
       }
     }
   }

@@ -2,14 +2,9 @@ package io.gofka.tools.clusterfile.plan;
 
 import io.gofka.common.SettingValues;
 import io.gofka.common.TopicRisks;
-import io.gofka.platform.config.ConfigKey;
-import io.gofka.platform.config.ConfigType;
-import io.gofka.platform.config.GroupConfigs;
-import io.gofka.platform.config.TopicConfigs;
 import io.gofka.tools.clusterfile.ManagedElsewhere;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,8 +25,6 @@ import java.util.stream.Collectors;
  * @param removed settings that the resource has, and the file doesn't
  */
 record SettingsDifference(SortedMap<String, String> set, SortedSet<String> removed) {
-  private static final String NUMBER = "[+-]?\\d{1,30}(\\.\\d{1,30})?([eE][+-]?\\d{1,3})?";
-
   static SettingsDifference between(Map<String, String> wanted, Map<String, String> own) {
     SortedMap<String, String> set = new TreeMap<>(wanted);
     set.entrySet()
@@ -46,37 +39,32 @@ record SettingsDifference(SortedMap<String, String> set, SortedSet<String> remov
 
   /** Brokers tell a value in their own spelling: 0.5 for 0.50, and lists without spaces. */
   private static boolean isSame(String name, String wanted, String actual) {
-    Optional<ConfigType> type =
-        TopicConfigs.KEYS.find(name).or(() -> GroupConfigs.KEYS.find(name)).map(ConfigKey::type);
-    return type.isPresent() ? isSame(type.get(), wanted, actual) : seemsSame(name, wanted, actual);
-  }
-
-  /** A value of another type is a change, which the broker then refuses by name. */
-  private static boolean isSame(ConfigType type, String wanted, String actual) {
-    if (type == ConfigType.LIST) {
-      return items(wanted).equals(items(actual));
+    String written = wanted.trim();
+    if (written.equals(actual.trim()) || name.endsWith(".name")) {
+      return written.equals(actual.trim());
     }
-    try {
-      return type.parse(wanted).equals(type.parse(actual));
-    } catch (IllegalArgumentException otherType) {
-      return wanted.equals(actual);
-    }
-  }
-
-  /** For quotas, the registry's settings, and settings that only other brokers have. */
-  private static boolean seemsSame(String name, String wanted, String actual) {
-    if (wanted.equals(actual) || name.endsWith(".name")) {
-      return wanted.equals(actual);
-    }
-    if (wanted.strip().matches(NUMBER) && actual.strip().matches(NUMBER)) {
-      return new BigDecimal(wanted.strip()).compareTo(new BigDecimal(actual.strip())) == 0;
+    Optional<Boolean> sameNumber =
+        isSameAs(Long::valueOf, written, actual)
+            .or(() -> isSameAs(Double::valueOf, written, actual));
+    if (sameNumber.isPresent()) {
+      return sameNumber.get();
     }
     if (actual.matches("(?i)true|false")) {
-      return wanted.strip().equalsIgnoreCase(actual);
+      return written.equalsIgnoreCase(actual);
     }
     return wanted.startsWith("{")
         ? isSameJson(wanted, actual)
         : items(wanted).equals(items(actual));
+  }
+
+  /** Brokers read numbers with Java's parsers. Empty unless both texts are such numbers. */
+  private static Optional<Boolean> isSameAs(
+      Function<String, Number> parser, String wanted, String actual) {
+    try {
+      return Optional.of(parser.apply(wanted).equals(parser.apply(actual)));
+    } catch (NumberFormatException otherType) {
+      return Optional.empty();
+    }
   }
 
   private static boolean isSameJson(String wanted, String actual) {

@@ -1,14 +1,11 @@
 package io.gofka.tools.clusterfile.plan;
 
-import io.gofka.platform.config.SchemaValidation;
-import io.gofka.platform.config.SchemaValidation.Level;
-import io.gofka.platform.config.SchemaValidation.Rule;
-import io.gofka.platform.config.SchemaValidation.Strategy;
-import io.gofka.platform.config.ValidationKeys;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.ManagedElsewhere;
+import io.gofka.tools.clusterfile.Validation;
+import io.gofka.tools.clusterfile.Validation.Strategy;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +25,7 @@ final class Unwanted {
   private final Set<String> topics = new HashSet<>();
 
   /** Of the topics that stay, as it will be after the plan. */
-  private final SortedMap<String, SchemaValidation> validation;
+  private final SortedMap<String, Validation> validation;
 
   Unwanted(ClusterFile file, ClusterState state) {
     this.file = file;
@@ -42,8 +39,7 @@ final class Unwanted {
             (name, wanted) ->
                 validation.compute(
                     name,
-                    (same, before) ->
-                        ValidationKeys.read(wanted.settings().values()).orElse(null)));
+                    (same, before) -> Validation.of(wanted.settings().values()).orElse(null)));
   }
 
   boolean isTopic(String name) {
@@ -73,8 +69,7 @@ final class Unwanted {
   private boolean mayBeNeeded(String subject) {
     int dash = subject.lastIndexOf('-');
     if (dash < 0) {
-      return validation.values().stream()
-          .anyMatch(it -> uses(it.key(), Strategy.RECORD) || uses(it.value(), Strategy.RECORD));
+      return validation.values().stream().anyMatch(it -> it.uses(Strategy.RECORD));
     }
     String topic = subject.substring(0, dash);
     return validatingTopic(subject).isPresent()
@@ -86,20 +81,14 @@ final class Unwanted {
   Optional<String> validatingTopic(String subject) {
     int dash = subject.lastIndexOf('-');
     String topic = subject.substring(0, Math.max(0, dash));
-    SchemaValidation rules = validation.get(topic);
+    Validation rules = validation.get(topic);
     boolean validates =
         rules != null
             && switch (subject.substring(dash + 1)) {
-              case KEY -> uses(rules.key(), Strategy.TOPIC);
-              case VALUE -> uses(rules.value(), Strategy.TOPIC);
-              default ->
-                  uses(rules.key(), Strategy.TOPIC_RECORD)
-                      || uses(rules.value(), Strategy.TOPIC_RECORD);
+              case KEY -> rules.key() == Strategy.TOPIC;
+              case VALUE -> rules.value() == Strategy.TOPIC;
+              default -> rules.uses(Strategy.TOPIC_RECORD);
             };
     return validates ? Optional.of(topic) : Optional.empty();
-  }
-
-  private static boolean uses(Rule rule, Strategy strategy) {
-    return rule.level() != Level.NONE && rule.strategy() == strategy;
   }
 }

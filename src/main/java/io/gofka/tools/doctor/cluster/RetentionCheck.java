@@ -1,6 +1,6 @@
 package io.gofka.tools.doctor.cluster;
 
-import io.gofka.platform.config.Retention;
+import io.gofka.tools.admin.Retention;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.Destinations;
 import io.gofka.tools.doctor.Cause;
